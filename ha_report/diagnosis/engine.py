@@ -65,7 +65,7 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     kept: dict[int, Finding] = {}
 
     def add(found: Iterable[Finding]) -> None:
-        for finding in [with_outages(incident, as_of_now(with_recovery_time(incident, each))) for each in found]:
+        for finding in [with_outages(incident, as_of_now(with_recovery_time(incident, draft))) for draft in found]:
             kept[len(claims)] = finding
             claims.append(finding)
 

@@ -24,6 +24,7 @@ class Rule(NamedTuple):
     general: bool = False  # only names the failed operation, so it loses a tie against any other rule
     last_resort: bool = False  # is dropped if any other rule explains the same failure
     until_node_returns: bool = False  # is about a node that is down, so it is over when the node is back
+    follows_fencing: bool = False  # is about the aftermath of a fencing, so a linked cause explains only that fencing
     after_others: bool = False  # looks at what no other rule explains
 
     def __call__(self, incident: Incident, findings: Sequence[Finding] = ()) -> Iterator[Finding]:

@@ -31,7 +31,7 @@ def unexplained_reset_steps(incident: Incident, end: BootEnd) -> Iterator[str]:
 
 
 def previous_boot_steps(incident: Incident, node: str, time_us: int) -> Iterator[str]:
-    """Yield how to read what a machine logged before it went down."""
+    """Yield the steps to read what a machine logged before it went down."""
     yield Phrase("Find out what happened to {node}: power, hardware, kernel, hypervisor or network:", node=node)
     yield from (boot_history(incident).on(node), journal(incident, time_us).on(node))
 

@@ -81,7 +81,7 @@ def fencing_property(incident: Incident) -> str:
 
 
 def turn_on_fencing(incident: Incident) -> Iterator[str]:
-    """Yield how to turn fencing on, after adding a device: without one, the cluster then starts nothing."""
+    """Yield the steps to turn fencing on, after adding a device: without one, the cluster then starts nothing."""
     if not fence_devices(incident):
         yield from add_fence_devices(incident)
     yield Phrase("Once each node has a working device, turn fencing on:")
@@ -89,7 +89,7 @@ def turn_on_fencing(incident: Incident) -> Iterator[str]:
 
 
 def add_fence_devices(incident: Incident) -> Iterator[str]:
-    """Yield how to add a fence device for each node."""
+    """Yield the steps to add a fence device for each node."""
     yield Phrase("Configure a fence device for each node, and test it. These agents are installed:")
     yield installed_fence_agents(incident)
     yield Phrase("Check that the cluster lists each device:")
@@ -97,12 +97,12 @@ def add_fence_devices(incident: Incident) -> Iterator[str]:
 
 
 def try_fence_device(incident: Incident, device: str, target: str | None = None) -> Iterator[str]:
-    """Yield how to ask a fence device for the power state of a node, as the cluster does; this switches nothing."""
+    """Yield the steps to ask a fence device for the power state of a node, as the cluster does; this switches nothing."""
     return _ask_device(incident, device, "status", target)
 
 
 def list_fence_plugs(incident: Incident, device: str) -> Iterator[str]:
-    """Yield how to list the machines that a fence device knows."""
+    """Yield the steps to list the machines that a fence device knows."""
     return _ask_device(incident, device, "list", None)
 
 
@@ -145,7 +145,7 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
 
 
 def fence_again(incident: Incident, node: str) -> Iterator[str]:
-    """Yield how to fence a lost node now; nothing for a node that is online."""
+    """Yield the steps to fence a lost node now; nothing for a node that is online."""
     if not is_online(incident, node) and has_pacemaker(incident, 1, 1, 6):
         yield Phrase(
             "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now. This powers {node} off:",
@@ -175,7 +175,7 @@ def reset_hung_node(incident: Incident, node: str) -> Iterator[str]:
 
 
 def confirm_off(incident: Incident, node: str) -> Iterator[str]:
-    """Yield how to confirm to the cluster that a lost node is off; nothing for a node that is online."""
+    """Yield the steps to confirm to the cluster that a lost node is off; nothing for a node that is online."""
     if is_online(incident, node):
         return
     yield Phrase(

@@ -68,7 +68,7 @@ def show_utilization(incident: Incident) -> Command:
 
 
 def copy_corosync_files(_incident: Incident, source: str, target: str, *, only_key: bool = False) -> Iterator[str]:
-    """Yield how to copy corosync's key and configuration to another node."""
+    """Yield the steps to copy corosync's key and configuration to another node."""
     yield Phrase("Stop the cluster on {target}. If resources run there, this interrupts them:", target=target)
     yield Command("systemctl stop pacemaker corosync", "interrupts", target)
     names = ["authkey"] if only_key else ["authkey", "corosync.conf"]
@@ -80,7 +80,7 @@ def copy_corosync_files(_incident: Incident, source: str, target: str, *, only_k
 
 
 def grant_ticket(_incident: Incident, ticket: str) -> Iterator[str]:
-    """Yield how to grant a ticket to a site, with a warning: with the ticket on two sites, services would run twice."""
+    """Yield the steps to grant a ticket to a site, with a warning: with the ticket on two sites, services would run twice."""
     yield Phrase("Check which tickets this site has:")
     yield SHOW_TICKETS
     if ticket:
@@ -127,7 +127,7 @@ def stop_cluster(incident: Incident, node: str) -> Command:
 
 
 def look_for_node(incident: Incident, node: str, reporter: str | None, *, fenced: bool = False) -> Iterator[str]:
-    """Yield how to see from the node `reporter` whether a lost node answers, and what to do if not."""
+    """Yield the steps to see from the node `reporter` whether a lost node answers, and what to do if not."""
     name = name_of(node)
     if name is None:
         yield Phrase("Check the host name of {node}:", node=node)
@@ -176,7 +176,7 @@ def set_property(incident: Incident, name: str, value: str) -> tuple[Command, ..
 
 
 def require_quorum(incident: Incident) -> Iterator[str]:
-    """Yield how to have a partition without quorum stop its resources.
+    """Yield the steps to have a partition without quorum stop its resources.
 
     With two nodes, none has a majority alone.  So corosync first needs the setting two_node, or a quorum device.
     Heartbeat and corosync 1 have neither.

@@ -31,7 +31,7 @@ def add_monitor(incident: Incident, resource: str) -> tuple[Command, ...]:
 def set_timeout(
     incident: Incident, resource: str, operation: str, interval_s: int | None, seconds: int
 ) -> Iterator[str]:
-    """Yield how to set a longer timeout for an operation; `interval_s` is None if it is not known."""
+    """Yield the steps to set a longer timeout for an operation; `interval_s` is None if it is not known."""
     configured = _operation(incident, resource, operation, interval_s)
     pcs = _pcs_timeout(incident, resource, operation, interval_s, seconds) if "pcs" in shells(incident) else None
     if pcs and configured is None:
@@ -83,7 +83,7 @@ def _crm_timeout(incident: Incident, resource: str, operation: ConfiguredOperati
 
 
 def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation) -> Iterator[str]:
-    """Yield how to make the interval of a monitor one second longer."""
+    """Yield the steps to make the interval of a monitor one second longer."""
     quoted = quote(resource)
     if "crm" in shells(incident):
         yield Phrase("Give one of the monitors a different interval:")

@@ -66,7 +66,7 @@ def _stop_everywhere(incident: Incident, resource: str) -> Iterator[str]:
 
 
 def repair_file_system(incident: Incident, resource: str, node: str, device: str) -> Iterator[str]:
-    """Yield how to repair a file system, which must not be mounted on any node."""
+    """Yield the steps to repair a file system, which must not be mounted on any node."""
     yield from _while_stopped(
         incident,
         resource,
@@ -79,7 +79,7 @@ def repair_file_system(incident: Incident, resource: str, node: str, device: str
 
 
 def force_drbd_primary(incident: Incident, resource: str, node: str, drbd_resource: str) -> Iterator[str]:
-    """Yield how to make a node primary after the data of the other node is lost."""
+    """Yield the steps to make a node primary after the data of the other node is lost."""
     name = quote(drbd_resource)
     yield from _while_stopped(
         incident,
@@ -120,7 +120,7 @@ def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Ite
 
 
 def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
-    """Yield how to bring back a PostgreSQL primary that crashed, without losing changes."""
+    """Yield the steps to bring back a PostgreSQL primary that crashed, without losing changes."""
     instances = states_of(incident, resource)
     promoted_nodes = [
         instance.node for instance in instances if instance.role in PROMOTED and not instance.failed and instance.node

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.placement.cluster_model import ClusterModel
 
-_MOST_NAMED = 8
+_MAX_NAMED = 8
 _ACTIVATING_ACTIONS = ("start", "promote")
 
 
@@ -65,11 +65,9 @@ def restart_warning(incident: Incident, resource: str) -> Phrase | None:
         return None
     is_known = graph is not None and name in graph.primitives
     dependents = _dependents(graph, name) if graph and is_known else _later_in_group(incident, name)
-    others = list(islice(dependents, _MOST_NAMED + 1))
-    if not is_known or len(others) > _MOST_NAMED:
-        names: str = Phrase(
-            "{resources}, with all dependent resources", resources=listed([name, *others[:_MOST_NAMED]])
-        )
+    others = list(islice(dependents, _MAX_NAMED + 1))
+    if not is_known or len(others) > _MAX_NAMED:
+        names: str = Phrase("{resources}, with all dependent resources", resources=listed([name, *others[:_MAX_NAMED]]))
     else:
         names = listed([name, *others])
     return Phrase(

@@ -54,7 +54,7 @@ _NODE_SETTING = lazy_compile(r"nodelist\.node\.(\d+)\.(.+)")
 # Keys that can only come from corosync.conf; corosync adds others at run time.
 _FROM_FILE = lazy_compile(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
 _DOWN = lazy_compile(r"^disconnected|FAULTY|^dead")
-_MOST_SETTINGS = 3  # differing settings that are reported
+_MAX_SETTINGS = 3  # differing settings that are reported
 
 
 def _needs_corosync(incident: Incident) -> UnmetCondition:
@@ -88,7 +88,7 @@ def _same_files(incident: Incident) -> Verdicts:
     yield PASSED if len(files) >= min(TWO_NODES, node_count(incident)) else MissingInput("corosync.conf")
     names = dict.fromkeys(name for rows in files.values() for name in rows)
     different = [name for name in names if len({_value(rows.get(name)) for rows in files.values()}) > 1]
-    for name in different[:_MOST_SETTINGS]:
+    for name in different[:_MAX_SETTINGS]:
         sources = [rows[name].source for rows in files.values() if name in rows]
         values = values_by_node({node: _value(rows.get(name)) for node, rows in files.items()})
         yield Violation("differ", sources, [COROSYNC_FILES], setting=name, values=values)
@@ -103,7 +103,7 @@ def _loaded(incident: Incident) -> Verdicts:
         file, running = _comparable(files[node]), _comparable(dumps[node])
         names = [*file, *(name for name in running if name not in file and _FROM_FILE.fullmatch(name))]
         different = [name for name in names if _value(file.get(name)) != _value(running.get(name))]
-        for name in different[:_MOST_SETTINGS]:
+        for name in different[:_MAX_SETTINGS]:
             sources = [rows[name].source for rows in (file, running) if name in rows]
             words: Words = {"written": _value(file.get(name)), "running": _value(running.get(name))}
             yield Violation("differs", sources, node=node, setting=name, **words)

@@ -60,7 +60,7 @@ _STORAGE = ("Filesystem", "LVM", "LVM-activate", "drbd", "Raid1", "mdraid", "ZFS
 _ADDRESSES = ("IPaddr2", "IPaddr", "IPv6addr")
 # ocf-shellfuncs reads these for every agent.
 _READ_BY_LIBRARY = ("trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL")
-_MOST_NAMED = 4
+_MAX_NAMED = 4
 
 
 def _monitors_of(resource: ConfiguredResource) -> list[ConfiguredOperation]:
@@ -141,7 +141,7 @@ def _short_timeouts(incident: Incident) -> Verdicts:
                 resource=resource.id,
                 seconds=seconds(operation.timeout_ms or 0),
             )
-            for resource, operation in short[:_MOST_NAMED]
+            for resource, operation in short[:_MAX_NAMED]
         )
         yield Violation(
             "short", [operation.source for _, operation in short[:3]], resource=short[0][0].id, told=descriptions
@@ -347,7 +347,10 @@ def _can_reach_threshold(incident: Incident, resource: ConfiguredResource) -> bo
 def _on_fail_block(incident: Incident) -> Verdicts:
     operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
     if blocks := [(resource, operation) for resource, operation in operations if operation.on_fail == "block"]:
-        named = (Phrase("{operation} of {resource}", operation=row.name, resource=each.id) for each, row in blocks[:3])
+        named = (
+            Phrase("{operation} of {resource}", operation=row.name, resource=resource.id)
+            for resource, row in blocks[:3]
+        )
         yield Violation(
             "block", [row.source for _, row in blocks[:3]], resource=blocks[0][0].id, operation=alternatives(named)
         )

@@ -14,7 +14,7 @@ from ha_report.translation import Phrase
 
 # Each is a module of this package and a file of texts.  A module is imported when one of its checks runs.
 SUBJECTS = ("failover", "spares", "machines", "fencing", "sbd", "corosync", "resources", "storage", "measurements")
-_MOST_LINES = 8  # lines of evidence for each result
+_MAX_LINES = 8  # lines of evidence for each result
 
 
 @cache
@@ -68,7 +68,7 @@ def fault_result(incident: Incident, subject: str, check: str, fault: Violation)
         node=fault.node,
         sentence=sentence,
         why=Phrase(text.why, **words),
-        proof=quotes(incident, fault.sources)[:_MOST_LINES],
+        proof=quotes(incident, fault.sources)[:_MAX_LINES],
         fix=for_this_cluster(incident, [*introduction, *fault.steps]),
         verify=for_this_cluster(incident, fault.verify),
     )

@@ -86,7 +86,10 @@ def rival_obstacle_edges(claims: Claims) -> Iterator[Edge]:
     """Yield an edge to each warning that resources may be blocked, if errors already prove that for all of them."""
     held_back = {number: finding for number, finding in claims.items() if finding.claim.topic == Topic.HELD_BACK}
     errors = {
-        name: number for number, each in held_back.items() if each.severity == "error" for name in each.claim.resources
+        name: number
+        for number, finding in held_back.items()
+        if finding.severity == "error"
+        for name in finding.claim.resources
     }
     for target, finding in held_back.items():
         names = finding.claim.resources
@@ -134,7 +137,7 @@ def preceding_monitor_edges(incident: Incident, claims: Claims) -> Iterator[Edge
         ):
             monitors[first.resource, first.node].append(number)
     for source, failure_numbers in explained.items():
-        if {all_failures[each].operation for each in failure_numbers} in ({"start"}, {"stop"}):
+        if {all_failures[number].operation for number in failure_numbers} in ({"start"}, {"stop"}):
             earlier = monitors[all_failures[min(failure_numbers)].resource, claims[source].node]
             for target in earlier:
                 if len(explained[target] - failure_numbers) == 1 and _precedes_with_same_cause(
@@ -146,7 +149,7 @@ def preceding_monitor_edges(incident: Incident, claims: Claims) -> Iterator[Edge
 
 
 def _precedes_with_same_cause(incident: Incident, monitor: Finding, later: Finding) -> bool:
-    is_inherited = any(each.is_chosen and each.basis == Basis.EARLIER.value for each in later.claim.tested)
+    is_inherited = any(tested.is_chosen and tested.basis == Basis.EARLIER.value for tested in later.claim.tested)
     is_same = _cause_of(incident, monitor) is not None and _cause_of(incident, monitor) == _cause_of(incident, later)
     return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
 

@@ -73,7 +73,9 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
         for number, chapter in enumerate(reversed(chapters(incident, claims.values())))
         for finding in chapter.findings
     }
-    latest = max((each.time for each in claims.values() if each.time and each.severity == "error"), default=None)
+    latest = max(
+        (finding.time for finding in claims.values() if finding.time and finding.severity == "error"), default=None
+    )
     restarted = _likely_restarted(incident)
     held_back = {
         name
@@ -90,7 +92,7 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
         if (
             finding.resource
             and failure_numbers
-            and all(is_cleaned_up(incident, all_failures[each]) for each in failure_numbers)
+            and all(is_cleaned_up(incident, all_failures[index]) for index in failure_numbers)
         ):
             outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
         is_old = is_outdated(incident, finding) or _is_stale_monitor_failure(incident, finding, latest)
@@ -200,7 +202,9 @@ def _is_failed_fencing(incident: Incident, finding: Finding) -> bool:
 def _failed_starts(incident: Incident) -> set[str]:
     """Return the resources that a failed start keeps down, with those that wait for them."""
     names = {
-        each.resource for each in failures(incident) if each.operation == "start" and not is_cleaned_up(incident, each)
+        failure.resource
+        for failure in failures(incident)
+        if failure.operation == "start" and not is_cleaned_up(incident, failure)
     }
     return names | {waiting.dependent for name in names for waiting in waiting_for(incident, name)}
 
@@ -216,7 +220,7 @@ def _is_stale_monitor_failure(incident: Incident, finding: Finding, latest: date
         return False
     name = base_name(finding.resource)
     is_shown = name in _shown_resources(incident)
-    return not is_shown and all(each.operation == "monitor" for each in failures_of_resource(incident, name))
+    return not is_shown and all(failure.operation == "monitor" for failure in failures_of_resource(incident, name))
 
 
 @per_incident

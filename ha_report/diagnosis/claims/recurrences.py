@@ -31,7 +31,7 @@ def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -
     """
     all_failures = failures(incident)
     failed = {
-        number: [all_failures[each] for each in sorted(failure_numbers)] if finding.resource and finding.time else []
+        number: [all_failures[index] for index in sorted(failure_numbers)] if finding.resource and finding.time else []
         for (number, finding), failure_numbers in zip(
             claims.items(), failures_of_each(incident, claims.values()), strict=True
         )
@@ -89,17 +89,19 @@ def _fault_key(incident: Incident, finding: Finding, failed: Sequence[Failure], 
 
 def _merged(latest: Finding, earlier: Sequence[Finding]) -> Finding:
     """Add the facts of the earlier claims to the latest, so that its impact shows how often the fault occurred."""
-    facts = tuple(dict.fromkeys(fact for each in (latest, *earlier) for fact in each.claim.facts))
-    nodes = [each.node for each in reversed(earlier) if each.node and each.node != latest.node and not facts]
+    facts = tuple(dict.fromkeys(fact for finding in (latest, *earlier) for fact in finding.claim.facts))
+    nodes = [
+        finding.node for finding in reversed(earlier) if finding.node and finding.node != latest.node and not facts
+    ]
     if nodes:
         note = Phrase("The same was reported on {nodes}, so the steps apply there too.", nodes=listed(nodes))
     elif not facts:
         note = Phrase("It happened {count} times.", count=len(earlier) + 1)
-    elif any(tested.basis == Basis.COMPARED.value for each in earlier for tested in each.claim.tested):
+    elif any(tested.basis == Basis.COMPARED.value for finding in earlier for tested in finding.claim.tested):
         note = Phrase("The first and the latest were investigated; the others have the same result and messages.")
     else:
         note = Phrase("")
-    proof = tuple(line for each in (earlier if nodes else earlier[:1]) for line in each.evidence[:1])
+    proof = tuple(line for finding in (earlier if nodes else earlier[:1]) for line in finding.evidence[:1])
     return latest._replace(
         parts=(*latest.parts, Part(Aspect.CAUSE, note)),
         evidence=(*latest.evidence, *proof),

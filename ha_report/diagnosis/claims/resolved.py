@@ -27,7 +27,9 @@ def with_recovery_time(incident: Incident, finding: Finding) -> Finding:
     if finding.claim.topic != Topic.MESSAGE or finding.claim.over_us:
         return finding
     problems = (
-        each for each in daemon_problems(incident) if (each.symptom.id, each.node) == (finding.symptom, finding.node)
+        problem
+        for problem in daemon_problems(incident)
+        if (problem.symptom.id, problem.node) == (finding.symptom, finding.node)
     )
     ends = [_recovery_us(incident, problem) or 0 for problem in problems]
     return finding._replace(claim=finding.claim._replace(over_us=max(ends))) if ends and all(ends) else finding

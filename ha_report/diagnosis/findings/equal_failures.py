@@ -30,7 +30,9 @@ def first_and_latest(incident: Incident) -> dict[Failure, tuple[Failure, Failure
 
 def cause_key(finding: Finding) -> tuple[str | None, ...]:
     """Return a key that is equal for findings about failures with the same cause."""
-    rule_clauses = (each.clause for each in finding.claim.tested if each.is_chosen and each.basis == Basis.RULE.value)
+    rule_clauses = (
+        tested.clause for tested in finding.claim.tested if tested.is_chosen and tested.basis == Basis.RULE.value
+    )
     quotation = next((part.words for part in finding.parts if part.words), "")
     return (
         finding.symptom,

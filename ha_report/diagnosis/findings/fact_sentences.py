@@ -28,13 +28,16 @@ def with_reason(title: Phrase, cause: str | None) -> Phrase:
 def fact_parts(incident: Incident, facts: Iterable[Fact | None], aspect: Aspect = Aspect.CAUSE) -> list[Part]:
     """Return a part for each fact, which says in the past tense that it began or happened."""
     statements = (began(incident, [fact]) for fact in facts if fact)
-    return [Part(aspect, each.sentence, quotes(incident, each.sources), facts=each.facts) for each in statements]
+    return [
+        Part(aspect, statement.sentence, quotes(incident, statement.sources), facts=statement.facts)
+        for statement in statements
+    ]
 
 
 def end_parts(facts: Iterable[Fact]) -> list[Part]:
     """Return an impact statement for each fact that has ended."""
     statements = filter(None, (ended([fact]) for fact in facts))
-    return [Part(Aspect.IMPACT, each.sentence, facts=each.facts) for each in statements]
+    return [Part(Aspect.IMPACT, statement.sentence, facts=statement.facts) for statement in statements]
 
 
 def ids_of(*facts: Fact | None) -> tuple[str, ...]:

@@ -35,8 +35,10 @@ def with_impact(incident: Incident, finding: Finding) -> Finding:
         return finding
     causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts]
     parts = (
-        Part(Aspect.IMPACT, each.sentence, quotes(incident, each.sources[:_MAX_QUOTED]), facts=each.facts)
-        for each in _statements(incident, causes)
+        Part(
+            Aspect.IMPACT, statement.sentence, quotes(incident, statement.sources[:_MAX_QUOTED]), facts=statement.facts
+        )
+        for statement in _statements(incident, causes)
     )
     known = {part.sentence for part in finding.parts}
     return finding._replace(parts=(*finding.parts, *(part for part in parts if part.sentence not in known)))
@@ -69,7 +71,7 @@ def _in_order_of_time(incident: Incident, begun: Iterable[Fact], over: Iterable[
         *((told_time(group[0]).time_us, began(incident, group, clock)) for group in alike(begun)),
         *((group[0].end.time_us, ended(group, clock)) for group in alike(over, by_end=True) if group[0].end),
     ]
-    timed.sort(key=lambda each: each[0] or END_OF_TIME)
+    timed.sort(key=lambda pair: pair[0] or END_OF_TIME)
     yield from (statement for _, statement in timed if statement)
 
 

@@ -54,7 +54,7 @@ def workaround(incident: Incident, failure: Failure, faulty_nodes: Collection[st
     standby = [node.name for node in usable if (node.state or "").lower().startswith("standby")]
     blocking = obstacles(incident).get(failure.resource)
     reasons = why_no_failover(blocking) if blocking else ()
-    bans = [each for each in reasons if each.kind == "left-by-move" and each.node not in faulty_nodes]
+    bans = [reason for reason in reasons if reason.kind == "left-by-move" and reason.node not in faulty_nodes]
     return tuple(end_of_standby(incident, failure, standby)) or tuple(end_of_ban(incident, failure, bans))
 
 

@@ -27,7 +27,7 @@ _DEFAULT_NAMES = {
     "HealthIOWait": "#health-iowait",
     "HealthSMART": "#health-smart",
 }
-_MOST_TARGETS = 3
+_MAX_TARGETS = 3
 
 
 @per_incident
@@ -71,7 +71,7 @@ def _ping_reason(incident: Incident, setter: ConfiguredResource, value: str | No
     if blocks := tuple(blocked_pings(incident, reason.node, hosts)):
         return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(), because=blocks)
     step = Phrase("Bring the ping target back, or correct the host_list of {resource}. Test it on each node:", **words)
-    pings = (networking.REACHABLE.given(ip=host) for host in hosts[:_MOST_TARGETS] or ["ADDRESS"])
+    pings = (networking.REACHABLE.given(ip=host) for host in hosts[:_MAX_TARGETS] or ["ADDRESS"])
     return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(step, *pings))
 
 
@@ -98,8 +98,8 @@ def _disk_reason(incident: Incident, setter: ConfiguredResource, reason: Reason)
 
 
 def _fullest(incident: Incident, node: str | None, mounts: list[str]) -> Iterator[Reason]:
-    file_systems = (each for name, facts in machine_facts(incident) if name == node for each in facts.file_systems)
-    watched = [each for each in file_systems if each.mount in mounts and not each.of_inodes]
-    for disk in sorted(watched, key=lambda each: each.used_percent)[-1:]:
+    file_systems = (disk for name, facts in machine_facts(incident) if name == node for disk in facts.file_systems)
+    watched = [disk for disk in file_systems if disk.mount in mounts and not disk.of_inodes]
+    for disk in sorted(watched, key=lambda disk: disk.used_percent)[-1:]:
         text = Phrase("{mount} is {percent}% full on {node}", mount=disk.mount, percent=disk.used_percent, node=node)
         yield Reason("disk-use", text, disk.source.line, node=node, file=disk.source.file)

@@ -30,7 +30,7 @@ _MEASURED = ("no-connectivity", "disk-space", "set-by-agent")
 def last_change(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the latest change to what a reason names, if the files have one."""
     facts = change_facts(incident)
-    if change := next((each for each in reversed(facts) if _concerns(incident, each, reason)), None):
+    if change := next((candidate for candidate in reversed(facts) if _concerns(incident, candidate, reason)), None):
         file, line = next(iter(change.sources), (None, None))
         yield Reason(CHANGE, began(incident, [facts[change]]).text, line, file=file)
 

@@ -13,7 +13,7 @@ _MERGEABLE_KINDS = (
     "health", "no-connectivity", "not-measured", "disk-space", "disk-use", "missing-vote", "fail-count",
     "firewall", "capacity", "capacity-taken",
 )  # fmt: skip
-_MOST_NODES = 4
+_MAX_NODES = 4
 
 
 def merge_across_nodes(reasons: Iterable[Reason]) -> list[Reason]:
@@ -30,13 +30,13 @@ def merge_across_nodes(reasons: Iterable[Reason]) -> list[Reason]:
 
 def root_clauses(reasons: Iterable[Reason]) -> list[str]:
     """Return the clauses of the reasons' deepest causes, for a title. Reasons without a clause are skipped."""
-    deepest = (link for reason in reasons for link in [each for each in links_of(reason) if each.clause][-1:])
+    deepest = (link for reason in reasons for link in [cause for cause in links_of(reason) if cause.clause][-1:])
     groups = grouped(deepest, lambda link: _replace_node(link.clause or "", link.node, "NODE"))
     return [_with_node_list(group[0].clause or "", group) for group in groups.values()]
 
 
 def _with_node_list(text: str, group: list[Reason]) -> str:
-    return _replace_node(text, group[0].node, listed((reason.node or "" for reason in group), _MOST_NODES))
+    return _replace_node(text, group[0].node, listed((reason.node or "" for reason in group), _MAX_NODES))
 
 
 def _replace_node(text: str, node: str | None, replacement: str) -> str:

@@ -21,9 +21,9 @@ from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.pasted import not_listed, shown_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
 
-_MOST_RESOURCES = 100  # limits the cost: explaining one resource visits all others
+_MAX_RESOURCES = 100  # limits the cost: explaining one resource visits all others
 _PROMOTION_BLOCKERS = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")
-_MOST_LINKS = 6  # links of a chain that one finding shows
+_MAX_LINKS = 6  # links of a chain that one finding shows
 MOST_REASONS = 4  # in one finding
 BANS = ("left-by-move", "location", "fail-count")
 _STATED = (*BANS, "health")  # the files state these; the others follow from the scheduler's calculation
@@ -44,7 +44,7 @@ class Obstacles(NamedTuple):
     def parts(self, incident: Incident, title: str) -> tuple[Part, ...]:
         """Return a part with evidence for each reason that is not already in the title."""
         chain = merge_across_nodes((*self.links, *(link for root in self.roots for link in links_of(root))))
-        causes = [link for link in chain if link.kind != CHANGE and link.text not in title][:_MOST_LINKS]
+        causes = [link for link in chain if link.kind != CHANGE and link.text not in title][:_MAX_LINKS]
         changes = [link for link in chain if link.kind == CHANGE][:MOST_REASONS]
         return tuple(
             Part(aspect, link.text + ".", quotes(incident, self.sources([link])), is_trigger=link.kind == CHANGE)
@@ -81,7 +81,7 @@ def unintended_outages(incident: Incident) -> frozenset[str]:
 def outage_chains(incident: Incident) -> dict[str, list[Reason]]:
     """Map each resource with an outage to all its reasons and their causes in the newest CIB."""
     found = {}
-    for name in sorted(unintended_outages(incident))[:_MOST_RESOURCES]:
+    for name in sorted(unintended_outages(incident))[:_MAX_RESOURCES]:
         main_reasons = (reason for answer in latest_answers(incident, name) for reason in answer.reasons[:1])
         found[name] = [link for reason in main_reasons for link in links_of(with_origins(incident, reason))]
     return found
@@ -92,7 +92,7 @@ def obstacles(incident: Incident) -> dict[str, Obstacles]:
     """Return the stopped resources that the cluster may start on no node, with the reasons."""
     stopped = [name for name in stopped_everywhere(incident) if is_down_now(incident, name) is not False]
     found = {}
-    for name in [*stopped, *not_listed(incident)][:_MOST_RESOURCES]:
+    for name in [*stopped, *not_listed(incident)][:_MAX_RESOURCES]:
         answers = latest_answers(incident, name)
         if answers and all(answer.verdict == NodeVerdict.MAY_NOT_RUN and answer.reasons for answer in answers):
             found[name] = _obstacles_from(incident, answers)

@@ -56,7 +56,7 @@ def _why_stopped(incident: Incident, name: str, node: str | None = None) -> list
     main_reasons = (reason for answer in answers for reason in answer.reasons[:1])
     return list(
         dict.fromkeys(
-            each for each in main_reasons if each.kind not in ("remote-node", "remote-offline", "guest-offline")
+            reason for reason in main_reasons if reason.kind not in ("remote-node", "remote-offline", "guest-offline")
         )
     )
 
@@ -140,7 +140,7 @@ def daemon_reports(incident: Incident, program: str, since_us: int) -> Iterator[
     """Yield the problems that a daemon has reported since `since_us`: errors first, and newest first."""
     problems = (problem for problem in daemon_problems(incident) if program in problem.symptom.programs)
     recent = (problem for problem in problems if time_or_end(problem.events[-1]) >= since_us)
-    for problem in sorted(recent, key=lambda each: (each.severity != "error", -(each.last_us or 0))):
+    for problem in sorted(recent, key=lambda problem: (problem.severity != "error", -(problem.last_us or 0))):
         yield _report(incident, problem)
 
 
@@ -155,7 +155,7 @@ def missing_votes(incident: Incident) -> Iterator[Reason]:
     for node in known_nodes(incident):
         if is_node_up(incident, node) is not True and node not in remote_nodes(incident):
             yield Reason("missing-vote", Phrase("There is no vote from {node}", node=node), node=node)
-    for facts in [each for each in stack_facts(incident) if each.quorate is False and each.device_votes == 0][-1:]:
+    for facts in [stack for stack in stack_facts(incident) if stack.quorate is False and stack.device_votes == 0][-1:]:
         (file, line), causes = facts.sources["device_votes"], tuple(why_no_device_vote(incident))
         check = (
             Phrase("Check on each node whether the device is connected, and if not, why:"),
@@ -176,13 +176,15 @@ def _capacity_users(incident: Incident, reason: Reason) -> Iterator[Reason]:
     state, name = latest(incident), reason.name or ""
     resources = [part for top in state.placement.cluster.resources for part in top.walk()] if state else []
     placed = (
-        each for each in resources if not each.children and each.assigned_to and each.assigned_to.name == reason.node
+        resource
+        for resource in resources
+        if not resource.children and resource.assigned_to and resource.assigned_to.name == reason.node
     )
-    user = max(placed, key=lambda each: each.utilization.get(name, 0), default=None)
+    user = max(placed, key=lambda resource: resource.utilization.get(name, 0), default=None)
     if user is None or not user.utilization.get(name):
         return
     words = {"resource": configured_id(user), "amount": str(user.utilization[name]), "name": name, "node": reason.node}
-    if any(configured_id(each) == reason.resource and each.priority < user.priority for each in resources):
+    if any(configured_id(resource) == reason.resource and resource.priority < user.priority for resource in resources):
         text = Phrase("{resource} has a higher priority, and takes {amount} of {name} on {node}", **words)
     else:
         text = Phrase("{resource} takes {amount} of {name} on {node}", **words)

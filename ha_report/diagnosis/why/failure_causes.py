@@ -31,7 +31,7 @@ def with_failure_causes(
 
 
 def _cause(incident: Incident, reason: Reason, until_us: int | None) -> str | None:
-    """Return the title of the finding on the failure behind a reason, or else what the agent reported."""
+    """Return the title of the finding about the failure behind a reason, or else what the agent reported."""
     matching = [
         (failure.time_us or 0, number)
         for number, failure in enumerate(failures(incident))

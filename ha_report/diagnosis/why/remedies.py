@@ -141,7 +141,7 @@ def _opt_in(incident: Incident, _reason: Reason) -> Iterable[str]:
 
 
 def _shutdown_lock(incident: Incident, reason: Reason) -> Iterable[str]:
-    """Yield how to end a shutdown lock (Pacemaker Explained, "shutdown-lock")."""
+    """Yield the steps to end a shutdown lock (Pacemaker Explained, "shutdown-lock")."""
     yield Phrase(
         "If {node} will not be back soon, release the lock. The cluster then uses another node:", node=_node(reason)
     )

@@ -1,1 +1,1 @@
-"""Rules on IP addresses that do not start or cannot be reached."""
+"""Rules about IP addresses that do not start or cannot be reached."""

@@ -115,7 +115,11 @@ def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
     faults = [attempt.fault for attempt in attempts if attempt.fault]
     remedy = (*(_fixes(faults) or [give_interface(nodes, segment)]), *cleanup_steps(incident, failures))
     if first.kind == "interface-down":
-        down = (Phrase("{names} of {node}", names=each.fault.thing, node=each.node) for each in attempts if each.fault)
+        down = (
+            Phrase("{names} of {node}", names=attempt.fault.thing, node=attempt.node)
+            for attempt in attempts
+            if attempt.fault
+        )
         problem = Phrase("{interfaces} in {segment} is down", interfaces=listed(down), segment=segment)
     else:
         count = len({failure.node for failure in failures})

@@ -138,7 +138,7 @@ def _compare_with_network(
         return
     if assigned := network.holds(address):
         interface = next(
-            (each for each in network.interfaces if bare_name(each.name) == bare_name(assigned.interface)), None
+            (nic for nic in network.interfaces if bare_name(nic.name) == bare_name(assigned.interface)), None
         )
         if interface and (interface.up is False or interface.carrier is False):
             yield _unreachable(incident, snapshot, node, resource, assigned, interface)

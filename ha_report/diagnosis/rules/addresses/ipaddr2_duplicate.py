@@ -155,7 +155,7 @@ def _verify(address: str) -> tuple[str, ...]:
 
 
 def _will_fail(incident: Incident, address: str, resources: list[ConfiguredResource]) -> Finding:
-    """Return the finding on a shared address without a failure; it is an error if two nodes have the address now."""
+    """Return the finding about a shared address without a failure; it is an error if two nodes have the address now."""
     holders = _holders(incident, address)
     twice, nodes = _is_up_twice(incident, holders), listed(network.node for network, _ in holders)
     held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=nodes)

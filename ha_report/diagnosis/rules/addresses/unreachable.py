@@ -99,13 +99,13 @@ def address_outside_network(incident: Incident) -> Iterator[Finding]:
             if assigned is None or assigned.prefix is None or assigned.prefix >= _SINGLE_HOST[assigned.family]:
                 continue
             static_addresses = [
-                each
-                for each in network.addresses
-                if each.family == assigned.family and ip_of(each.address) not in cluster_addresses
+                other
+                for other in network.addresses
+                if other.family == assigned.family and ip_of(other.address) not in cluster_addresses
             ]
             nic = bare_name(assigned.interface)
             same_interface = [
-                each for each in static_addresses if bare_name(each.interface) == nic and each.scope != "link"
+                other for other in static_addresses if bare_name(other.interface) == nic and other.scope != "link"
             ]
             if same_interface and not any(_is_in_network_of(address, other) for other in static_addresses):
                 yield _outside_network_finding(incident, resource.id, network.node, assigned, same_interface)

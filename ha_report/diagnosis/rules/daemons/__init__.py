@@ -1,1 +1,1 @@
-"""Rules on the cluster's own daemons."""
+"""Rules about the cluster's own daemons."""

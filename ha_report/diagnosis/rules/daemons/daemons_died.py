@@ -41,7 +41,7 @@ _BROKEN_CONNECTION = lazy_compile(
     r"IPC|Could not connect to|[Cc]onnection to .*(?:failed|closed|lost|terminated)|[Dd]isconnected"
 )
 _NUMBER = lazy_compile(r"(?:0x)?[0-9a-f]*\d[0-9a-f]*")
-_MOST_QUOTED = 8
+_MAX_QUOTED = 8
 _DAEMONS = (*PACEMAKER, "corosync", "heartbeat", "sbd", "dlm_controld")
 _COMMAND = lazy_compile(
     rf"(?:\s|/)(?P<daemon>{'|'.join(map(re.escape, sorted(_DAEMONS, key=len, reverse=True)))})(?=[\s:]|$)"
@@ -64,8 +64,15 @@ def daemon_died(incident: Incident) -> Iterator[Finding]:
 
 def _exited_with_known_error(incident: Incident, daemon: str, exits: list[Event]) -> bool:
     """Say whether a daemon only exited by itself, each time with an error that daemon-error explains."""
-    reports = [event for each in daemon_problems(incident) if each.symptom.down == DAEMON_DOWN for event in each.events]
-    reported_at = {(each.writer, each.time_us // SECOND) for each in reports if each.program == daemon and each.time_us}
+    reports = [
+        event
+        for problem in daemon_problems(incident)
+        if problem.symptom.down == DAEMON_DOWN
+        for event in problem.events
+    ]
+    reported_at = {
+        (event.writer, event.time_us // SECOND) for event in reports if event.program == daemon and event.time_us
+    }
     return all(
         end.kind == "daemon-respawned" and (end.writer, (end.time_us or 0) // SECOND) in reported_at for end in exits
     )
@@ -75,10 +82,12 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
     first = events[0]
     # `events` holds one line per second, but a daemon that fails immediately is restarted many times a second.
     restarts = Counter(
-        each.file for each in events_of(incident, first.kind) if (each.writer, each.value) == (node, first.value)
+        event.file for event in events_of(incident, first.kind) if (event.writer, event.value) == (node, first.value)
     )
     count = (
-        max(len(events), *restarts.values()) if {each.kind for each in events} == {"daemon-respawned"} else len(events)
+        max(len(events), *restarts.values())
+        if {event.kind for event in events} == {"daemon-respawned"}
+        else len(events)
     )
     signal = Phrase(" with signal {reason}", reason=first.reason) if (first.reason or "").isdigit() else ""
     related_events = [event for event in distinct_events(events_of(incident, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
@@ -161,7 +170,7 @@ def _broken_connections(incident: Incident, death: Event) -> list[Event]:
     """Return the messages of the node's other daemons about broken connections at that time, each once."""
     nearby = logged_during(incident, death.writer, outage_of_daemon(death), "unexplained")
     lines = {_NUMBER.sub("", event.text): event for event in reversed(nearby) if _BROKEN_CONNECTION.search(event.text)}
-    return [*lines.values()][:_MOST_QUOTED]
+    return [*lines.values()][:_MAX_QUOTED]
 
 
 def _not_executed(incident: Incident, daemon: str, death: Event) -> list[Failure]:

@@ -51,7 +51,7 @@ def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
 
 
 def _frozen_daemons(incident: Incident) -> Iterator[Finding]:
-    """Yield the daemons that a list of processes shows in the state T (ps(1))."""
+    """Report the daemons that a list of processes shows in the state T (ps(1))."""
     for node, facts in machine_facts(incident):
         for process in facts.processes:
             if process.is_stopped and process.name in CLUSTER_DAEMONS:

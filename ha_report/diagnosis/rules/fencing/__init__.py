@@ -1,1 +1,1 @@
-"""Rules on fencing that failed, was missing, or left a node running."""
+"""Rules about fencing that failed, was missing, or left a node running."""

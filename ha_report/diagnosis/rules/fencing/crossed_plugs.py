@@ -35,7 +35,7 @@ def _misdirected_fencings(incident: Incident, device: str, plugs: dict[str, str]
     """Yield each successful fencing after which a different node was lost, together with that loss."""
     writers = dict.fromkeys(event.writer for event in events_of(incident, *_RESULTS)) if plugs else {}
     for victim, episode in episodes(incident).items() if writers else ():
-        results = (each for node in writers for each in logged_during(incident, node, reset_span(episode), *_RESULTS))
+        results = (event for node in writers for event in logged_during(incident, node, reset_span(episode), *_RESULTS))
         successes = [result for result in results if worked(result) or (result.rc == 0 and result.value == device)]
         if victim.kind == "shutdown" or any(result.node == victim.node for result in successes):
             continue

@@ -47,7 +47,9 @@ class DeviceAttempt(NamedTuple):
     @property
     def failed_before(self) -> Failure | None:
         """The first failure of the device before the fencing."""
-        return next((each for each in self.failures if (each.time_us or END_OF_TIME) < self.fencing.begin_us), None)
+        return next(
+            (failure for failure in self.failures if (failure.time_us or END_OF_TIME) < self.fencing.begin_us), None
+        )
 
 
 def device_attempts(incident: Incident, fencing: Fencing) -> list[DeviceAttempt]:
@@ -56,7 +58,12 @@ def device_attempts(incident: Incident, fencing: Fencing) -> list[DeviceAttempt]
     only_broken = device_failures[0].resource if len({failure.resource for failure in device_failures}) == 1 else None
     devices = fencing.devices or [device_for(incident, fencing.node) or only_broken]
     return [
-        _attempt(incident, fencing, device, tuple(each for each in device_failures if device in (None, each.resource)))
+        _attempt(
+            incident,
+            fencing,
+            device,
+            tuple(failure for failure in device_failures if device in (None, failure.resource)),
+        )
         for device in devices
     ]
 
@@ -73,7 +80,7 @@ def _attempt(
     writer = next((event.writer for event in (*lines, *answers) if event.writer), fencing.fenced_by)
     reasons = [
         *(failure.reason for failure in device_failures),
-        *(each.reason for each in fencing.results if fencing.only_listed),
+        *(result.reason for result in fencing.results if fencing.only_listed),
     ]
     trouble = from_failures.trouble_of_fencing(incident, lines, device, writer, fencing.node, reasons)
     if not (has_device_error(incident, trouble) or device_failures or timed_out):
@@ -90,13 +97,15 @@ def _device_of_line(incident: Incident, fencing: Fencing, line: Event) -> str | 
     if len(named) == 1:
         return named[0]
     answers = [
-        each for each in fencing.device_lines if each.value in (named or fencing.devices) and each.writer == line.writer
+        result
+        for result in fencing.device_lines
+        if result.value in (named or fencing.devices) and result.writer == line.writer
     ]
-    same_process = (each for each in answers if line.pid and f"[{line.pid}]" in each.text)
+    same_process = (result for result in answers if line.pid and f"[{line.pid}]" in result.text)
     later = (
-        each
-        for each in answers
-        if (each.line > line.line if each.file == line.file else time_or_end(each) >= time_or_end(line))
+        result
+        for result in answers
+        if (result.line > line.line if result.file == line.file else time_or_end(result) >= time_or_end(line))
     )
     answer = next(same_process, None) or next(later, None)
     return answer.value if answer else None
@@ -107,9 +116,9 @@ def give_up_events(incident: Incident, fencing: Fencing) -> list[Event]:
     failed = failure_of_fencing(incident, fencing)
     writers = dict.fromkeys(result.writer for result in fencing.results)
     events = (
-        each
+        event
         for node in writers
-        for each in logged_during(incident, node, failed.span if failed else None, "fencing-given-up")
+        for event in logged_during(incident, node, failed.span if failed else None, "fencing-given-up")
     )
     return [event for event in events if event.node == fencing.node]
 

@@ -96,7 +96,7 @@ def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Findi
 
 def _may_be_broken(incident: Incident, failures: list[Failure]) -> bool:
     """Say whether a device may still be broken: it has neither restarted where it failed, nor fenced a node since."""
-    last_us = max(microseconds(time) if (time := each.operations[-1].time) else END_OF_TIME for each in failures)
+    last_us = max(microseconds(time) if (time := failure.operations[-1].time) else END_OF_TIME for failure in failures)
     later = during(incident, (last_us, END_OF_TIME), FactKind.DEVICE_TRIED)
     has_fenced = any(tried.detail == failures[0].resource and tried.how == "succeeded" for tried in later)
     return not has_fenced and any(from_failures.trouble_of_failure(incident, failure).lasts for failure in failures)
@@ -110,7 +110,7 @@ _SBD_DISK_UNRESPONSIVE = Phrase(
 
 
 def _sbd_disk_steps(incident: Incident, failure: Failure) -> Iterator[str]:
-    """Yield how to find the disk of SBD that does not answer."""
+    """Yield the steps to find the disk of SBD that does not answer."""
     yield Phrase("Check on {node} whether each SBD disk responds immediately:", node=failure.node or Phrase("the node"))
     parameters = parameters_of(incident, failure.resource) or {}
     yield from of_devices.SBD_SLOTS.for_each_disk({"devices": "DEVICES", **parameters})
@@ -226,7 +226,7 @@ def _device_of(incident: Incident, program: str | None) -> str | None:
 
 
 def not_unfenced(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
+    """Report the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
     for event in distinct_events(events_of(incident, "unfencing-failed")):
         reports = (line for line in statements_before(incident, event) if line.writer in (event.node, None))
         yield _unfencing_finding(incident, event, from_failures.trouble_of_fencing(incident, reports, None, event.node))

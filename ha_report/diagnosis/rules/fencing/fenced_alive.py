@@ -42,7 +42,7 @@ _FENCING_ACTIVITY = (
 )
 
 
-@rule("fenced-alive", until_node_returns=True, repeats=True)
+@rule("fenced-alive", until_node_returns=True, repeats=True, follows_fencing=True)
 def fenced_alive(incident: Incident) -> Iterator[Finding]:
     """Say that a node was notified of its own fencing while it was running, and that its cluster has been stopped since.
 
@@ -75,7 +75,7 @@ def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
 
 
 def _end_standby(incident: Incident, node: str) -> Iterator[str]:
-    if any(each.name == node and "standby" in (each.state or "").lower() for each in incident.nodes):
+    if any(member.name == node and "standby" in (member.state or "").lower() for member in incident.nodes):
         yield Phrase("Take {node} out of standby when it is ready:", node=node)
         yield from node_command(incident, "unstandby", node)
 
@@ -103,7 +103,7 @@ def _last_activity(incident: Incident, event: Event) -> Event | None:
     """Return the node's last log line about its own fencing, unless its cluster restarted before the notification."""
     node_events = logged_during(incident, event.writer, (0, event.time_us or 0), "stack-started", *_FENCING_ACTIVITY)
     last = next(
-        (each for each in reversed(node_events) if each.kind == "stack-started" or each.node == event.writer), None
+        (line for line in reversed(node_events) if line.kind == "stack-started" or line.node == event.writer), None
     )
     return last if event.writer and last and last.kind in _FENCING_ACTIVITY else None
 
@@ -193,7 +193,7 @@ def _remedy(incident: Incident, node: str, storage: str | None) -> Iterator[str]
 
 
 def _prevention_steps(incident: Incident) -> Iterator[str]:
-    """Yield how to avoid a repeat, for each way in which the device may work."""
+    """Yield the steps to avoid a repeat, for each way in which the device may work."""
     yield Phrase("Check when the node last booted:")
     yield system.UPTIME
     yield Phrase(

@@ -23,7 +23,7 @@ _NOT_FOUND = "127"
 
 
 def steps_in_pacemaker(incident: Incident) -> tuple[str, ...]:
-    """Return how to find out why Pacemaker did not fence a node for cman."""
+    """Return the steps to find out why Pacemaker did not fence a node for cman."""
     return (
         Phrase(
             "fence_pcmk only passes the request on to Pacemaker, so there is nothing to repair in it. Check whether"
@@ -57,7 +57,7 @@ def why_broken(event: Event) -> Phrase:
 
 
 def repair_handler() -> Iterator[str]:
-    """Yield how to repair the handler."""
+    """Yield the steps to repair the handler."""
     yield Phrase("Check the path and permissions of the fence-peer script in the DRBD configuration:")
     yield storage.DRBD_CONFIGURATION.given()
 

@@ -78,7 +78,9 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
     """
     covered: set[int] = set()
     failed_fencings = [
-        each for each in fencings(incident) if _failure(incident, each) and (each.done or not each.no_device)
+        fencing
+        for fencing in fencings(incident)
+        if _failure(incident, fencing) and (fencing.done or not fencing.no_device)
     ]
     unknown_targets = [fencing for fencing in failed_fencings if targets_unknown_node(incident, fencing)]
     yield from (no_such_node(incident, fencing) for fencing in unknown_targets)
@@ -102,7 +104,7 @@ def _is_unresolved(fencing: Fencing) -> bool:
 
 
 def _still_off(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes that were fenced but not switched on again.
+    """Report the nodes that were fenced but not switched on again.
 
     For a reboot, fence agents report that as a success (`fence_action()` of lib/fencing.py), as the node is safely off.
     """
@@ -141,7 +143,7 @@ def _device_failures(incident: Incident, attempts: list[DeviceAttempt]) -> list[
 
 
 def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
-    """Return the finding on a failed fencing: the verdict on each device, and what the node is waiting for."""
+    """Return the finding about a failed fencing: the verdict on each device, and what the node is waiting for."""
     fencing = attempts[0].fencing
     failed = _failure(incident, fencing) or fact_of_fencing(incident, fencing)
     verdicts = [_device_finding(incident, attempt) for attempt in attempts]
@@ -174,7 +176,7 @@ def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
 
 
 def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
-    """Return why one device failed, and how to repair it.  The title is only the clause on the cause."""
+    """Return why one device failed, and how to repair it.  The title is only the clause about the cause."""
     device, trouble, why = attempt.device, attempt.trouble, stated_reason(incident, attempt)
     is_for_tests = not has_device_error(incident, trouble) and test_only_agent_type(incident, device)
     after = tuple(_longer_timeout_steps(incident, attempt))
@@ -206,11 +208,12 @@ def _combine_levels(verdicts: list[Finding]) -> Finding:
     first, devices = verdicts[0], tuple(verdict.resource or "" for verdict in verdicts)
     causes = [
         Phrase("First, {why}.", why=first.title),
-        *(Phrase("Then {why}.", why=each.title) for each in verdicts[1:]),
+        *(Phrase("Then {why}.", why=verdict.title) for verdict in verdicts[1:]),
     ]
     return first._replace(
         confidence=max(
-            (verdict.confidence for verdict in verdicts), key=lambda each: (finding_rank(each), each == CAUSE_UNKNOWN)
+            (verdict.confidence for verdict in verdicts),
+            key=lambda confidence: (finding_rank(confidence), confidence == CAUSE_UNKNOWN),
         ),
         title=Phrase("the devices {devices} failed one after the other", devices=listed(devices)),
         cause=Phrase.joined(causes),

@@ -65,7 +65,7 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _DEFINITION_LINES = 60  # lines to search for a resource's definition
-_MOST_DEVICES = 3  # devices named in one finding
+_MAX_DEVICES = 3  # devices named in one finding
 _LOCK_MANAGERS = ("controld",)
 _DLM_CLIENTS = ("clvmd", "o2cb", "lvmlockd")
 _DLM_WAIT_SYMPTOMS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dlm_controld
@@ -95,7 +95,7 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
         return
     latest = {fencing.node: fencing for fencing in fencings(incident) if fencing.no_device and not fencing.done}
     refused = {node: fencing for node, fencing in latest.items() if end_of_wait(incident, fencing) is None}
-    yield from (_found_no_device(incident, each, proof) for node, each in latest.items() if node not in refused)
+    yield from (_found_no_device(incident, fencing, proof) for node, fencing in latest.items() if node not in refused)
     unclean = [node.name for node in unclean_nodes(incident)]
     waiting = [*refused, *(name for name in unclean if proof is not None and name not in refused)]
     for node in waiting:
@@ -128,7 +128,7 @@ def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence
 
     It is a warning only if the next would fail too.
     """
-    failed, unusable = fact_of_fencing(incident, fencing), _unusable_devices(incident, fencing.node)[:_MOST_DEVICES]
+    failed, unusable = fact_of_fencing(incident, fencing), _unusable_devices(incident, fencing.node)[:_MAX_DEVICES]
     would_fail = proof is not None or bool(unusable)
     corrections = tuple(step for device in unusable for step in device.remedy)
     return Finding(
@@ -157,7 +157,7 @@ def _cannot_fence(
     # A manual fencing of a node that was not lost is a test.
     tested_with = refused.client if refused and departure is None and not is_unclean else None
     shown_us = incident.snapshots[-1].time_us if is_unclean and incident.snapshots else None
-    unusable = _unusable_devices(incident, node)[:_MOST_DEVICES]
+    unusable = _unusable_devices(incident, node)[:_MAX_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
     return Finding(
         confidence=CERTAIN if has_no_devices else CAUSE_UNKNOWN if refused else LIKELY,

@@ -1,1 +1,1 @@
-"""Rules on resources that the cluster does not start although nothing failed."""
+"""Rules about resources that the cluster does not start although nothing failed."""

@@ -187,7 +187,7 @@ def _effect_of(name: str, rows: list[Constraint], *, is_banned: bool) -> str:
 
 
 def banned_by_failures(incident: Incident) -> Iterator[Finding]:
-    """Yield the resources that the scheduler bans from a node for failures that are in no file."""
+    """Report the resources that the scheduler bans from a node for failures that are in no file."""
     failed = {failure.resource for failure in failures(incident)}
     known = failed | {holder.id for name in failed for holder in parents_of(incident, name)}
     seen: set[tuple[str, str]] = set()

@@ -37,14 +37,14 @@ from ha_report.placement.reasons.reason import Reason, links_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_MOST_VOTERS = 3  # missing voters named in a title
+_MAX_VOTERS = 3  # missing voters named in a title
 _LOST = ("lost", "non-primary")
 # Without quorum a node starts nothing, so a result of an operation shows that it had quorum again.
 _WAIT_END_KINDS = ("quorum", "stack-started", "stack-stopped", "operation-result")
 
 
 def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
-    """Yield that the cluster is stopped on all nodes, if the files of each node prove it."""
+    """Report that the cluster is stopped on all nodes, if the files of each node prove it."""
     nodes = known_nodes(incident)
     ends = {
         node: absence[0]
@@ -80,7 +80,7 @@ def _has_stopped(incident: Incident, absence: list[NodePeriod]) -> bool:
 
 
 def not_running(incident: Incident) -> Iterator[Finding]:
-    """Yield that no cluster runs on the node of a status output, if nothing else is known."""
+    """Report that no cluster runs on the node of a status output, if nothing else is known."""
     answers = [file for file in incident.inputs if file.format == CLUSTER_STOPPED]
     if not answers or incident.event_rows or incident.snapshots:
         return
@@ -156,7 +156,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
 
 def _no_quorum(incident: Incident) -> Phrase:
     voters = [reason.node or Phrase("the quorum device") for reason in missing_votes(incident)]
-    if not 0 < len(voters) <= _MOST_VOTERS:
+    if not 0 < len(voters) <= _MAX_VOTERS:
         return Phrase("this partition has no quorum")
     return Phrase("this partition has no quorum without {voters}", voters=listed(voters))
 
@@ -169,7 +169,9 @@ def _quorum_device_reasons(incident: Incident) -> list[Reason]:
 def _votes(incident: Incident) -> StackFacts | None:
     """Return corosync's latest inquorate status that includes vote counts."""
     known = reversed(stack_facts(incident))
-    return next((each for each in known if each.quorate is False and each.expected_votes and each.total_votes), None)
+    return next(
+        (stack for stack in known if stack.quorate is False and stack.expected_votes and stack.total_votes), None
+    )
 
 
 def _missing_votes(offline: list[str], votes: StackFacts | None) -> Iterator[str]:
@@ -200,7 +202,7 @@ def _quorum_lost(incident: Incident) -> list[Event]:
 
 
 def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
-    """Yield that all nodes that are up are in standby, while resources are down."""
+    """Report that all nodes that are up are in standby, while resources are down."""
     up = [node for node in incident.nodes if (node.state or "").startswith(("online", "standby", "maintenance"))]
     if not stopped or not up or any(not (node.state or "").startswith("standby") for node in up):
         return
@@ -239,7 +241,7 @@ def _lasting_ids(incident: Incident, kind: FactKind, nodes: Sequence[str]) -> li
 
 
 def all_kept_stopped(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
-    """Yield that the cluster was told to stop all resources."""
+    """Report that the cluster was told to stop all resources."""
     if stopped and (lines := stop_all_evidence(incident)):
         yield not_started(
             incident,
@@ -279,7 +281,7 @@ def _has_ended(incident: Incident, waiting: Event) -> bool:
 
 
 def _start_others(incident: Incident, missing: Sequence[str]) -> tuple[str, ...]:
-    """Return how to end the wait."""
+    """Return the steps to end the wait."""
     if missing and all(steps := [tuple(rejoin(incident, node)) for node in missing]):
         return tuple(step for node_steps in steps for step in node_steps)
     return (

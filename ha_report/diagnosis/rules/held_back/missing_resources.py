@@ -24,7 +24,7 @@ from ha_report.translation import Phrase
 
 
 def left_out_resources(incident: Incident) -> Iterator[Finding]:
-    """Yield that the status lists only active resources while others do not run; a notice if all of those are disabled."""
+    """Report that the status lists only active resources while others do not run; a notice if all of those are disabled."""
     hidden = hidden_resources(incident)
     if hidden is None:
         return
@@ -64,7 +64,7 @@ def lost_with_configuration(incident: Incident, stopped: list[str]) -> Iterator[
 
 
 def missing_replicas(incident: Incident) -> Iterator[Finding]:
-    """Yield the promotable resources without a replica, though another node is up and nothing is known to have failed."""
+    """Report the promotable resources without a replica, though another node is up and nothing is known to have failed."""
     failed = {failure.resource for failure in failures(incident)}
     up = _nodes_up(incident)
     promoted = {base_name(state.id): state for state in incident.resources if state.role in PROMOTED and state.node}

@@ -168,7 +168,7 @@ def _merge_notices(disabled: list[Finding]) -> list[Finding]:
 
 
 def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, ties: list[ConstraintEdge]) -> Finding:
-    """Return the finding on a disabled resource: an error if others wait for it, or if nothing else runs."""
+    """Return the finding about a disabled resource: an error if others wait for it, or if nothing else runs."""
     dependents = [tie for tie in ties if stopped_by_hand(incident, tie.dependent) is None]
     names = [name, *(tie.dependent for tie in ties)]
     evidence = setting.evidence + line_of(incident, name, "topped")
@@ -209,7 +209,7 @@ def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, tie
 
 
 def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
-    """Yield the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
+    """Report the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
     refused = [finding for name in stopped for finding in _no_eligible_node(incident, name)]
     if refused or failures(incident) or warning_of_pcs(incident) or any(nodes_without_ping(incident)):
         yield from refused if not failures(incident) else ()
@@ -278,7 +278,7 @@ def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[s
 
 
 def _no_eligible_node(incident: Incident, name: str) -> Iterator[Finding]:
-    """Yield a stopped resource for which the scheduler reports only that no node may run it."""
+    """Report a stopped resource for which the scheduler reports only that no node may run it."""
     events = [
         event for event in events_of(incident, "cannot-run") if event.resource and base_name(event.resource) == name
     ]

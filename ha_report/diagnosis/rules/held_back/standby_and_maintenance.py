@@ -1,4 +1,4 @@
-"""Findings on nodes in standby, and on a cluster or nodes in maintenance mode.
+"""Findings about nodes in standby, and on a cluster or nodes in maintenance mode.
 
 Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-default.
 """
@@ -27,7 +27,7 @@ from ha_report.translation import Phrase
 
 
 def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes that are in standby in the last known state."""
+    """Report the nodes that are in standby in the last known state."""
     for node in incident.nodes:
         if (node.state or "").startswith("standby"):
             yield _standby(incident, node.name, by_failure="on-fail" in (node.state or ""))
@@ -58,8 +58,8 @@ def _why_in_standby(incident: Incident, node: str, *, by_failure: bool) -> str:
     if by_failure:
         return Phrase("An operation with on-fail=standby failed there.")
     if any(
-        (each.node, each.value, each.reason) == (node, "standby", "environment")
-        for each in events_of(incident, "online-status")
+        (event.node, event.value, event.reason) == (node, "standby", "environment")
+        for event in events_of(incident, "online-status")
     ):
         return Phrase("It joins in standby whenever Pacemaker starts there: PCMK_node_start_state says so.")
     return Phrase("An administrator requested this.")
@@ -69,7 +69,7 @@ def _end_standby(incident: Incident, node: str, *, by_failure: bool) -> Iterator
     if by_failure:
         yield Phrase("When the cause of the failure is fixed, clean up, which also takes the node out of standby:")
         yield from dict.fromkeys(
-            cleanup(incident, each.resource, node) for each in failures(incident) if each.node == node
+            cleanup(incident, failure.resource, node) for failure in failures(incident) if failure.node == node
         )
         return
     if len(active_nodes(incident)) == 1:
@@ -92,7 +92,7 @@ def _standby_attribute_line(incident: Incident, node: str) -> tuple[Evidence, ..
 
 
 def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
-    """Yield that the cluster or nodes are in maintenance mode: an error if resources are down because of it."""
+    """Report that the cluster or nodes are in maintenance mode: an error if resources are down because of it."""
     nodes = [node.name for node in incident.nodes if (node.state or "").startswith("maintenance")]
     is_cluster_wide = in_maintenance(incident)
     managed_off = properties_of(incident).get("is-managed-default", "true").lower() in FALSE

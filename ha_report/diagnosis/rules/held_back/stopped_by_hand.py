@@ -52,7 +52,7 @@ def stopped_by_hand(incident: Incident, name: str) -> ManualSetting | None:
 
 
 def unmanaged_by_configuration(incident: Incident) -> Iterator[Finding]:
-    """Yield the resources that a configuration leaves unmanaged, if no status shows what runs."""
+    """Report the resources that a configuration leaves unmanaged, if no status shows what runs."""
     if incident.resources or in_maintenance(incident):
         return
     configured = next(configurations(incident), None)
@@ -108,7 +108,7 @@ def _line_of_meta(incident: Incident, resource: ConfiguredResource) -> tuple[Evi
 
 
 def unmanaged_running(incident: Incident) -> Iterator[Finding]:
-    """Yield the running resources that are not managed: an error if something there waits for their stop."""
+    """Report the running resources that are not managed: an error if something there waits for their stop."""
     if in_maintenance(incident):
         return
     maintenance_nodes = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}

@@ -40,7 +40,7 @@ _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 
 
 def ticket_and_promotion_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
-    """Yield why resources without any failure do not run, if the configuration and the state prove it."""
+    """Report why resources without any failure do not run, if the configuration and the state prove it."""
     forbidden = {finding.resource: finding for finding in _forbidden_promotions(incident, stopped)}
     yield from forbidden.values()
     yield from (finding for finding in _unpromoted(incident, stopped) if finding.resource not in forbidden)
@@ -224,7 +224,7 @@ def _follows(incident: Incident, name: str, clone: str) -> bool:
 
 
 def _without_ticket(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
-    """Yield the stopped resources that may run only while this cluster has a ticket."""
+    """Report the stopped resources that may run only while this cluster has a ticket."""
     for constraint in constraints(incident, "ticket"):
         names = [name for name in stopped if name_and_parent_names(incident, name) & set(constraint.resources)]
         if not names:

@@ -26,7 +26,7 @@ def unhealthy_nodes(incident: Incident) -> Iterator[Finding]:
     from ha_report.placement.reasons.limits import bad_health  # noqa: PLC0415 - few clusters use node health
 
     reported = {link.node for links in outage_chains(incident).values() for link in links if link.kind == "health"}
-    bans = (each for each in state.placement.cluster.locations if each.id == "node-health")
+    bans = (location for location in state.placement.cluster.locations if location.id == "node-health")
     nodes = {node.name: node for ban in bans for node in ban.nodes.values() if ban.scores[node.id] <= -INFINITY}
     if names := sorted(name for name, node in nodes.items() if node.online and name not in reported):
         subject = Phrase("Bad health keeps resources off {nodes}", nodes=listed(names, 3))
@@ -38,7 +38,10 @@ def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
     for name in sorted({base_name(row.id) for row in incident.resources if row.role in PROMOTED}):
         replicas = [answer for answer in latest_answers(incident, name) if answer.role == "Unpromoted"]
         scores = [
-            each for answer in replicas for each in answer.reasons if each.kind == "no-promotion-score" and each.value
+            reason
+            for answer in replicas
+            for reason in answer.reasons
+            if reason.kind == "no-promotion-score" and reason.value
         ]
         if replicas and len(scores) == len(replicas):
             finding = _finding(incident, Phrase("No replica of {resource} can take over", resource=name), scores)

@@ -1,1 +1,1 @@
-"""Rules on messages that no failure accounts for."""
+"""Rules about messages that no failure accounts for."""

@@ -96,7 +96,7 @@ def _line_of(event: Event, writer: str | None) -> PastedLine:
 
 def _unresolved_lines(incident: Incident, error_groups: Sequence[_ErrorGroup]) -> list[PastedLine]:
     """Return the error lines after which the cluster did not recover, except from resources with a logged result."""
-    gathered = (each.first for each in error_groups[:_MAX_EVIDENCE] if each.first.line.file in incident.gathered)
+    gathered = (group.first for group in error_groups[:_MAX_EVIDENCE] if group.first.line.file in incident.gathered)
     lines = (
         line
         for line in gathered
@@ -115,7 +115,7 @@ def _with_pasted(incident: Incident, error_groups: list[_ErrorGroup]) -> list[_E
     """Prefer the pasted errors if one is clearer than the cluster's. If there are no errors, fall back to warnings."""
     lines = [line for line in open_lines(incident) if line.is_sure]
     others = [line for line in lines if not (line.event and _is_error(line.event))]
-    if error_groups and not (others and others[0].clarity > max(each.first.clarity for each in error_groups)):
+    if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):
         return error_groups
     if not (lines or incident.snapshots or has_worked(incident)):
         lines = sorted(filter(_is_warning, open_lines(incident)), key=lambda line: -clarity(line.message))
@@ -239,7 +239,7 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
         )
         title = counted if len(counted) <= LONGEST_HEADLINE else title
     full_message = Phrase("The message: {words}.", words=first.message[:_MAX_MESSAGE_LENGTH].rstrip("."))
-    others = (each.first for each in error_groups[1:_MAX_QUOTED] if each.first.message != first.message)
+    others = (group.first for group in error_groups[1:_MAX_QUOTED] if group.first.message != first.message)
     return Finding(
         severity="warning",
         confidence=POSSIBLE,
@@ -256,7 +256,7 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
         ),
         node=first.node,
         time=utc(first.event and first.event.time_us),
-        evidence=quotes(incident, [each.first.source for each in error_groups[:_MAX_EVIDENCE]]),
+        evidence=quotes(incident, [group.first.source for group in error_groups[:_MAX_EVIDENCE]]),
         remedy=(
             Phrase("Read the lines around them in the same log. The first error usually causes the others.")
             if first.line.file in incident.gathered or has_worked(incident)
@@ -268,13 +268,13 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
 
 
 def _how_often(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
-    is_dated = any(each.first.event and each.first.event.time_us for each in error_groups)
-    if is_dated and (count := sum(each.times for each in error_groups)) > 1:
+    is_dated = any(group.first.event and group.first.event.time_us for group in error_groups)
+    if is_dated and (count := sum(group.times for group in error_groups)) > 1:
         sentence = Phrase.counted(
             "{count} line with an error from {programs}.",
             "{count} lines with errors from {programs}.",
             count,
-            programs=listed(filter(None, (each.first.writer for each in error_groups))) or Phrase("unknown programs"),
+            programs=listed(filter(None, (group.first.writer for group in error_groups))) or Phrase("unknown programs"),
         )
         yield Part(Aspect.CAUSE, sentence)
 

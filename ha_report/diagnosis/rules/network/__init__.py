@@ -1,1 +1,1 @@
-"""Rules on the cluster's network and quorum."""
+"""Rules about the cluster's network and quorum."""

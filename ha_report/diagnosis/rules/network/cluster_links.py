@@ -50,7 +50,7 @@ _FAILED = lazy_compile(r"Monitoring of \S+ failed")
 
 
 def links_down(incident: Incident, claimed: Collection[str]) -> Iterator[Finding]:
-    """Yield each link that went down without the loss of a node, and the nodes to which there is no link left.
+    """Report each link that went down without the loss of a node, and the nodes to which there is no link left.
 
     `claimed` are the facts that findings on a ping target or a watched interface explain.
     """
@@ -63,14 +63,14 @@ def links_down(incident: Incident, claimed: Collection[str]) -> Iterator[Finding
     )
     down = grouped((link for link in links if not _is_explained(incident, link)), lambda link: link.detail)
     silences = list(last_silences(incident))
-    no_link_reports = [each.report for each in silences if each.report.kind == "link-lost"]
+    no_link_reports = [silence.report for silence in silences if silence.report.kind == "link-lost"]
     if found := [_link_down(incident, losses, no_link_reports) for losses in down.values()] or list(
         _interface_down(incident)
     ):
         yield from found
     else:
         yield from [_no_link(incident, report) for report in no_link_reports] or [
-            _lost_token(incident, each) for each in silences[:1]
+            _lost_token(incident, silence) for silence in silences[:1]
         ]
 
 
@@ -86,7 +86,7 @@ def _is_explained(incident: Incident, link: Fact) -> bool:
 
 
 def _interface_down(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes whose corosync last reported its own interface as down, unless a node was lost."""
+    """Report the nodes whose corosync last reported its own interface as down, unless a node was lost."""
     last = {event.writer: event for event in events_of(incident, "link-state") if "network interface" in event.text}
     for node, event in last.items():
         time_us = event.time_us or 0
@@ -104,7 +104,7 @@ def _interface_down(incident: Incident) -> Iterator[Finding]:
 
 
 def _all_rings_faulty(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes that cannot form a cluster while both rings of corosync 1 or 2 are FAULTY.
+    """Report the nodes that cannot form a cluster while both rings of corosync 1 or 2 are FAULTY.
 
     The general message on the cluster is quoted, so that it gets no finding of its own.
     """
@@ -231,14 +231,16 @@ def _ring_address(incident: Incident, links: list[Fact]) -> Iterator[Part]:
     """Yield the address of a corosync 1 or 2 ring, which identifies its interface."""
     for link in links:
         reports = logged_during(incident, link.node, link.span, "link-state")
-        if report := next((each for each in reports if each.value == "FAULTY" and each.reason == link.detail), None):
+        if report := next(
+            (event for event in reports if event.value == "FAULTY" and event.reason == link.detail), None
+        ):
             yield Part(Aspect.CAUSE, Phrase("That ring uses the address {address}.", address=report.node))
 
 
 def watched_interfaces(incident: Incident) -> Iterator[Finding]:
     """Yield a finding for each interface that ethmonitor declared down."""
     lines = (event for event in events_of(incident, "agent-error", "agent-warning") if event.program == "ethmonitor")
-    reports = distinct_events(each for each in lines if each.resource and each.time_us and _FAILED.search(each.text))
+    reports = distinct_events(line for line in lines if line.resource and line.time_us and _FAILED.search(line.text))
     for group in grouped(reports, lambda event: (event.resource, event.writer)).values():
         if error := next((event for event in group if event.kind == "agent-error"), None):
             yield _dead_interface(incident, error)

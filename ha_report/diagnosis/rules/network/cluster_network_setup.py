@@ -74,7 +74,7 @@ def _settings(facts: StackFacts) -> dict[str, tuple[str, Source]]:
 
 
 def _differences(incident: Incident, files: Mapping[str, StackFacts]) -> Iterator[Finding]:
-    """Yield the first setting that is not the same on all nodes."""
+    """Report the first setting that is not the same on all nodes."""
     settings = {node: _settings(facts) for node, facts in sorted(files.items())}
     for name in dict.fromkeys(name for found in settings.values() for name in found):
         values = {node: found.get(name, (Phrase("not set"), files[node].source)) for node, found in settings.items()}
@@ -110,7 +110,7 @@ def _unusable_addresses(incident: Incident, network: NodeNetwork, facts: StackFa
 
 
 def _firewalls(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
-    """Yield the nodes with a rule against corosync's port, or against the address of a node."""
+    """Report the nodes with a rule against corosync's port, or against the address of a node."""
     ports = {whole_number(facts.shared_settings.get("mcastport")) or _PORT for facts in files} or {_PORT}
     addresses = {None, *(address for facts in files for member in facts.nodes for address in member.addresses)}
     for owner, machine in machine_facts(incident):
@@ -130,7 +130,7 @@ def _firewalls(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]
 
 
 def _closed_ports(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
-    """Yield the nodes whose firewall refuses corosync's port because no rule accepts it.
+    """Report the nodes whose firewall refuses corosync's port because no rule accepts it.
 
     Such a firewall lets in replies to the node's own packets, which can be enough.  So it is blamed only where nothing
     shows that the node has had contact with another.
@@ -140,10 +140,14 @@ def _closed_ports(incident: Incident, files: list[StackFacts]) -> Iterator[Findi
     port = whole_number(files[0].shared_settings.get("mcastport")) or _PORT
     had_contact = _nodes_with_contact(incident)
     for node, firewalls in _closed_firewalls(incident).items():
-        if node not in had_contact and not any(port in ports for each in firewalls for ports in each.open_udp_ports):
+        if node not in had_contact and not any(
+            port in ports for firewall in firewalls for ports in firewall.open_udp_ports
+        ):
             title = Phrase("The firewall of {node} does not open corosync's port {port}/udp", node=node, port=str(port))
-            remedy = _open_port(node, port, with_firewalld=any(each.is_firewalld for each in firewalls))
-            yield _finding(incident, node, title, [each.source for each in firewalls], remedy)._replace(parts=())
+            remedy = _open_port(node, port, with_firewalld=any(firewall.is_firewalld for firewall in firewalls))
+            yield _finding(incident, node, title, [firewall.source for firewall in firewalls], remedy)._replace(
+                parts=()
+            )
 
 
 def _closed_firewalls(incident: Incident) -> dict[str, list[ClosedFirewall]]:

@@ -72,7 +72,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     """
     split, nodes = fact_of_partition(incident, partition), partition.cut_off or _nodes(partition)
     losses = [episodes(incident)[departure] for departure in partition.departures]
-    absent = [each.fact for each in losses if each.absence and each.onset is Onset.CUT_OFF]
+    absent = [loss.fact for loss in losses if loss.absence and loss.onset is Onset.CUT_OFF]
     fact = absent[0] if len(absent) == len(nodes) == 1 else split
     still_split = split_facts(incident).get(None) if partition is partitions(incident)[-1] else None
     conclusion = _cause_of_split(incident, partition, fact)
@@ -85,7 +85,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
         claim=Claim(
             nodes=nodes,
             includes_quorum=not set(nodes).isdisjoint(partition.without_quorum),
-            facts=ids_of(fact, split, *(each.fact for each in losses), still_split),
+            facts=ids_of(fact, split, *(loss.fact for loss in losses), still_split),
         ),
         time=utc(partition.begin_us),
         evidence=merge_evidence(
@@ -144,7 +144,7 @@ def _lost_ping_findings(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
     banning = banning_attributes(incident)
     changes = distinct_events(
-        each for each in events_of(incident, "attribute-changed") if "ping" in (each.reason or "")
+        event for event in events_of(incident, "attribute-changed") if "ping" in (event.reason or "")
     )
     up: set[tuple[str | None, str | None]] = set()
     lost: dict[tuple[str | None, str | None], Event] = {}
@@ -243,11 +243,14 @@ def _lost_ping(incident: Incident, lost_ping: Event, back_us: int | None) -> Fin
 
 
 def _pauses(incident: Incident) -> Iterator[Finding]:
-    """Yield the hosts that were frozen for a second or more, which looks like a lost network to the cluster."""
+    """Report the hosts that were frozen for a second or more, which looks like a lost network to the cluster."""
     reported = distinct_events(events_of(incident, "process-paused", "cpu-stuck"))
     long_pauses = [event for event in reported if milliseconds(event) >= PAUSE_MS]
     lost = departures(incident) if long_pauses else ()
-    stalls = (stalled_reporter(incident, each) or stall_of(incident, each.node, each.time_us) for each in lost)
+    stalls = (
+        stalled_reporter(incident, departure) or stall_of(incident, departure.node, departure.time_us)
+        for departure in lost
+    )
     known = {stall.node for stall in stalls if stall and stall.node}  # covered by the finding for that loss
     for node in dict.fromkeys(event.writer for event in long_pauses if event.writer not in known):
         events = [event for event in long_pauses if event.writer == node]

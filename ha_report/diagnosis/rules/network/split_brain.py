@@ -60,7 +60,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_MOST_NAMED = 3  # resources in a title
+_MAX_NAMED = 3  # resources in a title
 _NETWORK_OR_KEYS = Phrase(
     "Either the cluster's network between them does not work (a firewall, a cable, a wrong address in"
     " corosync.conf), or their keys differ."
@@ -94,7 +94,7 @@ def _split_title(incident: Incident, split: Fact, names: list[str]) -> Phrase:
     return Phrase(
         "Split brain: {split}, and both sides ran {names}",
         split=headline(incident, split),
-        names=listed(names, _MOST_NAMED),
+        names=listed(names, _MAX_NAMED),
     )
 
 
@@ -201,7 +201,7 @@ def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> 
 
 
 def _find_fault(incident: Incident) -> Iterator[str]:
-    """Yield how to find what separates the nodes."""
+    """Yield the steps to find what separates the nodes."""
     if is_heartbeat(incident):
         yield Phrase("On each node, check which links are down:")
         yield show_links(incident)
@@ -264,7 +264,7 @@ def _why_separate(separated: SeparatedNodes) -> Phrase:
 def _first_key_errors(incident: Incident, separated: SeparatedNodes) -> list[Event]:
     """Return the line with which each node began to refuse packets, as it has the reason."""
     problems = daemon_problems(incident) if separated.refused else ()
-    return [each.events[0] for each in problems if each.symptom.id == "corosync-keys-differ"]
+    return [problem.events[0] for problem in problems if problem.symptom.id == "corosync-keys-differ"]
 
 
 def _keys_differ(incident: Incident, separated: SeparatedNodes) -> bool:

@@ -1,1 +1,1 @@
-"""Rules on nodes that are lost, shut down, hung or out of space."""
+"""Rules about nodes that are lost, shut down, hung or out of space."""

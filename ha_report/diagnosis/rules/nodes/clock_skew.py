@@ -24,7 +24,7 @@ _MIN_SAMPLES = 2  # pairs of lines that must agree
 
 
 def _measured_skew(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes whose clock differs from the median.
+    """Report the nodes whose clock differs from the median.
 
     With two nodes, the one closer to the collector is the reference.
     """
@@ -76,7 +76,7 @@ def _duration(seconds: float) -> str:
 
 
 def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
-    """Yield the nodes that, by their clock, began operations before the DC requested them, or much later."""
+    """Report the nodes that, by their clock, began operations before the DC requested them, or much later."""
     differences: dict[tuple[str, str], list[int]] = defaultdict(list)
     lines: dict[tuple[str, str], tuple[Event, Event]] = {}
     for request, done in _request_pairs(incident):

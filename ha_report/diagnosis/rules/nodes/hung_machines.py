@@ -31,7 +31,7 @@ from ha_report.translation import Phrase
 _HANG_EVENT_KINDS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")
 _CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
 _MIN_UNKILLABLE = 2
-_MOST_NAMED = 5
+_MAX_NAMED = 5
 _TRACE_LINES = 70  # lines of a kernel trace to read
 _FUNCTION = lazy_compile(
     r"(?<!\? )(?<![\w.])(?P<function>[A-Za-z_][\w.]*)\+0x[0-9a-f]+/0x[0-9a-f]+ \[(?P<module>\w+)\]"
@@ -75,14 +75,14 @@ def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event
         claim=Claim(resources=tuple(names), facts=ids_of(*(failed_facts(incident)[failure] for failure in group))),
         confidence=CERTAIN,
         title=Phrase(
-            "{node} hung: {resources} timed out there together", node=node, resources=listed(names, _MOST_NAMED)
+            "{node} hung: {resources} timed out there together", node=node, resources=listed(names, _MAX_NAMED)
         ),
         cause=Phrase.joined(_reasons(signs, frame)),
         parts=(Part(Aspect.RULED_OUT, Phrase("The resources themselves are not the cause.")),),
         node=node,
         time=utc(group[0].time_us),
         evidence=merge_evidence(
-            (line for failure in group[:_MOST_NAMED] for line in result_lines(incident, failure)[:1]),
+            (line for failure in group[:_MAX_NAMED] for line in result_lines(incident, failure)[:1]),
             quotes(incident, shown.values()),
             (frame.line,) if frame else (),
             quotes(incident, signs),
@@ -126,7 +126,7 @@ def _reasons(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phr
         yield Phrase("Its kernel reports stuck CPUs.")
     blocked = list(dict.fromkeys(event.reason or "" for event in signs if event.kind == "task-blocked"))
     if blocked:
-        yield Phrase("Its kernel reports processes blocked for minutes: {names}.", names=listed(blocked[:_MOST_NAMED]))
+        yield Phrase("Its kernel reports processes blocked for minutes: {names}.", names=listed(blocked[:_MAX_NAMED]))
     if frame is not None:
         yield Phrase(
             "They are blocked in {function} of the module {module}.", function=frame.function, module=frame.module
@@ -137,7 +137,7 @@ def _reasons(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phr
 
 def _blocking_frame(incident: Incident, signs: list[Event]) -> KernelStackFrame | None:
     """Return the first function of a module in the traces of blocked processes."""
-    blocked = [event for event in signs if event.kind == "task-blocked"][:_MOST_NAMED]
+    blocked = [event for event in signs if event.kind == "task-blocked"][:_MAX_NAMED]
     return _frame(line for event in blocked for line in _trace(incident, event))
 
 

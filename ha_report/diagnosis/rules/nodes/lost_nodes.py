@@ -204,7 +204,7 @@ def _fenced_finding(incident: Incident, episode: Episode) -> Finding:
     departure, request = episode.departure, episode.absence and episode.absence.request
     decisions = (request.decision if request else None, *departure.proof)
     reason = next(
-        (each.reason for each in decisions if each and each.kind == "fencing-scheduled" and each.reason), None
+        (event.reason for event in decisions if event and event.kind == "fencing-scheduled" and event.reason), None
     )
     by_hand = "termination was requested" in (reason or "")
     is_from_stonith_admin = not reason and any("stonith_admin" in event.text for event in departure.proof)

@@ -49,7 +49,7 @@ def loss_headline(incident: Incident, absent: Fact, why: str | None) -> Phrase:
 
 
 def not_enabled(outside: Outside) -> Phrase:
-    """Return the clause on the units that keep the cluster from starting at boot."""
+    """Return the clause about the units that keep the cluster from starting at boot."""
     names = [unit.name.removesuffix(".service") for unit in outside.disabled]
     if masked := [name for name, unit in zip(names, outside.disabled, strict=True) if unit.state == "masked"]:
         return Phrase.counted("{units} is masked", "{units} are masked", len(masked), units=listed(masked))

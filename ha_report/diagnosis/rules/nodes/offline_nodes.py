@@ -1,4 +1,4 @@
-"""Findings on nodes that are offline at the end without a known departure, with the reason if the files show it."""
+"""Findings about nodes that are offline at the end without a known departure, with the reason if the files show it."""
 
 from collections.abc import Iterator
 
@@ -27,7 +27,7 @@ _GONE = ("lost", "dead")
 
 
 def offline_nodes(incident: Incident) -> Iterator[Finding]:
-    """Yield the offline nodes that no departure, fencing or problem of a daemon explains."""
+    """Report the offline nodes that no departure, fencing or problem of a daemon explains."""
     explained: set[str | None] = {departure.node for departure in departures(incident)}
     explained |= {fencing.node for fencing in fencings(incident)}
     explained |= {death.writer for death in deaths(incident) if death.value == COROSYNC and not incident.snapshots}

@@ -130,8 +130,10 @@ def node_outside(incident: Incident) -> Iterator[Finding]:
 
 def _has_failed_to_start(incident: Incident, node: str, outside: Outside) -> bool:
     since_us = outside.boot.time_us if outside.boot else 0
-    problems = (each for each in daemon_problems(incident) if each.node == node and each.severity == "error")
-    return any((each.last_us or since_us) >= since_us for each in problems)
+    problems = (
+        problem for problem in daemon_problems(incident) if problem.node == node and problem.severity == "error"
+    )
+    return any((problem.last_us or since_us) >= since_us for problem in problems)
 
 
 def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
@@ -166,7 +168,7 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
 
 
 def _before_boot(incident: Incident, boot: Boot, request: Request | None) -> Iterator[Part]:
-    """Yield who asked for a boot, and the line on a unit that was masked or disabled just before."""
+    """Yield who asked for a boot, and the line about a unit that was masked or disabled just before."""
     if request:
         for line in system_lines(incident, boot.node, request.time_us, _UNIT_DISABLED)[:1]:
             yield Part(

@@ -1,1 +1,1 @@
-"""Rules on failed operations of resources."""
+"""Rules about failed operations of resources."""

@@ -217,7 +217,7 @@ def _names_what_is_absent(reason: str) -> bool:
 
 
 def _misspelt(agent: str) -> Phrase:
-    """Return the sentence on an agent that no release of resource-agents has."""
+    """Return the sentence about an agent that no release of resource-agents has."""
     nearest = nearest_agent(agent)
     if nearest is None:
         return Phrase(
@@ -231,7 +231,7 @@ def _misspelt(agent: str) -> Phrase:
 
 
 def _other_agent(incident: Incident, first: Failure) -> Iterator[str]:
-    """Yield how to give a resource the agent that was meant."""
+    """Yield the steps to give a resource the agent that was meant."""
     yield Phrase("Check which agents are installed, and how {resource} is configured:", resource=first.resource)
     yield system.AGENT_FILES.given(reason="heartbeat")
     yield show_resource(incident, first.resource)
@@ -244,7 +244,7 @@ def _other_agent(incident: Incident, first: Failure) -> Iterator[str]:
 
 
 def _install_steps(first: Failure, nodes: str) -> Iterator[str]:
-    """Yield how to install what the node lacks: a program, or the service of a unit."""
+    """Yield the steps to install what the node lacks: a program, or the service of a unit."""
     kind, _, unit = (first.agent or "").partition(":")
     if kind == "upstart":
         yield Phrase(
@@ -294,7 +294,7 @@ def _wrong_parameter(incident: Incident, failure: Failure) -> tuple[str, str | N
             found = pattern.search(agent_message(event)) or pattern.search(event.text)
             if found:
                 groups = found.groupdict()
-                return name or groups.get("name") or Phrase("a parameter"), groups.get("value")
+                return name or groups["name"], groups.get("value")
         if (mentioned := _mentioned_parameter(agent_message(event), parameters)) is not None:
             return mentioned
     address = (parameters or {}).get("ip")
@@ -337,11 +337,7 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
     resource = resource_of(incident, first.resource)
     source = resource.parameter_sources.get(parameter[0] if parameter else "", resource.source) if resource else None
     return Finding(
-        confidence=POSSIBLE
-        if is_unexplained_address
-        else CERTAIN
-        if parameter and parameter[0] != "a parameter"
-        else LIKELY,
+        confidence=POSSIBLE if is_unexplained_address else CERTAIN if parameter else LIKELY,
         title=failure_title(failures, fault),
         cause=""
         if reason and not parameter
@@ -358,13 +354,13 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
 
 
 def _correction_steps(incident: Incident, resource: str, name: str | None, reason: str) -> Iterator[str]:
-    """Yield how to correct a parameter, or the meta attribute of the clone that the agent requires."""
+    """Yield the steps to correct a parameter, or the meta attribute of the clone that the agent requires."""
     attribute = next((word for word in CLONE_ATTRIBUTES if re.search(rf"\b{word}\b", reason)), None)
     if attribute is not None:
         value = re.search(rf"\b{attribute}\s*=\s*\"?([\w-]+)", reason)
         yield Phrase("Set the meta attribute {name} of its clone:", name=attribute)
         yield from set_clone_meta(incident, resource, attribute, value[1] if value else "true")
-    elif name is not None and " " not in name:
+    elif name is not None:
         yield Phrase("Correct the parameter {name}:", name=name)
         yield from set_parameter(incident, resource, name, "VALUE")
     elif reason and (agent_of(incident, resource) or "").startswith(SERVICE_CLASSES):  # these have no parameters

@@ -258,7 +258,7 @@ def _no_evidence_sentence(incident: Incident, failure: Failure) -> str:
 
 
 def _return_code_sentence(failure: Failure, reason: str | None) -> str:
-    """Return the sentence on the agent's return code."""
+    """Return the sentence about the agent's return code."""
     if not reason:
         return Phrase("The agent returned {answer} without a reason.", answer=return_code_text(failure))
     if failure.rc is None and failure.first.rc_text is None and failure.first.status is None:

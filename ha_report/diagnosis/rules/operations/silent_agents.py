@@ -45,7 +45,9 @@ def agent_killed(incident: Incident) -> Iterator[Finding]:
     The cluster counts it as return code 1 (error).  An agent that the cluster itself killed after its timeout is another
     finding (operation-timeout).
     """
-    for group in related_failures(incident, lambda each: _is_run_of_agent(each) and bool(_kill_event(incident, each))):
+    for group in related_failures(
+        incident, lambda failure: _is_run_of_agent(failure) and bool(_kill_event(incident, failure))
+    ):
         killed = [line for failure in group if (line := _kill_event(incident, failure))]
         yield finding_from(incident, group, _why_killed(incident, group, killed))
 
@@ -118,7 +120,7 @@ def _find_killer(incident: Incident, failures: list[Failure], oom_kills: list[Ev
 
 
 def _oom_sentence(event: Event) -> Phrase:
-    """Return the sentence on the process that the kernel killed, which can be the agent or a process that it started."""
+    """Return the sentence about the process that the kernel killed, which can be the agent or a process that it started."""
     return Phrase(
         "At the same time, the machine ran out of memory, and the kernel killed {process}.", process=event.value
     )
@@ -144,7 +146,7 @@ def _is_silent(incident: Incident, failure: Failure) -> bool:
 
 
 def _ended_run(incident: Incident, failure: Failure) -> Event | None:
-    """Return the executor's line on the end of the run, unless a log of the node lost lines at that time."""
+    """Return the executor's line about the end of the run, unless a log of the node lost lines at that time."""
     if logged_for_run(incident, failure, "log-lost") or _kill_event(incident, failure):
         return None
     return _event_for_run(logged_with_result(incident, failure, "operation-ended"), failure)
@@ -245,7 +247,7 @@ def meaning_of(failure: Failure) -> SilentResultMeaning | None:
 
 
 def steps_of(incident: Incident, failure: Failure, answer: SilentResultMeaning) -> tuple[str, ...]:
-    """Return how to look closer, with the parameters of the resource in the command."""
+    """Return the steps to look closer, with the parameters of the resource in the command."""
     parameters = parameters_of(incident, failure.resource) or {}
     return answer.instruction, answer.command.filled(parameters) or answer.command
 

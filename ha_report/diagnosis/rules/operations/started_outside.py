@@ -70,7 +70,7 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
 
 
 def _left_running(incident: Incident, finding: Finding, resource: str, nodes: list[str]) -> Finding:
-    """Return the finding on a resource that still runs twice, as the cluster was told not to recover from that."""
+    """Return the finding about a resource that still runs twice, as the cluster was told not to recover from that."""
     return finding._replace(
         title=Phrase(
             "{resource} runs on {nodes} at once, and the cluster leaves it that way (multiple-active=block)",

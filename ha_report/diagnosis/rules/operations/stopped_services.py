@@ -96,7 +96,7 @@ def _is_address(incident: Incident, failure: Failure) -> bool:
 
 
 def _ended_by_itself(failure: Failure) -> Iterator[Phrase]:
-    """Yield that an enqueue replication server of SAP may have ended as it should: with ENSA1 it does so after each failover.
+    """Report that an enqueue replication server of SAP may have ended as it should: with ENSA1 it does so after each failover.
 
     Source: heartbeat/SAPInstance of resource-agents, and SAP's standalone enqueue server 1; instances are named ERS and a number.
     """

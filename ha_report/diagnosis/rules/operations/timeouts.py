@@ -111,7 +111,7 @@ def _stalls(incident: Incident, failures: list[Failure]) -> list[Evidence]:
 
 
 def _last_messages(logged: list[Evidence]) -> Phrase:
-    """Return the sentence on what the agent logged last before the timeout."""
+    """Return the sentence about what the agent logged last before the timeout."""
     if not logged:
         return Phrase("No line in these files shows what the agent was waiting for.")
     messages = Phrase.joined([agent_line_message(line).rstrip(".") for line in logged], "; ")
@@ -121,8 +121,8 @@ def _last_messages(logged: list[Evidence]) -> Phrase:
 def _timeout_ms(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:
     """Return the timeout in milliseconds by the configuration or the log, and the line that configures it."""
     resource = resource_of(incident, failure.resource)
-    named = [each for each in resource.operations if each.name == failure.operation] if resource else []
-    matching = [each for each in named if each.interval_ms == failure.first.interval_ms] or named
+    named = [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
+    matching = [operation for operation in named if operation.interval_ms == failure.first.interval_ms] or named
     if matching and matching[0].timeout_ms is not None:
         return matching[0].timeout_ms, matching[0].source
     texts = [failure.reason or "", *(event.text for event in _executor_lines(incident, failure))]
@@ -148,7 +148,7 @@ def _interval_s(incident: Incident, failure: Failure) -> int | None:
 
 
 def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
-    """Return the executor's own line on the timeout."""
+    """Return the executor's own line about the timeout."""
     timeout_events = timeouts_from(incident, failure)
     by_line = _writers_by_line(incident, failure.resource)  # the host name can differ from the node name
     writers = {failure.node, *(by_line[source] for source in failure.sources if source in by_line)}

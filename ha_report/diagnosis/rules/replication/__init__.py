@@ -1,1 +1,1 @@
-"""Rules on broken replication."""
+"""Rules about broken replication."""

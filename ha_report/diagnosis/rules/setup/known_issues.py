@@ -30,7 +30,7 @@ from ha_report.translation import Phrase
 BugDetector = Callable[[Incident], tuple[Evidence, ...]]
 
 _WEEK_MS = 7 * 24 * 3600 * 1000
-_MOST_QUOTED = 2  # lines of a kind
+_MAX_QUOTED = 2  # lines of a kind
 
 
 @rule("known-issue", topic=Topic.KNOWN_BUG, depth=Depth.ADVICE)
@@ -54,7 +54,7 @@ def known_issue(incident: Incident) -> Iterator[Finding]:
 
 
 def issue_sentence(issue: KnownIssue, version: str) -> Phrase:
-    """Return the sentence on an issue: its effect, its CVE, and the release that fixes it for this version."""
+    """Return the sentence about an issue: its effect, its CVE, and the release that fixes it for this version."""
     words = {"what": Phrase(issue.what), "fixed": _fix_status(issue, version)}
     return (
         Phrase("{what} ({name}, {fixed}).", name=issue.cve, **words)
@@ -184,7 +184,7 @@ def _event(pattern: str, *kinds: str) -> BugDetector:
 
     def search(incident: Incident) -> tuple[Evidence, ...]:
         return quotes(
-            incident, [event for event in events_of(incident, *kinds) if regex.search(event.text)][:_MOST_QUOTED]
+            incident, [event for event in events_of(incident, *kinds) if regex.search(event.text)][:_MAX_QUOTED]
         )
 
     return search
@@ -203,7 +203,7 @@ def _agent_message(pattern: str, applies: Callable[[Failure], bool] = lambda _fa
         for failure in filter(applies, failures(incident)):
             messages = [event for event in lines_of_agent(incident, failure) if regex.search(agent_message(event))]
             if messages or regex.search(failure.reason or ""):
-                return (*quotes(incident, messages[:_MOST_QUOTED]), *result_lines(incident, failure))
+                return (*quotes(incident, messages[:_MAX_QUOTED]), *result_lines(incident, failure))
         return ()
 
     return search
@@ -234,7 +234,7 @@ def _impossible_token_time(incident: Incident) -> tuple[Evidence, ...]:
     """Return warnings of a token that was late by more than a week."""
     late = events_of(incident, "token-lost", "process-paused")
     wrong = [event for event in late if (whole_number((event.value or "").split(".")[0]) or 0) > _WEEK_MS]
-    return quotes(incident, wrong[:_MOST_QUOTED])
+    return quotes(incident, wrong[:_MAX_QUOTED])
 
 
 SYMPTOMS: dict[str, BugDetector] = {

@@ -24,7 +24,7 @@ _NO_IPV6 = "net.ipv6.conf.all.disable_ipv6"
 
 
 def endpoint_faults(service: SpareComparison) -> Iterator[Fault | None]:
-    """Yield what would keep the service from listening as it does on the active node, or from reaching its servers."""
+    """Report what would keep the service from listening as it does on the active node, or from reaching its servers."""
     ports = ports_of(service.incident, service.inquiry.peers[0], service.inquiry.resource)
     bound = {port.address for port in ports}
     for need in _hosts_for_spare(service):
@@ -114,7 +114,7 @@ def _other_resolution(service: SpareComparison, need: Need) -> Fault | None:
 
 
 def _foreign_address(service: SpareComparison, need: Need, address: str, bound: set[str]) -> Fault | None:
-    """Return an address to listen on that the spare will not have."""
+    """Report an address to listen on that the spare will not have."""
     ip, node = ip_of(address), service.inquiry.node
     if (
         ip is None
@@ -190,7 +190,7 @@ def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault
 
 
 def _other_servers(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the files that name other servers on the spare.  Nodes may name themselves, or each other."""
+    """Report the files that name other servers on the spare.  Nodes may name themselves, or each other."""
     on_active, on_spare = (
         {
             need.thing: need
@@ -215,7 +215,7 @@ def _other_servers(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _local_servers(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the local servers that the service uses on the active node, and that neither the cluster nor the spare runs."""
+    """Report the local servers that the service uses on the active node, and that neither the cluster nor the spare runs."""
     incident, active_node, node = service.incident, service.inquiry.peers[0], service.inquiry.node
     managed = {need.number(0) for need in system_of(incident, active_node).needs if need.kind == "process"}
     for need in service.at_home("peer", "host"):

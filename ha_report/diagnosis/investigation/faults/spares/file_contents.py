@@ -43,7 +43,7 @@ def content_faults(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the differing files that pass the service's configuration test only on the active node."""
+    """Report the differing files that pass the service's configuration test only on the active node."""
     for path in filter(service.has_other_settings, service.digests):
         on_spare, on_active = service.spare.row("config-test", path), service.home.row("config-test", path)
         if on_spare and on_active and (on_spare.word(1), on_active.word(1)) == ("1", "0"):
@@ -55,7 +55,7 @@ def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _broken_syntax(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the files that have a syntax error on the spare, but not on the active node."""
+    """Report the files that have a syntax error on the spare, but not on the active node."""
     active_flaws = {need.word(0): need.thing.split() for need in service.at_home("syntax")}
     for need in service.on_spare("syntax"):
         path, *broken = need.thing.split()
@@ -72,7 +72,7 @@ def _broken_syntax(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the settings that the service's script looks up, if the spare has the same script and does not set them."""
+    """Report the settings that the service's script looks up, if the spare has the same script and does not set them."""
     settings = {need.word(0) for need in service.at_home("syntax")}
     scripts = [need.word(0) for need in service.at_home("program", "module", "names") if need.word(0) not in settings]
     on_spare = {need.word(0) for need in service.on_spare("setting")}
@@ -92,7 +92,7 @@ def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _other_spellings(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the files that have the same values under other names, as after an edit that was mistyped on one node."""
+    """Report the files that have the same values under other names, as after an edit that was mistyped on one node."""
     for path, (on_active, on_spare) in service.digests.items():
         has_same_values = on_active.word(VALUES_CHECKSUM) == on_spare.word(VALUES_CHECKSUM)
         if has_same_values and on_active.word(NAMES_CHECKSUM) != on_spare.word(NAMES_CHECKSUM):
@@ -121,7 +121,7 @@ def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _mismatched_keys(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the certificates that match their key on the active node, but not on the spare."""
+    """Report the certificates that match their key on the active node, but not on the spare."""
     on_spare = {need.word(1): need for need in service.on_spare("key", "certified")}
     for pair in product(service.at_home("certified"), service.at_home("key")):
         certificate, key = (on_spare.get(need.word(1)) for need in pair)

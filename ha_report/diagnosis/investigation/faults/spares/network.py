@@ -25,7 +25,7 @@ from ha_report.translation import Phrase
 
 
 def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield what would keep the service from listening, from being reached by clients, or from reaching its servers."""
+    """Report what would keep the service from listening, from being reached by clients, or from reaching its servers."""
     if inquiry.trouble.agent_type in ADDRESS_AGENTS:
         yield _link(inquiry)
         yield _firewall(inquiry, inquiry.trouble.named.get("ip", "").partition("/")[0])
@@ -47,8 +47,10 @@ def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 def _is_routed(inquiry: Inquiry, address: str) -> bool:
     """Say whether a resource of the cluster sets the route to an address."""
-    resources = (each for latest in islice(configurations(inquiry.incident), 1) for each in latest.resources)
-    routes = (each.parameters.get("destination", "") for each in resources if agent_type(each.agent) == "Route")
+    resources = (resource for latest in islice(configurations(inquiry.incident), 1) for resource in latest.resources)
+    routes = (
+        resource.parameters.get("destination", "") for resource in resources if agent_type(resource.agent) == "Route"
+    )
     networks = (network_of(*route.partition("/")[::2]) for route in routes)
     return (ip := ip_of(address)) is not None and any(network and ip in network for network in networks)
 

@@ -28,7 +28,7 @@ _WITHOUT_PROGRAM = {*_SHARED_DATA, "Dummy", "Stateful", "symlink", "Route", "IPs
 
 
 def system_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield what is wrong with the service's accounts, the units that it requires, and its confinement."""
+    """Report what is wrong with the service's accounts, the units that it requires, and its confinement."""
     if inquiry.trouble.agent_type not in (*_WITHOUT_PROGRAM, *ADDRESS_AGENTS):
         yield from _accounts(inquiry)
         yield from _dependencies(inquiry)
@@ -36,7 +36,7 @@ def system_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 
 def unit_need_faults(service: SpareComparison) -> Iterator[Fault | None]:
-    """Yield the groups that the spare lacks, and its limits that are below what the service uses."""
+    """Report the groups that the spare lacks, and its limits that are below what the service uses."""
     yield from _missing_groups(service)
     configured = max((need.number(0) for need in service.on_spare("files")), default=0)
     files = max(service.measured("descriptors"), configured)
@@ -126,7 +126,7 @@ def _other_ids(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault
 
 
 def _lacks_shared_group(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault | None:
-    """Return a group through which the account uses shared data, which cannot be tested on the spare."""
+    """Report a group through which the account uses shared data, which cannot be tested on the spare."""
     groups = {row.group for row in _shared_data(inquiry) if row.owner != on_active.name} & {*on_active.groups} - {
         *on_spare.groups
     }
@@ -149,7 +149,7 @@ def _missing_groups(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the units that the service's unit requires, and that have failed, or must be active and are not."""
+    """Report the units that the service's unit requires, and that have failed, or must be active and are not."""
     unit = unit_on(inquiry.incident, inquiry.node, unit_name(inquiry.trouble.agent) or "")
     for name in unit.words("Requires", "Requisite", "BindsTo"):
         state = unit_on(inquiry.incident, inquiry.node, name).shown("ActiveState")
@@ -167,7 +167,7 @@ def _other_setting(inquiry: Inquiry, on_spare: SystemSetting, on_active: SystemS
 
 
 def _security(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield SELinux, or a profile of AppArmor for the service, if it is enforced on this node alone."""
+    """Report SELinux, or a profile of AppArmor for the service, if it is enforced on this node alone."""
     on_active = {row.name: row for row in system_of(inquiry.incident, inquiry.peers[0]).security_modes}
     names = service_names(inquiry.incident, inquiry.resource, inquiry.trouble.agent)
     for on_spare in system_of(inquiry.incident, inquiry.node).security_modes:

@@ -12,7 +12,7 @@ from ha_report.incident.nodes.node_system import system_of
 
 
 def unmet_needs(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the needs that the node of a failure does not meet, also if no message points to them."""
+    """Report the needs that the node of a failure does not meet, also if no message points to them."""
     if inquiry.peers and system_of(inquiry.incident, inquiry.node).needs:
         from ha_report.diagnosis.investigation.faults.spares.all_faults import needs_behind_failure  # noqa: PLC0415
 
