@@ -10,7 +10,7 @@ from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.why.remedies import is_after_failure, remedies
 from ha_report.incident.cluster_config.lookups import agent_type, primitives_in
 from ha_report.incident.incident import Incident
-from ha_report.incident.results.audit import Fate, ServiceOutcome
+from ha_report.incident.results.audit import ServiceImpact, ServiceOutcome
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.reasons.explain import Explainer
 from ha_report.placement.reasons.nodes import node_reasons
@@ -34,7 +34,7 @@ class ScenarioExplainer:
         self._incident, self._file, self._result, self._node = incident, file, result, node
         self._explainer = Explainer(result.after)
 
-    def causes(self, fate: Fate, first_stopped: str | None) -> list[FailoverObstacle]:
+    def causes(self, fate: ServiceImpact, first_stopped: str | None) -> list[FailoverObstacle]:
         """Return one or more causes for each node that could have taken the service, without the failure itself."""
         cluster = self._result.after.cluster
         containers = {node.name for node in cluster.nodes if node.is_in_bundle}

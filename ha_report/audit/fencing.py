@@ -27,7 +27,7 @@ from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import listed_hosts
 from ha_report.incident.nodes.node_lookups import agent_on
-from ha_report.incident.results.audit import FenceTrialResult, Holds, Precondition, Trial
+from ha_report.incident.results.audit import FenceTrialResult, Precondition, PreconditionState, Trial
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.fail_counts import fail_count
@@ -64,9 +64,9 @@ class FencingSetup:
     def after_loss(self, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
         """Return whether a node can be fenced, and why not."""
         if not is_on(self._baseline.cluster.options, "fencing-enabled"):
-            return Precondition(Holds.NOT_USED, Phrase("Fencing is turned off.")), []
+            return Precondition(PreconditionState.NOT_USED, Phrase("Fencing is turned off.")), []
         if uses_watchdog_fencing(self._incident, lost.name):
-            return Precondition(Holds.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
+            return Precondition(PreconditionState.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
         survivors = [node for node in self._baseline.members if node is not lost]
         devices = {name: self._device(name, lost, survivors) for name in self._devices} if survivors else {}
         levels = self._levels(lost, devices) or [[device] for device in devices.values()]
@@ -75,15 +75,19 @@ class FencingSetup:
         ]
         working = [level for level in levels if not any(device.fault for device in level)]
         if working and any(lost.name in nodes for _, nodes in wrong_targets(self._incident)):  # a check reports that
-            return Precondition(Holds.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)), []
+            return Precondition(
+                PreconditionState.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)
+            ), []
         if working:
             return self._fenced_by(max(working, key=_level_rank), lost), []
         causes = list(dict.fromkeys(device.fault for level in levels for device in level if device.fault))
         if any(all(device.fault is None or not device.fault.is_certain for device in level) for level in levels):
             doubts = [cause._replace(is_certain=False) for cause in causes]
-            return Precondition(Holds.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)), doubts
+            return Precondition(
+                PreconditionState.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)
+            ), doubts
         sentence = Phrase("{node} cannot be fenced.", node=lost.name)
-        return Precondition(Holds.NO, sentence), causes or [self._uncovered(lost, list(devices.values()))]
+        return Precondition(PreconditionState.NO, sentence), causes or [self._uncovered(lost, list(devices.values()))]
 
     def _with_switch_check(self, level: list[DeviceForTarget]) -> list[DeviceForTarget]:
         """Return the devices of a fencing level, marked as faulty if none of them can cut off a hung node."""
@@ -104,14 +108,16 @@ class FencingSetup:
         words = {"devices": listed(names), "node": lost.name}
         if all(device.has_answered for device in level):
             sentence = Phrase("{devices} has just reported the power state of {node}. Nothing was switched.", **words)
-            return Precondition(Holds.YES, sentence, is_tried=True)
+            return Precondition(PreconditionState.YES, sentence, is_tried=True)
         proof = Phrase.joined(last_success_of_device(self._incident, name) for name in names)
         if all(device.covers for device in level):
-            return Precondition(Holds.YES, Phrase("{devices} is configured to fence {node}.", **words), proof=proof)
+            return Precondition(
+                PreconditionState.YES, Phrase("{devices} is configured to fence {node}.", **words), proof=proof
+            )
         sentence = Phrase(
             "{devices} has no list of hosts, so the files do not show whether it can fence {node}.", **words
         )
-        return Precondition(Holds.NOT_KNOWN, sentence, proof=proof)
+        return Precondition(PreconditionState.NOT_KNOWN, sentence, proof=proof)
 
     def _levels(self, lost: Node, devices: dict[str, DeviceForTarget]) -> list[list[DeviceForTarget]]:
         """Return the devices of each fencing level of a node: all of one level have to succeed."""

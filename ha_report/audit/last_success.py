@@ -10,14 +10,14 @@ from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.fencing import worked
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.run_periods import last_good_run
-from ha_report.incident.results.audit import Fate, ServiceOutcome
+from ha_report.incident.results.audit import ServiceImpact, ServiceOutcome
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 _MINUTE, _HOUR, _DAY = 60 * SECOND, 3600 * SECOND, 86400 * SECOND
 
 
-def with_last_run(incident: Incident, fate: Fate) -> Fate:
+def with_last_run(incident: Incident, fate: ServiceImpact) -> ServiceImpact:
     """Add to the outcome of a moving service when all of its members last ran on the new node."""
     if fate.ending is not ServiceOutcome.MOVES or len(fate.nodes) != 1 or None in incident.window_us:
         return fate

@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.results.audit import Fate, Problem, Scenario, ServiceOutcome, worst
+from ha_report.incident.results.audit import Problem, Scenario, ServiceImpact, ServiceOutcome, worst
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.translation import Phrase
@@ -37,7 +37,7 @@ class ServiceProblem(NamedTuple):
     """What goes wrong for one service in one scenario."""
 
     kind: ProblemKind
-    fate: Fate | None  # None: no particular service is affected
+    fate: ServiceImpact | None  # None: no particular service is affected
     causes: tuple[FailoverObstacle, ...]
 
     @property
@@ -215,7 +215,7 @@ def _fencing_consequence(trouble: ServiceProblem, services: str) -> str:
     return Phrase("its fencing may fail, and the cluster then does not recover {services}", services=services)
 
 
-def _down(fates: Sequence[Fate]) -> str:
+def _down(fates: Sequence[ServiceImpact]) -> str:
     """Return what is down: whole services, members of groups, and promoted roles."""
     stopped = [
         name

@@ -13,7 +13,7 @@ from ha_report.incident.cluster_config.lookups import node_list, stack_facts
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Member, StackFacts
 from ha_report.incident.model.core import Source
-from ha_report.incident.results.audit import Holds, Precondition
+from ha_report.incident.results.audit import Precondition, PreconditionState
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.model import Node
 from ha_report.translation import Phrase
@@ -36,7 +36,9 @@ class Votes(NamedTuple):
 def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
     """Return whether quorum holds after the loss of a node, and why not."""
     if baseline.cluster.no_quorum_policy == "ignore":
-        return Precondition(Holds.NOT_USED, Phrase("The cluster ignores quorum (no-quorum-policy=ignore).")), []
+        return Precondition(
+            PreconditionState.NOT_USED, Phrase("The cluster ignores quorum (no-quorum-policy=ignore).")
+        ), []
     votes, nodes = _votes(incident), [node for node in baseline.cluster.nodes if not node.is_remote]
     others = [node for node in baseline.members if node is not lost]
     left = sum(_votes_of(incident, node) for node in others) + (votes.device or 0)
@@ -45,7 +47,7 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
     words = {"left": str(left), "expected": str(expected), "needed": str(needed)}
     count = Phrase("{left} of {expected} votes remain, and quorum needs {needed}.", **words)
     if left >= needed and others:
-        return Precondition(Holds.YES, count), []
+        return Precondition(PreconditionState.YES, count), []
     if (
         others
         and 2 * left == expected
@@ -53,15 +55,15 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
         and (wins := _wins_tie(incident, votes, others)) is not False
     ):
         sentence = Phrase("Half of the votes remain, and auto_tie_breaker decides.")
-        return Precondition(Holds.YES if wins else Holds.NOT_KNOWN, sentence), []
+        return Precondition(PreconditionState.YES if wins else PreconditionState.NOT_KNOWN, sentence), []
     if others and (not votes.is_known or votes.device is None):
         sentence = Phrase("Quorum depends on two_node or a quorum device. That needs corosync.conf and quorum.txt.")
-        return Precondition(Holds.NOT_KNOWN, sentence), []
+        return Precondition(PreconditionState.NOT_KNOWN, sentence), []
     absent = [node.name for node in nodes if node not in baseline.members]
     tie = Phrase("auto_tie_breaker favours {node}, and corosync ignores two_node with it.", node=lost.name)
     sentence = Phrase.joined((count, tie)) if votes.tie_breaker and expected == _TWO_NODES and not absent else count
     cause = FailoverObstacle("no-quorum", sentence, votes.sources, tuple(_fix(incident, votes, absent, len(nodes))))
-    return Precondition(Holds.NO, count), [cause]
+    return Precondition(PreconditionState.NO, count), [cause]
 
 
 @per_incident

@@ -16,7 +16,15 @@ from ha_report.audit.simulate_failure import SimulationResult, fate_of, possible
 from ha_report.audit.simulated_cluster import Baseline, Instance
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.results.audit import AuditedService, Fate, Holds, Rehearsal, Scenario, ServiceOutcome, Trial
+from ha_report.incident.results.audit import (
+    AuditedService,
+    PreconditionState,
+    Rehearsal,
+    Scenario,
+    ServiceImpact,
+    ServiceOutcome,
+    Trial,
+)
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail
@@ -107,7 +115,9 @@ class _Simulator:
         fencing, no_fencing = self._fencing.after_loss(node)
         scenario = Scenario(node.name, (), quorum=quorum, fencing=fencing)
         if [node] == baseline.members:
-            fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances]
+            fates = [
+                ServiceImpact(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances
+            ]
             causes = tuple(absent_nodes(self._incident, self._file, baseline.cluster))
             return _outcome(scenario, fates, [ServiceProblem(ProblemKind.NO_NODE, fate, causes) for fate in fates])
         if no_quorum:
@@ -131,7 +141,9 @@ class _Simulator:
     def _without_quorum(self, scenario: Scenario, node: Node, causes: list[FailoverObstacle]) -> ScenarioOutcome:
         baseline = self._baseline
         if baseline.cluster.no_quorum_policy == "fence":  # the other nodes reset themselves
-            fates = [Fate(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances]
+            fates = [
+                ServiceImpact(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances
+            ]
         else:
             result = self._simulate_loss(node, keeps_quorum=False)
             fates = [*filter(None, (fate_of(baseline, self._incident, result, service) for service in result.running))]
@@ -140,14 +152,14 @@ class _Simulator:
 
     def _unfenced(self, outcome: ScenarioOutcome, node: Node, causes: list[FailoverObstacle]) -> ScenarioOutcome:
         """Return the outcome if the lost node is not fenced, or may not be: what ran there is not recovered."""
-        is_certain = outcome.scenario.fencing is not None and outcome.scenario.fencing.holds is Holds.NO
+        is_certain = outcome.scenario.fencing is not None and outcome.scenario.fencing.holds is PreconditionState.NO
         fates, troubles = [], list(outcome.troubles)
         for fate in outcome.scenario.fates:
             there = [instance for instance in self._baseline.running[fate.service] if instance.host is node]
             waits = fate.ending is not ServiceOutcome.CONTINUES and any(
                 instance.resource.needs_fencing for instance in there
             )
-            fates.append(Fate(fate.service, ServiceOutcome.WAITS) if waits and is_certain else fate)
+            fates.append(ServiceImpact(fate.service, ServiceOutcome.WAITS) if waits and is_certain else fate)
             troubles += [ServiceProblem(ProblemKind.FENCING, fates[-1], tuple(causes))] if waits else []
         if len(troubles) == len(outcome.troubles):
             troubles.append(ServiceProblem(ProblemKind.FENCING, None, tuple(causes)))
@@ -163,7 +175,7 @@ class _Simulator:
                 stopped = stopped_members(baseline.running[fate.service], result.running[fate.service])
                 causes = explanation.causes(fate, stopped[0] if stopped else None)
                 if baseline.is_assumed and all(cause.kind == "promoted-max" for cause in causes):
-                    fates[fates.index(fate)] = Fate(
+                    fates[fates.index(fate)] = ServiceImpact(
                         fate.service, ServiceOutcome.NOT_KNOWN
                     )  # the scores are only assumed
                     continue
@@ -230,7 +242,7 @@ class _Simulator:
                 running = {name: found for name, found in result.running.items() if name in affected}
                 yield self._evaluate(scenario, result._replace(running=running))
             else:
-                fate = Fate(service, reaction.ending)
+                fate = ServiceImpact(service, reaction.ending)
                 cause = FailoverObstacle(reaction.kind, reaction.sentence, in_cib(self._file, reaction.line), reaction.fix, resource=instance.name)  # fmt: skip
                 yield _outcome(
                     scenario,
@@ -247,5 +259,5 @@ def _with_equivalent_failures(outcome: ScenarioOutcome, queue: list[_PlannedFail
     return outcome._replace(scenario=outcome.scenario._replace(resources=tuple(names)))
 
 
-def _outcome(scenario: Scenario, fates: list[Fate], troubles: list[ServiceProblem]) -> ScenarioOutcome:
+def _outcome(scenario: Scenario, fates: list[ServiceImpact], troubles: list[ServiceProblem]) -> ScenarioOutcome:
     return ScenarioOutcome(scenario._replace(fates=tuple(fates)), tuple(troubles))

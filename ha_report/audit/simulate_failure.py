@@ -14,7 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.results.audit import Fate, ServiceOutcome, Start
+from ha_report.incident.results.audit import ServiceImpact, ServiceOutcome, StartPrediction
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail, on_fail_of
 from ha_report.placement.cib.options import is_on
@@ -109,26 +109,28 @@ def moves_after_failures(cluster: ClusterModel, resource: Resource) -> bool:
     return threshold > 0 and (threshold < INFINITY or is_on(cluster.options, "start-failure-is-fatal"))
 
 
-def fate_of(baseline: Baseline, incident: Incident, result: SimulationResult, service: str) -> Fate | None:
+def fate_of(baseline: Baseline, incident: Incident, result: SimulationResult, service: str) -> ServiceImpact | None:
     """Return the outcome for a service; None if it is unaffected."""
     before, after = baseline.running[service], result.running[service]
     if _places(before) == _places(after):
         return None
     new = _newly_started(before, after)
-    start = Start.FAILS if service in result.failed else _start(incident, new)
+    start = StartPrediction.FAILS if service in result.failed else _start(incident, new)
     stopped = stopped_members(before, after)
     if not after:
-        return Fate(service, ServiceOutcome.DOWN, start=start)
+        return ServiceImpact(service, ServiceOutcome.DOWN, start=start)
     if stopped:
-        return Fate(service, ServiceOutcome.PARTLY_DOWN, _hosts(after), stopped, start)
+        return ServiceImpact(service, ServiceOutcome.PARTLY_DOWN, _hosts(after), stopped, start)
     promoted, was_promoted = ([instance for instance in found if instance.promoted] for found in (after, before))
     if was_promoted and not promoted:
-        return Fate(service, ServiceOutcome.UNPROMOTED, _hosts(after), start=start)
+        return ServiceImpact(service, ServiceOutcome.UNPROMOTED, _hosts(after), start=start)
     if set(_hosts(promoted)) - set(_hosts(was_promoted)):
-        return Fate(service, ServiceOutcome.PROMOTED, _hosts(promoted), start=start)
+        return ServiceImpact(service, ServiceOutcome.PROMOTED, _hosts(promoted), start=start)
     if before[0].resource.outermost.kind >= ResourceKind.CLONE and set(_hosts(before)) & set(_hosts(after)):
-        return Fate(service, ServiceOutcome.CONTINUES, _hosts(after), start=start)
-    return Fate(service, ServiceOutcome.MOVES, _hosts(after), start=start, is_tie=is_tie(result.after, after[0]))
+        return ServiceImpact(service, ServiceOutcome.CONTINUES, _hosts(after), start=start)
+    return ServiceImpact(
+        service, ServiceOutcome.MOVES, _hosts(after), start=start, is_tie=is_tie(result.after, after[0])
+    )
 
 
 def _places(instances: list[Instance]) -> Counter[tuple[str, str, bool]]:
@@ -148,13 +150,13 @@ def stopped_members(before: list[Instance], after: list[Instance]) -> tuple[str,
     return tuple(name for name in dict.fromkeys(names) if name not in left)
 
 
-def _start(incident: Incident, new: list[Instance]) -> Start | None:
+def _start(incident: Incident, new: list[Instance]) -> StartPrediction | None:
     found = [obstacles(incident, instance, instance.node) for instance in new]
     if any(found):
-        return Start.MAY_FAIL
+        return StartPrediction.MAY_FAIL
     if None in found:
-        return Start.NOT_KNOWN
-    return Start.NO_OBSTACLE if found else None
+        return StartPrediction.NOT_KNOWN
+    return StartPrediction.NO_OBSTACLE if found else None
 
 
 def possible_obstacles(

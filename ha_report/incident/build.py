@@ -10,7 +10,7 @@ from ha_report.incident.history.hidden_resources import add_failed_and_inactive
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.lines.quotes import Quotes
 from ha_report.incident.model.core import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
-from ha_report.incident.nodes.leftover_nodes import strangers_among, without_leftovers
+from ha_report.incident.nodes.leftover_nodes import nodes_unknown_to_corosync, without_leftovers
 from ha_report.incident.nodes.remote_node_actions import name_remote_nodes
 from ha_report.incident.operations.assign_agent_lines import attribute_agent_lines
 from ha_report.incident.operations.execution import recovery_times
@@ -84,7 +84,7 @@ def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
     """Set the nodes, resources and attributes of the incident to their last known state."""
     expand_clones_in_statuses(incident)
     add_failed_and_inactive(incident)
-    incident.strangers = strangers_among(incident)
+    incident.strangers = nodes_unknown_to_corosync(incident)
     for snapshot in incident.snapshots if incident.strangers else ():
         snapshot.nodes = [node for node in snapshot.nodes if node.name not in incident.strangers]
     status = last_status(incident)

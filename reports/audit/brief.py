@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.incident.grouping import grouped
-from ha_report.incident.results.audit import Audit, Holds, Problem, Scenario
+from ha_report.incident.results.audit import Audit, PreconditionState, Problem, Scenario
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.translation import Phrase
@@ -61,7 +61,9 @@ def _summary(audit: Audit) -> Iterator[str]:
 
 def _node_loss_text(scenario: Scenario) -> str:
     """Return where the services go when a node is lost; services with the same outcome are only counted."""
-    sentences = [row.sentence for row in (scenario.quorum, scenario.fencing) if row and row.holds is Holds.NOT_KNOWN]
+    sentences = [
+        row.sentence for row in (scenario.quorum, scenario.fencing) if row and row.holds is PreconditionState.NOT_KNOWN
+    ]
     for ending, fates in grouped(scenario.fates, words.ending).items():
         subject = fates[0].service if len(fates) == 1 else Phrase("each of {count} services", count=str(len(fates)))
         sentences.append(Phrase("{service} {ending}.", service=subject, ending=ending))

@@ -5,7 +5,7 @@ from collections import Counter
 from enum import Enum
 from typing import Any
 
-from ha_report.incident.results.audit import Audit, Fate, Precondition, Problem, Scenario
+from ha_report.incident.results.audit import Audit, Precondition, Problem, Scenario, ServiceImpact
 from ha_report.incident.results.check_result import CheckLevel
 from reports.audit import sentences
 from reports.exports.nagios_and_prometheus import AUDIT_STATUS_HELP, Gauge, PluginStatus, exposition, plugin_line
@@ -83,7 +83,7 @@ def _fencing(fencing: Precondition | None) -> dict[str, Any] | None:
     return {**common, "tried": fencing.is_tried, "last_proof": fencing.proof or None} if fencing and common else None
 
 
-def _fate(fate: Fate) -> dict[str, Any]:
+def _fate(fate: ServiceImpact) -> dict[str, Any]:
     return {
         "name": fate.service,
         "ending": fate.ending.value,

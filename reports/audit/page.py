@@ -5,7 +5,7 @@ Its matrix has a row for each service, a column for the loss of each node, and o
 
 from typing import NamedTuple
 
-from ha_report.incident.results.audit import Audit, AuditedService, Fate, Problem, ServiceOutcome
+from ha_report.incident.results.audit import Audit, AuditedService, Problem, ServiceImpact, ServiceOutcome
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.translation import Phrase
 from reports.audit import sentences
@@ -48,7 +48,7 @@ def rows_of(audit: Audit) -> list[ServiceRow]:
     for number, problem in enumerate((*audit.problems, *audit.accepted), 1):
         problems = {(scenario, name): number for scenario in problem.scenarios for name in problem.resources} | problems
 
-    def cell(index: int, fate: Fate) -> Cell:
+    def cell(index: int, fate: ServiceImpact) -> Cell:
         number = problems.get((index, fate.service))
         return _cell(fate, number, is_accepted=number is not None and number > len(audit.problems))
 
@@ -79,7 +79,7 @@ def _rank(cell: Cell) -> int:
     return list(_SIGNS).index(cell.style)
 
 
-def _cell(fate: Fate, problem: int | None, *, is_accepted: bool) -> Cell:
+def _cell(fate: ServiceImpact, problem: int | None, *, is_accepted: bool) -> Cell:
     if is_accepted:
         return Cell("soft", sentences.ending(fate), Phrase("accepted"), problem)
     if fate.level in (CheckLevel.WILL_FAIL, CheckLevel.AT_RISK) or fate.ending is ServiceOutcome.NOT_NOTICED:

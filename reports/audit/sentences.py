@@ -5,13 +5,13 @@ from collections.abc import Iterator, Sequence
 from ha_report.incident.results.audit import (
     Audit,
     AuditedService,
-    Fate,
     FenceTrialResult,
-    Holds,
+    PreconditionState,
     Problem,
     Scenario,
+    ServiceImpact,
     ServiceOutcome,
-    Start,
+    StartPrediction,
     Trial,
     worst,
 )
@@ -35,10 +35,10 @@ _ENDINGS = {
     ServiceOutcome.NOT_NOTICED: Phrase("has no monitor to notice it"),
 }
 _STARTS = {
-    Start.FAILS: Phrase("after a failed start"),
-    Start.MAY_FAIL: Phrase("it may fail there"),
-    Start.NOT_KNOWN: Phrase("start not checked"),
-    Start.NO_OBSTACLE: Phrase("no obstacle was found"),
+    StartPrediction.FAILS: Phrase("after a failed start"),
+    StartPrediction.MAY_FAIL: Phrase("it may fail there"),
+    StartPrediction.NOT_KNOWN: Phrase("start not checked"),
+    StartPrediction.NO_OBSTACLE: Phrase("no obstacle was found"),
 }
 START_NOT_CHECKED = Phrase(
     "“Start not checked”: the files do not show whether the new node has what the service needs. `ha-report collect` tests that, as root."
@@ -128,7 +128,9 @@ def tally(audit: Audit) -> str:
 
 def untried(audit: Audit) -> str:
     """Return a sentence on what the audit did not actually try; "" if no failure was simulated."""
-    fencings = [row.fencing for row in audit.scenarios if row.fencing and row.fencing.holds is not Holds.NOT_USED]
+    fencings = [
+        row.fencing for row in audit.scenarios if row.fencing and row.fencing.holds is not PreconditionState.NOT_USED
+    ]
     if not audit.scenarios:
         return ""
     if not fencings:
@@ -177,7 +179,7 @@ def condition(scenario: Scenario) -> str:
     )
 
 
-def ending(fate: Fate) -> str:
+def ending(fate: ServiceImpact) -> str:
     """Return the outcome for a service, without its name: "stays down"."""
     nodes = abbreviated_list(fate.nodes)
     if fate.ending is ServiceOutcome.MOVES:
@@ -191,14 +193,14 @@ def ending(fate: Fate) -> str:
     return _ENDINGS[fate.ending]
 
 
-def remark(fate: Fate) -> str | None:
+def remark(fate: ServiceImpact) -> str | None:
     """Return a short note on the service's start on the new node, if there is one."""
     if fate.level is CheckLevel.ADVICE:
         return Phrase("as configured")
     return _STARTS.get(fate.start) if fate.start else None
 
 
-def outcome_sentence(fate: Fate) -> str:
+def outcome_sentence(fate: ServiceImpact) -> str:
     """Return the outcome for a service as a sentence."""
     if note := remark(fate):
         return Phrase("{service} {ending} ({remark}).", service=fate.service, ending=ending(fate), remark=note)
@@ -208,7 +210,7 @@ def outcome_sentence(fate: Fate) -> str:
 def sentences(scenario: Scenario, most: int | None = None) -> Iterator[str]:
     """Yield what happens in a scenario, the worst first; quorum and fencing only where they are in doubt."""
     for precondition in (scenario.quorum, scenario.fencing):
-        if precondition is not None and precondition.holds in (Holds.NO, Holds.NOT_KNOWN):
+        if precondition is not None and precondition.holds in (PreconditionState.NO, PreconditionState.NOT_KNOWN):
             yield precondition.sentence
     fates = sorted(
         scenario.fates,
@@ -226,7 +228,7 @@ def sentences(scenario: Scenario, most: int | None = None) -> Iterator[str]:
 
 def has_unchecked_starts(audit: Audit) -> bool:
     """Return whether the files lack the facts for any start."""
-    return any(fate.start is Start.NOT_KNOWN for scenario in audit.scenarios for fate in scenario.fates)
+    return any(fate.start is StartPrediction.NOT_KNOWN for scenario in audit.scenarios for fate in scenario.fates)
 
 
 def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[CheckResult]]]:

@@ -8,7 +8,15 @@ from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.model import FactStep
-from ha_report.incident.wording.statements import Statement, alike, began, recurred, service_interruption, stating, told
+from ha_report.incident.wording.statements import (
+    Statement,
+    alike,
+    began,
+    describe_facts,
+    recurred,
+    service_interruption,
+    statement_of,
+)
 from ha_report.incident.wording.times import clock_of
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
@@ -81,7 +89,7 @@ def _summary(subject: Subject) -> Iterator[str | Statement]:
     running = impact.running_services(subject)
     is_impaired = state.outages or state.hidden or state.disabled or state.flapping or state.degraded
     if running and state.has_status and not (is_impaired or state.resources_unknown):
-        yield stating(Phrase("The cluster now reports all services as running"), running)
+        yield statement_of(Phrase("The cluster now reports all services as running"), running)
 
 
 def _opening(subject: Subject) -> Iterator[str | Statement]:
@@ -119,7 +127,7 @@ def _impact(subject: Subject) -> Sequence[str | Statement]:
     if statements := list(impact.impact_statements(subject)):
         return statements
     if impact.is_uninterrupted(subject):
-        return [stating(Phrase("No service was interrupted"), impact.running_services(subject))]
+        return [statement_of(Phrase("No service was interrupted"), impact.running_services(subject))]
     return [UNKNOWN_IMPACT]
 
 
@@ -164,7 +172,7 @@ def _remaining(subject: Subject, steps: Sequence[FactStep]) -> Iterator[str | St
     holds = lasting_of_services(incident, sorted(subject.resources), FactKind.HELD)
     certain = [fact for fact in troubles if fact.kind is not FactKind.UNSEEN]
     links = [] if lasting(incident, FactKind.ABSENT, FactKind.SPLIT) else lasting(incident, FactKind.LINK_DOWN)
-    yield from told(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_UNRESOLVED_KINDS)], None)
+    yield from describe_facts(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_UNRESOLVED_KINDS)], None)
     last_us = max((fact.span[1] for fact in subject.of_kind(FactKind.FAILED)), default=subject.onset_us or 0)
     was_changed = any(step.facts[0].kind is FactKind.CHANGED and (step.time_us or 0) > last_us for step in steps)
     if (troubles or bans or subject.report.state.flapping) and has_cause(finding) and not was_changed:

@@ -7,7 +7,7 @@ from ha_report.incident.facts.all_facts import during, facts_of
 from ha_report.incident.facts.effects import ON_PURPOSE, OUTAGES
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.grouping import grouped
-from ha_report.incident.wording.statements import Statement, told, total_downtime
+from ha_report.incident.wording.statements import Statement, describe_facts, total_downtime
 from ha_report.incident.wording.times import clock_of
 from reports.postmortem.scope import Subject
 from reports.summary.healthy_headline import has_logs
@@ -26,7 +26,7 @@ def impact_statements(subject: Subject) -> Iterator[Statement]:
         for name, service_outages in by_service.items()
         if service_outages[-1].lasts and service_outages[-1].begin.earliest_us
     }
-    yield from told(subject.incident, ongoing.values(), clock_of(subject.incident))
+    yield from describe_facts(subject.incident, ongoing.values(), clock_of(subject.incident))
     summed = filter(
         None,
         (service_outages[:-1] if name in ongoing else service_outages for name, service_outages in by_service.items()),
@@ -35,7 +35,7 @@ def impact_statements(subject: Subject) -> Iterator[Statement]:
         yield total_downtime(subject.incident, [fact for service_outages in group for fact in service_outages])
     doubts = {fact.resource: fact for fact in subject.of_kind(FactKind.UNSEEN) if fact.resource not in by_service}
     others = [*subject.of_kind(FactKind.NOT_PROMOTED, FactKind.RAN_TWICE), *doubts.values()]
-    yield from told(subject.incident, others, clock_of(subject.incident))
+    yield from describe_facts(subject.incident, others, clock_of(subject.incident))
 
 
 def _downtime_key(subject: Subject, service_outages: Sequence[Fact]) -> str:

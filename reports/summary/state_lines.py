@@ -3,7 +3,13 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from ha_report.incident.facts.all_facts import facts_of
-from ha_report.incident.facts.at_the_end import ids_of, lasting, lasting_of_nodes, lasting_of_services, of_services
+from ha_report.incident.facts.at_the_end import (
+    facts_of_services,
+    ids_of,
+    lasting,
+    lasting_of_nodes,
+    lasting_of_services,
+)
 from ha_report.incident.facts.effects import ON_PURPOSE
 from ha_report.incident.facts.interruptions import Interruption, interruptions
 from ha_report.incident.facts.model import Fact, FactKind, order_of
@@ -86,7 +92,7 @@ def _facts_of(incident: Incident, outage: Outage) -> list[Fact]:
     if outage.trouble == "not monitored":
         return lasting(incident, FactKind.MAINTENANCE)
     found = lasting_of_services(incident, [outage.name], *_KINDS[outage.trouble])
-    return found or of_services(incident, [outage.name], FactKind.FAILED)[-1:]
+    return found or facts_of_services(incident, [outage.name], FactKind.FAILED)[-1:]
 
 
 def node_parts(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[AnswerPart]:
@@ -108,12 +114,12 @@ def degraded_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPa
         for clone in state.degraded
     ]
     if flapping:
-        failures = of_services(incident, (service.name for service in state.flapping), FactKind.FAILED)
+        failures = facts_of_services(incident, (service.name for service in state.flapping), FactKind.FAILED)
         yield AnswerPart("bad", Phrase("Flapping"), list_text(flapping), ids_of(failures))
     if degraded:
         clones = [clone.name for clone in state.degraded]
         instances = (base_name(row.id) for row in incident.resources if row.parent in clones)
-        runs = of_services(incident, (*clones, *instances), FactKind.RAN)
+        runs = facts_of_services(incident, (*clones, *instances), FactKind.RAN)
         yield AnswerPart("bad", Phrase("Degraded"), list_text(degraded), ids_of(runs))
 
 
@@ -288,7 +294,7 @@ def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruptio
 def _interruptions_of(incident: Incident, name: str) -> list[Interruption]:
     """Return the past interruptions of a service; requested ones only if there are no others."""
     past_outages = (
-        fact for fact in of_services(incident, [name], FactKind.DOWN) if fact.end and fact.begin.earliest_us
+        fact for fact in facts_of_services(incident, [name], FactKind.DOWN) if fact.end and fact.begin.earliest_us
     )
     found = interruptions(fact for fact in past_outages if fact.how not in ON_PURPOSE)
     return [

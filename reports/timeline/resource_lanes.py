@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from ha_report.incident.cluster_config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import RunInterval, doubles, doubtful_periods, placement
+from ha_report.incident.history.run_intervals import RunInterval, concurrent_runs, doubtful_periods, placement
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.times import instant
@@ -250,7 +250,7 @@ def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list
     for name in history_of(incident).periods.keys() - multi_node_resources(incident):
         for gap in gaps_of(incident, name):
             add(name, gap.begin_us, gap.end_us, gap.kind)
-    for first, second in doubles(incident):
+    for first, second in concurrent_runs(incident):
         until_us = min(first.end_us or end_us, second.end_us or end_us)
         add(first.resource, second.begin_us, until_us, "twice", number=2, evidence=lines.get(second.source))
     for period in doubtful_periods(incident):

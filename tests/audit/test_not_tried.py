@@ -9,7 +9,7 @@ from ha_report.audit.audit import audit_of
 from ha_report.audit.fence_trial_plan import power_queries
 from ha_report.audit.last_success import last_success_of_device
 from ha_report.commands.main import main
-from ha_report.incident.results.audit import FenceTrialResult, Holds, Trial
+from ha_report.incident.results.audit import FenceTrialResult, PreconditionState, Trial
 from ha_report.reading import read_incident
 from reports.audit import page, sentences
 from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, rehearsed, told
@@ -108,7 +108,7 @@ def test_the_slots_of_sbd_tell_which_nodes_it_can_fence(tmp_path):
     text = cib(devices=device().replace("fence_ipmilan", "fence_sbd"))
     slots = "==> /dev/sdb\n==Dumping header on disk /dev/sdb\nTimeout (watchdog) : 5\nTimeout (msgwait)  : 10\n0\tnode01\tclear\t\n"
     losses = rehearsed(tmp_path, text, {"node01/sbd.txt": slots}).scenarios[:2]
-    assert [loss.fencing.holds for loss in losses] == [Holds.YES, Holds.NOT_KNOWN]
+    assert [loss.fencing.holds for loss in losses] == [PreconditionState.YES, PreconditionState.NOT_KNOWN]
 
 
 def test_fencing_is_tried_only_on_a_running_cluster(tmp_path):

@@ -5,7 +5,7 @@ import runpy
 import pytest
 
 from ha_report.audit import rehearsal, resource_components
-from ha_report.incident.results.audit import Holds
+from ha_report.incident.results.audit import PreconditionState
 from tests.audit.clusters import (
     APP,
     APP_RUNS,
@@ -42,7 +42,9 @@ def test_a_healthy_cluster_moves_its_service_and_has_no_problem(tmp_path):
     assert told(found) == []
     assert (fates(found), fates(found, "node02")) == ({"app": "moves node02"}, {})
     assert fates(found, resource="app") == {"app": "moves node02"}
-    assert {(row.quorum.holds, row.fencing.holds) for row in found.scenarios[:2]} == {(Holds.YES, Holds.YES)}
+    assert {(row.quorum.holds, row.fencing.holds) for row in found.scenarios[:2]} == {
+        (PreconditionState.YES, PreconditionState.YES)
+    }
 
 
 CASES = {
@@ -168,13 +170,13 @@ def test_a_problem_has_the_line_of_its_cause_and_the_command_that_removes_it(tmp
 @pytest.mark.parametrize(
     ("quorum", "count", "expected"),
     [
-        ("two_node: 1", 2, (Holds.YES, Holds.YES)),
-        ("", 2, (Holds.NO, Holds.NO)),
-        ("", 3, (Holds.YES, Holds.YES)),
-        ("auto_tie_breaker: 1", 2, (Holds.NO, Holds.YES)),
-        ("device {\nmodel: net\n}", 2, (Holds.NOT_KNOWN, Holds.NOT_KNOWN)),
-        (None, 2, (Holds.NOT_KNOWN, Holds.NOT_KNOWN)),
-        (None, 3, (Holds.YES, Holds.YES)),
+        ("two_node: 1", 2, (PreconditionState.YES, PreconditionState.YES)),
+        ("", 2, (PreconditionState.NO, PreconditionState.NO)),
+        ("", 3, (PreconditionState.YES, PreconditionState.YES)),
+        ("auto_tie_breaker: 1", 2, (PreconditionState.NO, PreconditionState.YES)),
+        ("device {\nmodel: net\n}", 2, (PreconditionState.NOT_KNOWN, PreconditionState.NOT_KNOWN)),
+        (None, 2, (PreconditionState.NOT_KNOWN, PreconditionState.NOT_KNOWN)),
+        (None, 3, (PreconditionState.YES, PreconditionState.YES)),
     ],
 )
 def test_quorum_follows_the_votes_and_is_not_known_without_them(quorum, count, expected, tmp_path):
@@ -182,7 +184,7 @@ def test_quorum_follows_the_votes_and_is_not_known_without_them(quorum, count, e
     assert tuple(row.quorum.holds for row in rehearsed(tmp_path, cib(count=count), files).scenarios[:2]) == expected
 
 
-@pytest.mark.parametrize(("votes", "expected"), [(1, Holds.YES), (0, Holds.NO)])
+@pytest.mark.parametrize(("votes", "expected"), [(1, PreconditionState.YES), (0, PreconditionState.NO)])
 def test_a_quorum_device_counts_with_the_votes_that_it_gives(votes, expected, tmp_path):
     shown = (
         "Quorum provider:  corosync_votequorum\nQuorate:          Yes\nVotequorum information\nExpected votes:   3\n"

@@ -17,7 +17,7 @@ from ha_report.incident.model.node_system import (
     SystemSetting,
     UnitFile,
 )
-from ha_report.incident.results.audit import Start
+from ha_report.incident.results.audit import StartPrediction
 from tests.audit.clusters import addresses, bundle, cib, fates, rehearsed, running, service, told
 
 LINE = Source("node01/cib.xml", 1)
@@ -57,7 +57,8 @@ def test_what_starts_before_an_address_may_bring_its_interface(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("files", "start"), [({}, Start.NOT_KNOWN), ({"node02/ip_addr.txt": RENAMED}, Start.NO_OBSTACLE)]
+    ("files", "start"),
+    [({}, StartPrediction.NOT_KNOWN), ({"node02/ip_addr.txt": RENAMED}, StartPrediction.NO_OBSTACLE)],
 )
 def test_a_start_is_not_known_without_facts(files, start, tmp_path):
     found = rehearsed(tmp_path, cib(address()), HOME | files)

@@ -14,7 +14,7 @@ from ha_report.incident.facts.all_facts import fact_with_id
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
-from ha_report.incident.history.later_recovery import is_quotation_overtaken
+from ha_report.incident.history.later_recovery import cluster_recovered_after_finding
 from ha_report.incident.history.remaining_effects import is_cleaned_up, starts_under_way
 from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.history.waiting_resources import waiting_for
@@ -145,7 +145,7 @@ def _severity(incident: Incident, finding: Finding) -> str:
     """Return the severity used for ranking. An unrecognized error counts as a notice if the cluster kept working."""
     return (
         "notice"
-        if finding.claim.depth == Depth.QUOTATION and is_quotation_overtaken(incident, finding)
+        if finding.claim.depth == Depth.QUOTATION and cluster_recovered_after_finding(incident, finding)
         else finding.severity
     )
 

@@ -5,7 +5,7 @@ from ha_report.diagnosis.reason_chain.origins import remote_node_of
 from ha_report.incident.cluster_config.lookups import stack_facts
 from ha_report.incident.facts.all_facts import facts_of, of_resource
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.later_recovery import is_quotation_overtaken
+from ha_report.incident.history.later_recovery import cluster_recovered_after_finding
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.operations.folded_failures import failures, failures_of_resource
@@ -54,7 +54,7 @@ def _is_noise(incident: Incident, finding: Finding) -> bool:
     if not all(line.file in incident.gathered for line in finding.evidence):
         return False
     state = present_state(incident)
-    has_recovered = bool(state.stopped_as_configured) or is_quotation_overtaken(incident, finding)
+    has_recovered = bool(state.stopped_as_configured) or cluster_recovered_after_finding(incident, finding)
     return state.has_status and not state.has_trouble and has_recovered
 
 

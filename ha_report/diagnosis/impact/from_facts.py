@@ -15,7 +15,7 @@ from ha_report.incident.model.core import UNPROMOTED
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.tolerances import FLAPPING
 from ha_report.incident.wording.of_resources import UNPROMOTED_RUN
-from ha_report.incident.wording.statements import Statement, alike, began, ended, recurred, told, told_time
+from ha_report.incident.wording.statements import Statement, alike, began, describe_facts, ended, recurred, told_time
 from ha_report.incident.wording.times import clock_of
 
 _MAX_QUOTED = 2  # lines for each sentence
@@ -61,7 +61,7 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
     recoveries = [fact for fact in present if fact.how == "started" and fact.detail is None and fact.begin in ends]
     past = _past_effects(effects, {fact.id for fact in causes})
     yield from _in_order_of_time(incident, [*past, *recoveries], _notable_ends(incident, effects))
-    yield from told(incident, (fact for fact in present if fact not in recoveries), clock)
+    yield from describe_facts(incident, (fact for fact in present if fact not in recoveries), clock)
 
 
 def _in_order_of_time(incident: Incident, begun: Iterable[Fact], over: Iterable[Fact]) -> Iterator[Statement]:

@@ -14,7 +14,7 @@ from ha_report.incident.facts import (
     of_outages,
     of_runs,
 )
-from ha_report.incident.facts.end_of_evidence import up_to_horizon
+from ha_report.incident.facts.end_of_evidence import limited_to_evidence
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -56,7 +56,7 @@ _MAKERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
 def facts_of(incident: Incident, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` (default: all) in order of time; those without a time come last."""
     if len(kinds) == 1:
-        return up_to_horizon(incident, kinds[0], _MAKERS[kinds[0]](incident))
+        return limited_to_evidence(incident, kinds[0], _MAKERS[kinds[0]](incident))
     return sorted((fact for kind in kinds or FactKind for fact in facts_of(incident, kind)), key=order_of)
 
 
@@ -75,7 +75,7 @@ def of_node(incident: Incident, node: str, *kinds: FactKind) -> list[Fact]:
     return _by_field(incident, "node", kinds).get(node, [])
 
 
-def following(incident: Incident, fact: Fact, *kinds: FactKind) -> list[Fact]:
+def facts_following(incident: Incident, fact: Fact, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` whose `follows` is `fact`, in order of time."""
     return _by_field(incident, "follows", kinds).get(fact.id, [])
 

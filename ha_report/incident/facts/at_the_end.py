@@ -13,7 +13,7 @@ def lasting(incident: Incident, *kinds: FactKind) -> list[Fact]:
     return [fact for fact in facts_of(incident, *kinds) if fact.lasts]
 
 
-def of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
+def facts_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about the named resources, or about their members if they are groups or clones."""
     members = (member for name in names for member in primitives_in(incident, name))
     return [fact for member in members for fact in of_resource(incident, member, *kinds)]
@@ -21,7 +21,7 @@ def of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> l
 
 def lasting_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about the named resources that are still true at the end."""
-    return [fact for fact in of_services(incident, names, *kinds) if fact.lasts]
+    return [fact for fact in facts_of_services(incident, names, *kinds) if fact.lasts]
 
 
 def lasting_of_nodes(incident: Incident, nodes: Collection[str], *kinds: FactKind) -> list[Fact]:

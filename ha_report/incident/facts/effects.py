@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 from ha_report.incident.cluster_config.constraint_graph import constraint_edges, linked_resources
 from ha_report.incident.event_lookups import TimeIndex
-from ha_report.incident.facts.all_facts import during, facts_of, following, of_resource
+from ha_report.incident.facts.all_facts import during, facts_following, facts_of, of_resource
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_fencing import request_facts, result_facts
@@ -50,7 +50,7 @@ def is_recovery(incident: Incident, fact: Fact) -> bool:
 
 def _effects_of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
     """Yield what a failure led to, and the outage that it prolonged."""
-    yield from following(
+    yield from facts_following(
         incident, failure, *OUTAGES, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.FENCING_REQUESTED
     )
     for outage in _outages_of(incident, failure.resource or "").touching(*failure.span):
@@ -64,7 +64,7 @@ def _effects_of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
 
 def _effects_of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
     """Yield how an outage ended and, if its resource failed, the outages of the resources that need it."""
-    yield from following(incident, outage, *TRANSFERS, FactKind.HELD)
+    yield from facts_following(incident, outage, *TRANSFERS, FactKind.HELD)
     if outage.lasts and outage.how != PeriodCause.DEPENDENCY.value:
         yield from _outages_of_dependents(incident, outage)
     if outage.how != PeriodCause.FAILURE.value:
@@ -99,7 +99,9 @@ def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
 
 
 def _effects_of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
-    yield from following(incident, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED)
+    yield from facts_following(
+        incident, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED
+    )
     yield from _begun_during(incident, absence, FactKind.NO_QUORUM, FactKind.RAN_TWICE)
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
         stopped = _begun_within(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
@@ -128,7 +130,7 @@ def _effects_of_link(incident: Incident, link: Fact) -> Iterator[Fact]:
 
 
 def _effects_of_lost_quorum(incident: Incident, loss: Fact) -> Iterator[Fact]:
-    yield from following(incident, loss, *OUTAGES)
+    yield from facts_following(incident, loss, *OUTAGES)
 
 
 def _effects_of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:

@@ -17,7 +17,7 @@ _CHANGED_BY_OTHERS = (
 )  # fmt: skip
 
 
-def up_to_horizon(incident: Incident, kind: FactKind, facts: list[Fact]) -> list[Fact]:
+def limited_to_evidence(incident: Incident, kind: FactKind, facts: list[Fact]) -> list[Fact]:
     """Return `facts`, giving an unknown end to those that were ongoing when the last node with a log left."""
     evidence_end_us = _evidence_end_us(incident) if kind in _CHANGED_BY_OTHERS else None
     if evidence_end_us is None:

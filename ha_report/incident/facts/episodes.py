@@ -169,7 +169,7 @@ def end_of_wait(incident: Incident, fencing: Fencing) -> int | None:
     return failed.end.time_us if has_succeeded or not fencing.client else None
 
 
-def fencing_told_by(incident: Incident, notice: Event) -> Fencing | None:
+def fencing_of_notice(incident: Incident, notice: Event) -> Fencing | None:
     """Return the fencing that a running node was notified of: the one nearest in time."""
     time_us = notice.time_us or 0
     near = fencings_while_away(incident, time_us - FENCING_RETRIES, time_us)
@@ -177,7 +177,7 @@ def fencing_told_by(incident: Incident, notice: Event) -> Fencing | None:
     return min(node_fencings, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
 
 
-def boot_from(incident: Incident, fencing: Fencing) -> Boot | None:
+def boot_after_fencing(incident: Incident, fencing: Fencing) -> Boot | None:
     """Return the boot that followed a fencing.  It can be earlier than the result."""
     return next_boot(
         incident, fencing.node, fencing.request.time_us if fencing.request else fencing.begin_us - POWER_CYCLE

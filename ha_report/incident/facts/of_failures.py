@@ -9,7 +9,7 @@ from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absences_of
 from ha_report.incident.history.final_status import last_status
-from ha_report.incident.history.mode_switches import SwitchObservation, TimeOn, seen, times_on
+from ha_report.incident.history.mode_switches import SwitchedOnPeriod, SwitchObservation, seen, times_on
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.remaining_effects import is_cleaned_up
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, within
@@ -223,7 +223,7 @@ def bans_by_failures(incident: Incident) -> Iterator[Fact]:
             )
 
 
-def _announcement(incident: Incident, key: _ResourceAndNode, ban: TimeOn) -> Event | None:
+def _announcement(incident: Incident, key: _ResourceAndNode, ban: SwitchedOnPeriod) -> Event | None:
     """Return the scheduler's line on a ban that has just begun: it says more than the fail count."""
     time_us = ban.begin.latest_us or 0
     near = between(_fail_count_events(incident).get(key, []), time_us - ROUNDING, time_us + ONE_MOMENT)
@@ -235,7 +235,7 @@ def _fatal_node(incident: Incident, resource: str) -> str | None:
     return next((each.node for each in fatal), None)
 
 
-def _times_banned(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[TimeOn]:
+def _times_banned(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
     events = _fail_count_events(incident).get((resource, node), [])
     limit = _migration_threshold(incident, resource, counts)
     readings = list(_by_counts(events, limit))
@@ -259,7 +259,7 @@ def _times_banned(incident: Incident, resource: str, node: str, counts: list[Fai
     return [run[0]._replace(end=run[-1].end) for run in in_runs(times_on(readings), _is_renewed_at_once)]
 
 
-def _is_renewed_at_once(run: list[TimeOn], ban: TimeOn) -> bool:
+def _is_renewed_at_once(run: list[SwitchedOnPeriod], ban: SwitchedOnPeriod) -> bool:
     """Say whether a ban was back before the scheduler could act on its end."""
     end_us = run[-1].end and run[-1].end.earliest_us
     return ban.how == run[-1].how and (ban.begin.latest_us or END_OF_TIME) - (end_us or 0) < ROUNDING // 2

@@ -20,7 +20,7 @@ from ha_report.incident.history.last_state import cluster_nodes, is_down_now, pr
 from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
-from ha_report.incident.history.unobserved_runs import is_witnessed, may_have_run_until
+from ha_report.incident.history.unobserved_runs import is_observed, may_have_run_until
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.tolerances import ROUND_TRIP, ROUNDING
@@ -114,7 +114,7 @@ def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
         requested_us = unanswered_start_us(incident, name, begin.latest_us, found_us)
         if logged_us and logged_us < found_us:
             end = within(requested_us or logged_us, found_us)
-            is_seen = is_witnessed(incident, name, begin.latest_us, end.earliest_us or 0)
+            is_seen = is_observed(incident, name, begin.latest_us, end.earliest_us or 0)
             fact = Fact(
                 FactKind.DOWN if is_seen else FactKind.UNSEEN, begin, end, name, how=stop.cause and stop.cause.value
             )
@@ -298,14 +298,14 @@ def _without_promoted(incident: Incident, name: str, runs: list[BoundedRun]) -> 
         end = last.fact.end if last else None
         from_us, to_us = (end and end.latest_us) or 0, run.fact.time_us or 0
         is_gap = 0 < from_us <= to_us and run.fact.how == "started"
-        if last and end and is_gap and is_witnessed(incident, name, from_us, to_us):
+        if last and end and is_gap and is_observed(incident, name, from_us, to_us):
             gap = Fact(FactKind.NOT_PROMOTED, end, run.fact.begin, name, sources=run.fact.sources[:1])
             yield _with_cause(incident, gap, last)
         if last is None or _end_us(run) >= _end_us(last):
             last = run
     end = last.fact.end if last else None
     if _ends_unpromoted(incident, name) and (last is None or end is not None):
-        is_known = end and end.latest_us and is_witnessed(incident, name, end.latest_us, _as_of_us(incident) or 0)
+        is_known = end and end.latest_us and is_observed(incident, name, end.latest_us, _as_of_us(incident) or 0)
         begin = end if end and is_known else within(end and end.earliest_us, _as_of_us(incident))
         fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=whereabouts(incident, name).sources[:1])
         yield _with_cause(incident, fact, last) if last else fact

@@ -22,7 +22,7 @@ from ha_report.incident.history.model import DOES_NOT_RUN, RUNS, PeriodCause, Re
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import recorded_operation_times
 from ha_report.incident.history.time_bounds import Bounds, first_of, last_of, within
-from ha_report.incident.history.unobserved_runs import unwatched_times
+from ha_report.incident.history.unobserved_runs import unobserved_times
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import CANCELLED, TIMED_OUT, Event, OcfRc, Source
 from ha_report.incident.nodes.ended_units import kill_of_unit
@@ -75,7 +75,7 @@ def _observed_parts(incident: Incident, run: BoundedRun) -> Iterator[Fact]:
     end_us = (fact.end.earliest_us if fact.end else last_of(incident.window_us[1], confirmed_us)) or 0
     is_logged = fact.node and fact.time_us and history_of(incident).times.has_any_log
     times = (
-        unwatched_times(incident, run.first.resource, run.first.node, fact.time_us or 0, end_us) if is_logged else ()
+        unobserved_times(incident, run.first.resource, run.first.node, fact.time_us or 0, end_us) if is_logged else ()
     )
     shown_us = end_us if run.ended_by and run.ended_by.operation else min(confirmed_us, end_us)
     before, after = [time for time in times if time[0] < shown_us], [time for time in times if time[0] >= shown_us]

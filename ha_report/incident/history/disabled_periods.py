@@ -25,7 +25,7 @@ class _Change(NamedTuple):
     is_exact: bool = True
 
 
-def unwanted_times(incident: Incident, results: Iterable[Observation]) -> dict[str, list[Span]]:
+def disabled_or_removed_spans(incident: Incident, results: Iterable[Observation]) -> dict[str, list[Span]]:
     """Return when each resource was disabled or removed, in order; the latest configuration decides the final state."""
     starts = [
         _Change(result.time_us, result.resource, None, result.source, is_start=True)
@@ -89,7 +89,7 @@ def _added_with(incident: Incident) -> dict[str | None, list[str]]:
 
 def _changes_in_statuses(incident: Incident, names: set[str]) -> Iterator[_Change]:
     """Yield the changes that statuses show; only consecutive scheduler inputs of one DC date a change exactly."""
-    known, lost = set(names), vanished(incident)
+    known, lost = set(names), resources_lost_by_rollback(incident)
     inputs = (status.snapshot for status in statuses(incident) if status.snapshot.input_name)
     exactly_dated = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}
     for status in statuses(incident):
@@ -109,7 +109,7 @@ def _changes_in_statuses(incident: Incident, names: set[str]) -> Iterator[_Chang
 
 
 @per_incident
-def vanished(incident: Incident) -> dict[str, tuple[Revision, Revision]]:
+def resources_lost_by_rollback(incident: Incident) -> dict[str, tuple[Revision, Revision]]:
     """Return the resources that disappeared because the cluster went back to an older configuration.
 
     Each maps to the last revision that had it, and the current one.  A deletion would have raised the epoch.

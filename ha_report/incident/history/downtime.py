@@ -11,7 +11,7 @@ from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.history.model import PeriodCause, ResourcePeriod, Span, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import RunInterval, placement, run_intervals_of
-from ha_report.incident.history.unobserved_runs import is_witnessed
+from ha_report.incident.history.unobserved_runs import is_observed
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source, base_name
 from ha_report.incident.tolerances import PROMPT_START
@@ -172,7 +172,7 @@ def _gap(
         first.state == State.POSSIBLY_RUNNING and first.end_us == stay.begin_us and stay.node == first.node
     )
     if stay.first.is_exact and not (has_kept_running and stay.first.operation == "monitor"):
-        kind = DOWN if is_witnessed(incident, name, begin_us, stay.begin_us) else UNSURE
+        kind = DOWN if is_observed(incident, name, begin_us, stay.begin_us) else UNSURE
         yield Downtime(name, begin_us, stay.begin_us, stay.source, kind, first.cause, ran_before)
 
 

@@ -165,7 +165,7 @@ def is_stopped_on_all_nodes(incident: Incident) -> bool:
         away and (away[-1].state == Membership.SHUT_DOWN or has_stopped_cluster(incident, node))
         for node, away in absences.items()
     )
-    return are_stopped and len(absences) > 1 and not any(view.is_of_member for view in last_views(incident))
+    return are_stopped and len(absences) > 1 and not any(view.shows_itself_as_member for view in last_views(incident))
 
 
 def is_disabled_or_unmanaged(incident: Incident, resource: str) -> bool:

@@ -20,7 +20,7 @@ class _Recoveries(NamedTuple):
 
     times_us: dict[str | None, int]
     lines: dict[tuple[str | None, str], int]  # by resource and file
-    all_well_us: int  # whatever was logged before is over
+    healthy_us: int  # whatever was logged before is over
 
 
 def cluster_recovered_after(
@@ -33,17 +33,17 @@ def cluster_recovered_after(
     last, name = _recoveries(incident), resource and base_name(resource)
     if last.lines.get((name, source.file), 0) > source.line:
         return True
-    return time_us is not None and max(last.times_us.get(name, 0), last.all_well_us) > time_us
+    return time_us is not None and max(last.times_us.get(name, 0), last.healthy_us) > time_us
 
 
 def has_worked(incident: Incident) -> bool:
     """Say whether the files show the cluster at work: a start, a status in which nothing is down, or minutes of routine."""
     last = _recoveries(incident)
     first_us = next((event.time_us for event in cluster_events(incident)), None)
-    return None in last.times_us or last.all_well_us > (first_us or 0)
+    return None in last.times_us or last.healthy_us > (first_us or 0)
 
 
-def is_quotation_overtaken(incident: Incident, finding: Finding) -> bool:
+def cluster_recovered_after_finding(incident: Incident, finding: Finding) -> bool:
     """Say whether the cluster kept working after the first line that a finding quotes."""
     time_us = None if finding.time is None else microseconds(finding.time)
     return any(

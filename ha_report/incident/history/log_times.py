@@ -17,7 +17,7 @@ from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.tolerances import LOG_LINES_APART, ONE_MOMENT, ROUNDING
 from ha_report.times import SECOND
 
-OF_CONTROLLER = (
+CONTROLLER_EVENTS = (
     "operation-result",
     "controller-state",
     "dc-set",
@@ -66,7 +66,7 @@ def _spans(incident: Incident) -> dict[str, list[tuple[int, int]]]:
     """Return the times of the logs in which each node's controller writes, in order; logs that touch are joined."""
     files = {file.path: file for file in incident.inputs}
     spans: dict[tuple[str, str], tuple[int, int]] = {}
-    for event in events_of(incident, *OF_CONTROLLER):
+    for event in events_of(incident, *CONTROLLER_EVENTS):
         if event.writer and event.time_us is not None:
             key = event.writer, event.file
             spans[key] = spans[key][0] if key in spans else event.time_us, event.time_us
@@ -75,10 +75,10 @@ def _spans(incident: Incident) -> dict[str, list[tuple[int, int]]]:
         file = files.get(path)
         begin = file.first_time_us if file is not None and file.node == node else None  # a central log has several
         found[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
-    return {node: joined(node_spans, LOG_LINES_APART) for node, node_spans in found.items()}
+    return {node: merge_spans(node_spans, LOG_LINES_APART) for node, node_spans in found.items()}
 
 
-def joined(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:
+def merge_spans(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:
     """Return the spans in order, merging those that overlap or are at most `slack_us` apart."""
     found: list[tuple[int, int]] = []
     for begin, end in sorted(spans):
@@ -97,7 +97,7 @@ def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
         yield from (
             ((event.file, event.line), time_us) for event, time_us in _corrections_before_rejoin(incident, departure)
         )
-    kinds = (*OF_CONTROLLER, _BOOT, "stack-stopped", "action-confirmed")
+    kinds = (*CONTROLLER_EVENTS, _BOOT, "stack-stopped", "action-confirmed")
     for events in grouped(
         between(events_of(incident, *kinds), 0, END_OF_TIME - 1), attrgetter("file", "writer")
     ).values():
@@ -125,8 +125,8 @@ def _corrections_before_rejoin(incident: Incident, departure: Departure) -> Iter
     if join := next((event for event in node_memberships if event.value in rings), None):
         offset_us = rings[join.value or ""] - _time(join)
         offset_us += 0 if _time(join) % SECOND else SECOND  # rounded up: no result is to precede its cause
-        later = logged_by(incident, node, back_us, back_us + offset_us, *OF_CONTROLLER)
-        for event in logged_by(incident, node, _time(join), back_us - 1, *OF_CONTROLLER):
+        later = logged_by(incident, node, back_us, back_us + offset_us, *CONTROLLER_EVENTS)
+        for event in logged_by(incident, node, _time(join), back_us - 1, *CONTROLLER_EVENTS):
             yield event, min([_time(event) + offset_us, *map(_time, later[:1])])
 
 
@@ -148,7 +148,7 @@ def _corrections_in_log(incident: Incident, events: Sequence[Event]) -> Iterator
 
 def _is_same_run(since_boot: Sequence[Event], event: Event) -> bool:
     """Say whether the controller that logs `event` also ran before it: otherwise two logs were joined in the wrong order."""
-    return any(earlier.pid == event.pid and earlier.kind in OF_CONTROLLER for earlier in since_boot)
+    return any(earlier.pid == event.pid and earlier.kind in CONTROLLER_EVENTS for earlier in since_boot)
 
 
 def _corrections_for_slow_clock(

@@ -25,7 +25,7 @@ class SwitchObservation(NamedTuple):
     how: str | None = None
 
 
-class TimeOn(NamedTuple):
+class SwitchedOnPeriod(NamedTuple):
     """A period in which a setting was on."""
 
     begin: Bounds
@@ -45,9 +45,9 @@ def of_change(change: Change, *, is_on: bool) -> SwitchObservation:
     return SwitchObservation(is_on, time, next(iter(change.sources), None), is_change=True)
 
 
-def times_on(readings: Iterable[SwitchObservation]) -> list[TimeOn]:
+def times_on(readings: Iterable[SwitchObservation]) -> list[SwitchedOnPeriod]:
     """Return when a setting was on.  A status taken just after a change may not reflect it yet, and is ignored."""
-    found: list[TimeOn] = []
+    found: list[SwitchedOnPeriod] = []
     last: SwitchObservation | None = None
     for reading in sorted(
         readings, key=lambda each: (each.time.latest_us or END_OF_TIME, each.time.earliest_us is None)
@@ -58,11 +58,11 @@ def times_on(readings: Iterable[SwitchObservation]) -> list[TimeOn]:
         time = within(last_of(reading.time.earliest_us, last and last.time.latest_us), reading.time.latest_us)
         sources = (reading.source,) if reading.source else ()
         if reading.is_on and not is_on:
-            found.append(TimeOn(time, None, sources, reading.how))
+            found.append(SwitchedOnPeriod(time, None, sources, reading.how))
         elif is_on and not reading.is_on:
             found[-1] = found[-1]._replace(end=time, sources=(*found[-1].sources, *sources))
         elif last is None and reading.is_change:
-            found.append(TimeOn(UNKNOWN_TIME, time, sources))
+            found.append(SwitchedOnPeriod(UNKNOWN_TIME, time, sources))
         last = reading
     return found
 
@@ -103,7 +103,7 @@ def switched(changes: Iterable[Change], on: Iterable[str] = TRUE) -> Iterator[Sw
 
 
 @per_incident
-def cluster_maintenance(incident: Incident) -> list[TimeOn]:
+def cluster_maintenance(incident: Incident) -> list[SwitchedOnPeriod]:
     """Return when the whole cluster was in maintenance mode."""
     readings = list(switched(changes_of_setting(incident, "property maintenance-mode").get("", ())))
     if properties := properties_of(incident):

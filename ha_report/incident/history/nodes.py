@@ -21,7 +21,7 @@ from ha_report.incident.event_lookups import (
     written_by,
 )
 from ha_report.incident.grouping import in_runs
-from ha_report.incident.history.log_times import OF_CONTROLLER, LogTimes
+from ha_report.incident.history.log_times import CONTROLLER_EVENTS, LogTimes
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
 from ha_report.incident.history.statuses import ClusterStatus, statuses
 from ha_report.incident.incident import Incident
@@ -220,7 +220,7 @@ def _from_own_logs(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
         "dc-takeover": (Membership.ONLINE, _MEMBER),
         "dc-set": (Membership.ONLINE, _MEMBER),
     }
-    for event in events_of(incident, *states, *OF_CONTROLLER):
+    for event in events_of(incident, *states, *CONTROLLER_EVENTS):
         if event.writer:
             state, witness = states.get(event.kind, (Membership.ONLINE, _WRITES_LOG))
             yield _sighting_from(event, event.writer, state, witness, times.time_of(event)[0])

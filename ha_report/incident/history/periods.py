@@ -11,7 +11,7 @@ from typing import NamedTuple
 from ha_report.incident.cluster_config.lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.disabled_periods import REMOVED, unwanted_times
+from ha_report.incident.history.disabled_periods import REMOVED, disabled_or_removed_spans
 from ha_report.incident.history.log_times import LogTimes
 from ha_report.incident.history.mode_switches import has_left_running
 from ha_report.incident.history.model import (
@@ -89,7 +89,11 @@ def history_of(incident: Incident) -> History:
     times = LogTimes(incident)
     results = result_observations(incident, times)
     results += _only_recorded(incident, results, times)
-    nodes, node_modes, unwanted = node_periods(incident, times), modes(incident), unwanted_times(incident, results)
+    nodes, node_modes, unwanted = (
+        node_periods(incident, times),
+        modes(incident),
+        disabled_or_removed_spans(incident, results),
+    )
     recorder = _Recorder(incident, times, StopCauses(incident, unwanted, node_modes))
     for _, _, evidence in sorted(_evidence(incident, results, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
@@ -243,9 +247,9 @@ class _Recorder:
         """End the periods of resources that a status no longer lists on a node; it lists all that are active."""
         for name in list(self._active[node]):
             unknown = Observation(status.time_us, name, node, State.UNKNOWN, status.source, is_exact=False)
-            if node not in status.blind_to and name not in shown:
+            if node not in status.unobserved_nodes and name not in shown:
                 self._add_status_observation(status, unknown)
-            elif node in status.blind_to and self.periods[name][node][-1].state in RUNS:
+            elif node in status.unobserved_nodes and self.periods[name][node][-1].state in RUNS:
                 self._add_status_observation(
                     status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=PeriodCause.LOST_NODE)
                 )

@@ -8,7 +8,7 @@ from ha_report.incident.history.degraded_and_flapping import flapping_services
 from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.final_status import last_status, members_of
 from ha_report.incident.history.last_state import absence_of, has_stopped_cluster, is_node_up, whereabouts
-from ha_report.incident.history.log_times import OF_CONTROLLER
+from ha_report.incident.history.log_times import CONTROLLER_EVENTS
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import next_start
@@ -143,7 +143,7 @@ def outside_cluster(incident: Incident, node: str) -> Outside | None:
     boot = next(reversed(boots_by_node(incident).get(node, ())), None)
     if is_node_up(incident, node) or not (boot or has_stopped_cluster(incident, node)):
         return None
-    node_events = written_by(incident, node, ("stack-started", "stack-stopped", *OF_CONTROLLER))
+    node_events = written_by(incident, node, ("stack-started", "stack-stopped", *CONTROLLER_EVENTS))
     if any(event.program != "corosync" for event in between(node_events, boot.time_us if boot else 0, END_OF_TIME)):
         return None
     corosync, pacemaker = (unit_of(incident, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))

@@ -104,7 +104,7 @@ def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInter
 
 
 @per_incident
-def doubles(incident: Incident) -> tuple[tuple[RunInterval, RunInterval], ...]:
+def concurrent_runs(incident: Incident) -> tuple[tuple[RunInterval, RunInterval], ...]:
     """Return the pairs of intervals in which a service ran on two nodes at once, in order; clones are left out."""
     cloned = multi_node_resources(incident)
     served = [
@@ -130,9 +130,9 @@ def _overlapping(stays: list[RunInterval]) -> Iterator[tuple[RunInterval, RunInt
             open_intervals.append(stay)
 
 
-def doubles_during(incident: Incident, partition: Partition) -> tuple[tuple[RunInterval, RunInterval], ...]:
+def concurrent_runs_during(incident: Incident, partition: Partition) -> tuple[tuple[RunInterval, RunInterval], ...]:
     """Return what ran on both sides of a partition."""
-    pairs = doubles(incident)
+    pairs = concurrent_runs(incident)
     first = bisect_left(pairs, partition.begin_us - ROUNDING, key=_overlap_begin_us)
     return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_overlap_begin_us)]
 

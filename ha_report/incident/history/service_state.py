@@ -21,10 +21,10 @@ from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, downtime
 from ha_report.incident.history.final_status import Members, last_status, members_of
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, whereabouts
-from ha_report.incident.history.log_times import joined
+from ha_report.incident.history.log_times import merge_spans
 from ha_report.incident.history.model import MAY_RUN, PeriodCause
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import doubles
+from ha_report.incident.history.run_intervals import concurrent_runs
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import PROMOTED, base_name
@@ -33,14 +33,14 @@ from ha_report.times import microseconds
 
 # "unsure": the files do not settle whether it runs.  "not monitored": the cluster is in maintenance mode, and its status
 # shows what ran before.
-Trouble = Literal["down", "runs twice", "not promoted", "not monitored", "unsure"]
+OutageKind = Literal["down", "runs twice", "not promoted", "not monitored", "unsure"]
 
 
 class Outage(NamedTuple):
     """A service that does not run as it should when the files end."""
 
     name: str  # of a resource, or of the group whose members all have the same trouble
-    trouble: Trouble
+    trouble: OutageKind
     since_us: int | None
     failed_us: int | None  # its first failure, where the files do not show that it ran before
     cause: PeriodCause | None = None
@@ -183,7 +183,7 @@ def _is_fencing_down(incident: Incident, stopped: list[str]) -> bool:
 
 def _outages(incident: Incident, as_configured: frozenset[str]) -> tuple[Outage, ...]:
     """Return the outages, the most severe first, then by time."""
-    troubles: dict[Trouble, list[str]] = {
+    troubles: dict[OutageKind, list[str]] = {
         "down": [name for name in down_resources(incident) if is_down_now(incident, name)],
         "runs twice": _running_twice(incident),
         "not promoted": _not_promoted(incident),
@@ -237,12 +237,12 @@ def _promoted_but_failed(incident: Incident) -> list[str]:
     return [name for name in names if name not in healthy and name not in down_resources(incident)]
 
 
-def _outage(incident: Incident, name: str, trouble: Trouble, members: list[str]) -> Outage:
+def _outage(incident: Incident, name: str, trouble: OutageKind, members: list[str]) -> Outage:
     """Return the outage of a service, dated by the first of its `members` that was affected."""
     group = group_of(incident, name)
     outage = Outage(name, trouble, None, None, group=group.id if group else None)
     if trouble == "runs twice":
-        lasting = (second for first, second in doubles(incident) if first.end_us is second.end_us is None)
+        lasting = (second for first, second in concurrent_runs(incident) if first.end_us is second.end_us is None)
         return outage._replace(
             since_us=min((stay.begin_us for stay in lasting if stay.resource in members), default=None)
         )
@@ -281,7 +281,7 @@ def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
 def _recovery(name: str, gaps: list[Downtime]) -> Recovery:
     """Return the longest interruption of a service; one that was wholly on request counts only if there was no other."""
     begins = sorted(gap.begin_us for gap in gaps if gap.cause != PeriodCause.REQUEST)
-    spans = list(joined((gap.begin_us, gap.end_us or gap.begin_us) for gap in gaps))
+    spans = list(merge_spans((gap.begin_us, gap.end_us or gap.begin_us) for gap in gaps))
     unplanned = [(begin, end) for begin, end in spans if bisect_left(begins, begin) < bisect_right(begins, end)]
     return Recovery(name, max(end - begin for begin, end in unplanned or spans), is_requested=not begins)
 

@@ -44,7 +44,7 @@ class ClusterStatus(NamedTuple):
     snapshot: Snapshot
     time_us: int | None  # of a CIB that does not show when it was taken: of its latest operation
     node_states: Mapping[str, str]  # in lower case, without the nodes that are up on the other side of a partition
-    blind_to: frozenset[str]  # nodes whose resources it cannot see
+    unobserved_nodes: frozenset[str]  # nodes whose resources it cannot see
 
     @property
     def source(self) -> Source:
@@ -172,7 +172,9 @@ def _overrules(self_view: View, other: View) -> bool:
     """Say whether a node's view of itself overrules `other`: they contradict each other, or `other` is not newer."""
     self_us, other_us = self_view.snapshot.time_us, other.snapshot.time_us
     is_later = self_us is not None and other_us is not None and other_us > self_us
-    return self_view.is_of_member and self_view is not other and (self_view.contradicts(other) or not is_later)
+    return (
+        self_view.shows_itself_as_member and self_view is not other and (self_view.contradicts(other) or not is_later)
+    )
 
 
 def shown_resources(status: ClusterStatus) -> dict[str, list[ResourceState]]:
@@ -187,12 +189,12 @@ def status_observations(status: ClusterStatus, name: str, instances: list[Resour
     nodes = () if ANY_NODE in active else status.node_states or (ANY_NODE,) * (not active)
     source = status.source
     for node in dict.fromkeys([*nodes, *active]):
-        if node in status.blind_to and node not in status.node_states:
+        if node in status.unobserved_nodes and node not in status.node_states:
             continue
         if node in active:
             state, role, cause = _as_shown(active[node], status.node_states.get(node))
             yield Observation(status.time_us, name, node, state, source, None, role, cause, is_exact=False)
-        elif node not in status.blind_to and not _awaits_probe(status, name, node):
+        elif node not in status.unobserved_nodes and not _awaits_probe(status, name, node):
             yield Observation(status.time_us, name, node, State.STOPPED, source, is_exact=False)
 
 
@@ -246,8 +248,8 @@ def _time_of_effect(action: LastAction) -> Bounds:
 
 def recorded_on_lost_nodes(status: ClusterStatus) -> Iterator[Observation]:
     """Yield what a CIB records of the nodes that it has lost: where their logs are missing, nothing else may show it."""
-    for (name, node), action in status.snapshot.last_actions.items() if status.blind_to else ():
-        if action and node in status.blind_to:
+    for (name, node), action in status.snapshot.last_actions.items() if status.unobserved_nodes else ():
+        if action and node in status.unobserved_nodes:
             state, role = AFTER_SUCCESS[action.operation]
             is_start = action.operation == "start"  # it follows a stop in the same second
             yield Observation(

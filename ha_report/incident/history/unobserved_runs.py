@@ -21,7 +21,7 @@ from ha_report.incident.event_lookups import (
 )
 from ha_report.incident.history.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.incident.history.last_state import cluster_nodes
-from ha_report.incident.history.log_times import joined
+from ha_report.incident.history.log_times import merge_spans
 from ha_report.incident.history.model import DOES_NOT_RUN, MAY_RUN, Membership, ResourcePeriod, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import ClusterStatus, recorded_operation_times, statuses
@@ -45,12 +45,12 @@ _DC_OR_ELECTION_STATES = (
 _OPERATIONS = ("operation-requested", "operation-started", "operation-result")
 
 
-def is_witnessed(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
+def is_observed(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
     """Say whether the files would show any start of a resource in a period."""
-    return unwatched_until(incident, resource, begin_us, end_us) is None
+    return unobserved_until(incident, resource, begin_us, end_us) is None
 
 
-def unwatched_until(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
+def unobserved_until(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
     """Return the latest time in a period at which a resource may have started unobserved; None if there is none."""
     ends = []
     for node in _nodes_with_log_gaps(incident):
@@ -65,7 +65,7 @@ def unwatched_until(incident: Incident, resource: str, begin_us: int, end_us: in
     return None if not ends or _is_one_recovery(incident, resource, begin_us, end_us) else max(ends)
 
 
-def unwatched_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[Time]:
+def unobserved_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[Time]:
     """Return the parts of a period in which a resource on a node may have been restarted unobserved."""
     splits = _cut_off_without_log(incident, node).touching(begin_us, end_us)
     cut_off = [(first_us, last_us + NEW_MEMBERSHIP) for first_us, last_us in splits]  # both DCs act until one resigns
@@ -75,7 +75,7 @@ def unwatched_times(incident: Incident, resource: str, node: str, begin_us: int,
     action = cib.snapshot.last_actions.get((resource, node)) if cib else None
     if action and action.operation != "stop":
         end_us = min(end_us, recorded_operation_times(incident)[action.source].latest_us or end_us)
-    gaps = joined([*_log_gaps(incident, node).touching(begin_us, end_us), *cut_off])
+    gaps = merge_spans([*_log_gaps(incident, node).touching(begin_us, end_us), *cut_off])
     times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
     return [time for time in times if time[1] - time[0] > ROUND_TRIP]
 
@@ -85,7 +85,7 @@ def may_have_run_until(incident: Incident, resource: str, begin_us: int, end_us:
 
     It was started unseen, a start got no answer, or it is a clone of which an instance ran before the logs begin.
     """
-    ends = [unwatched_until(incident, resource, begin_us, end_us)]
+    ends = [unobserved_until(incident, resource, begin_us, end_us)]
     if ends[0] is not None:  # what was started unseen runs until it is stopped
         ends += (stop.begin_us for stop in _stops_of_unseen(incident, resource).touching(ends[0], end_us))
     ends += (period.end_us or end_us for period in _unanswered(incident, resource).touching(begin_us, end_us))
@@ -182,7 +182,7 @@ def _busy_times(incident: Incident, resource: str) -> TimeIndex[Time]:
 
 @per_incident
 def _operation_spans(incident: Incident, node: str) -> TimeIndex[Time]:
-    return TimeIndex(joined(_operations(incident, node), ROUND_TRIP), lambda time: time)
+    return TimeIndex(merge_spans(_operations(incident, node), ROUND_TRIP), lambda time: time)
 
 
 def _operations(incident: Incident, node: str) -> Iterator[Time]:
@@ -217,9 +217,9 @@ def _log_gaps(incident: Incident, node: str) -> TimeIndex[Time]:
     """Return the times in which no log would show a start on a node."""
     if node in remote_nodes(incident):  # any node can hold its connection
         hosts = (time for host in _full_nodes(incident) for time in _log_gaps(incident, host).touching(0, END_OF_TIME))
-        return TimeIndex(joined(hosts), lambda time: time)
+        return TimeIndex(merge_spans(hosts), lambda time: time)
     away = _absence_spans(incident, node).touching(0, END_OF_TIME)
-    observed = joined(
+    observed = merge_spans(
         [(0, 0), *_logged_spans(incident, node), *_with_logged_dc(incident), *away, (END_OF_TIME, END_OF_TIME)]
     )
     cut_off = (
@@ -232,7 +232,7 @@ def _log_gaps(incident: Incident, node: str) -> TimeIndex[Time]:
     gaps += (
         time for time in splits if not _absence_spans(incident, node).touches(time[0], time[0])
     )  # one of two equal sides
-    return TimeIndex(joined(gaps), lambda time: time)
+    return TimeIndex(merge_spans(gaps), lambda time: time)
 
 
 @per_incident
@@ -265,7 +265,7 @@ def _logged_spans(incident: Incident, node: str) -> list[Time]:
     status_files = {snapshot.file for snapshot in incident.snapshots}
     if times and any(file.node == node and file.path in status_files for file in incident.inputs):
         times[-1] = times[-1][0], END_OF_TIME
-    return joined(times)
+    return merge_spans(times)
 
 
 @per_incident
@@ -276,7 +276,7 @@ def _with_logged_dc(incident: Incident) -> list[Time]:
         logged = TimeIndex(_logged_spans(incident, node), lambda time: time)
         for begin_us, end_us in _dc_or_election_times(incident, node):
             found += ((max(begin_us, first), min(end_us, last)) for first, last in logged.touching(begin_us, end_us))
-    return joined(found, ROUND_TRIP)
+    return merge_spans(found, ROUND_TRIP)
 
 
 def _dc_or_election_times(incident: Incident, node: str) -> Iterator[Time]:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.run_intervals import doubles_during
+from ha_report.incident.history.run_intervals import concurrent_runs_during
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, Evidence, Source, has_name
 from ha_report.incident.nodes.fencing import fencings_while_away
@@ -107,7 +107,7 @@ def _lines(incident: Incident, views: tuple[View, View]) -> list[Evidence]:
 
 def is_split(incident: Incident, partition: Partition) -> bool:
     """Say whether both parts kept running resources: something ran twice, or neither quorum nor fencing stopped a part."""
-    if doubles_during(incident, partition) or partition.active_twice_events:
+    if concurrent_runs_during(incident, partition) or partition.active_twice_events:
         return not (partition.without_quorum and stops_without_quorum(incident))
     during = fencings_while_away(incident, partition.begin_us, partition.end_us)
     fenced = any(fencing.done and fencing.begin_us >= partition.begin_us for fencing in during)

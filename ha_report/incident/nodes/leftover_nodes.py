@@ -37,7 +37,7 @@ def _is_active(node: NodeState) -> bool:
     return (node.state or "").lower().startswith(MEMBER)
 
 
-def strangers_among(incident: Incident) -> dict[str, Source]:
+def nodes_unknown_to_corosync(incident: Incident) -> dict[str, Source]:
     """Return the nodes that the last status lists as offline and corosync.conf does not have, each with that status.
 
     Debian's sample configuration leaves such a node, node1.  corosync.conf may have only the ids and addresses of nodes.

@@ -27,7 +27,7 @@ class View(NamedTuple):
         )
 
     @property
-    def is_of_member(self) -> bool:
+    def shows_itself_as_member(self) -> bool:
         """Whether the node shows itself as an active member."""
         return (self.state_of(self.node) or "").startswith(MEMBER)
 
@@ -47,7 +47,7 @@ class View(NamedTuple):
         """
         state = self.state_of(other.node)
         is_missing = self.snapshot.cluster.quorum is False if state is None else "offline" in state
-        return is_missing and other.is_of_member
+        return is_missing and other.shows_itself_as_member
 
 
 @per_incident

@@ -24,7 +24,7 @@ class ServiceOutcome(Enum):
     CONTINUES = "continues"  # a clone, on its other nodes
 
 
-class Start(Enum):
+class StartPrediction(Enum):
     """Whether a service can start on its new node, the worst first."""
 
     FAILS = "fails"
@@ -33,7 +33,7 @@ class Start(Enum):
     NO_OBSTACLE = "no obstacle found"
 
 
-class Holds(Enum):
+class PreconditionState(Enum):
     """Whether quorum or fencing is still available after the loss of a node."""
 
     YES = "yes"
@@ -45,7 +45,7 @@ class Holds(Enum):
 class Precondition(NamedTuple):
     """Quorum or fencing after the loss of a node."""
 
-    holds: Holds
+    holds: PreconditionState
     sentence: str
     is_tried: bool = False  # the fence device was asked for the power state of the node, and answered
     proof: str = ""  # when the fence device last worked
@@ -70,14 +70,14 @@ class Trial(NamedTuple):
     detail: str = ""  # the agent's output, or why the test was skipped
 
 
-class Fate(NamedTuple):
+class ServiceImpact(NamedTuple):
     """What a failure does to a service."""
 
     service: str
     ending: ServiceOutcome
     nodes: tuple[str, ...] = ()  # to which it moves, or on which it is promoted or continues
     stopped: tuple[str, ...] = ()  # if it runs only in part: the members that are stopped
-    start: Start | None = None  # None: no member has to start
+    start: StartPrediction | None = None  # None: no member has to start
     level: CheckLevel | None = None  # of the worst problem behind it
     is_tie: bool = False  # other nodes have the same score, so the cluster may take one of these instead
     last_ran: datetime | None = None  # on the node to which it moves; None: never, as far as the files show
@@ -88,7 +88,7 @@ class Scenario(NamedTuple):
     """A simulated failure: the loss of `node` or, if `resources` is set, the failure of any of them on it."""
 
     node: str
-    fates: tuple[Fate, ...]  # of the services that it affects
+    fates: tuple[ServiceImpact, ...]  # of the services that it affects
     service: str | None = None  # to which the resources belong
     resources: tuple[str, ...] = ()
     quorum: Precondition | None = None

@@ -14,7 +14,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.story.model import FactStep
 from ha_report.incident.tolerances import APPROXIMATE_TIME, ONE_UPGRADE
 from ha_report.incident.wording.phrases import format_date_time, listed
-from ha_report.incident.wording.statements import stating
+from ha_report.incident.wording.statements import statement_of
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -43,7 +43,7 @@ def change_steps(incident: Incident) -> list[FactStep]:
     single = [change for batch in batches if len(batch.changes) <= _MAX_SEPARATE_STEPS for change in batch.changes]
     summarised = ((batch.changes, _summary(batch)) for batch in batches if len(batch.changes) > _MAX_SEPARATE_STEPS)
     found = [
-        FactStep(changes[0].time_us, "changed", facts, stating(_with_time(changes[0], sentence), facts))
+        FactStep(changes[0].time_us, "changed", facts, statement_of(_with_time(changes[0], sentence), facts))
         for changes, sentence in (*_across_nodes(single), *summarised)
         if (facts := tuple(fact for change in changes for fact in _facts(incident, change)))
     ]

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.facts.all_facts import fact_with_id, facts_of, following
+from ha_report.incident.facts.all_facts import fact_with_id, facts_following, facts_of
 from ha_report.incident.facts.effects import ON_PURPOSE, TRANSFERS, is_recovery
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.absences import Onset
@@ -112,7 +112,7 @@ def _needs_step(incident: Incident, outage: Fact) -> bool:
         return False
     if outage.kind is FactKind.UNSEEN:
         return outage.lasts and outage.how in (PeriodCause.FAILURE.value, PeriodCause.LOST_NODE.value)
-    return not following(incident, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
+    return not facts_following(incident, outage, *TRANSFERS) or (outage.length.earliest_us or 0) > BRIEF_OUTAGE
 
 
 def _node_boundaries(incident: Incident) -> Iterator[FactBoundary]:
@@ -120,7 +120,9 @@ def _node_boundaries(incident: Incident) -> Iterator[FactBoundary]:
     for fact in facts_of(incident, FactKind.ABSENT, FactKind.LINK_DOWN, FactKind.SPLIT):
         if fact.length.latest_us is not None and fact.length.latest_us < ROUNDING and fact.how == Onset.LEFT.value:
             continue  # corosync formed two memberships in a row
-        is_fenced = fact.how in (Onset.FENCED.value, Onset.UNKNOWN.value) and following(incident, fact, FactKind.FENCED)
+        is_fenced = fact.how in (Onset.FENCED.value, Onset.UNKNOWN.value) and facts_following(
+            incident, fact, FactKind.FENCED
+        )
         is_unseen = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
         if not (fact.kind is FactKind.SPLIT or is_fenced or is_unseen):
             yield FactBoundary(fact)

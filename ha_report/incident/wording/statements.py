@@ -14,7 +14,15 @@ from ha_report.incident.tolerances import APPROXIMATE_TIME
 from ha_report.incident.wording import of_nodes, of_resources
 from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.incident.wording.slots import Slots, Wording
-from ha_report.incident.wording.times import Clock, around_all, clock_of, for_how_long, since_all, when, when_all
+from ha_report.incident.wording.times import (
+    TimeFormatter,
+    clock_of,
+    enclosing_bounds,
+    for_how_long,
+    since_all,
+    when,
+    when_all,
+)
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 
@@ -64,21 +72,23 @@ class WordedFact(NamedTuple):
 
 def all_facts(incident: Incident) -> tuple[WordedFact, ...]:
     """Return all facts in order of time, each with its sentence."""
-    return tuple(WordedFact(fact, (holds([fact]) or began(incident, [fact])).text) for fact in facts_of(incident))
+    return tuple(
+        WordedFact(fact, (describe_state([fact]) or began(incident, [fact])).text) for fact in facts_of(incident)
+    )
 
 
-def began(incident: Incident, facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement:
+def began(incident: Incident, facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:
     """Describe in the past tense how similar facts began; without a `clock`, omit the time."""
     downtimes = _downtimes(incident, facts)
     slots = _slots(facts, [told_time(fact) for fact in facts], clock)
     if facts[0].kind in _TRANSFERS:
         slots = slots._replace(
-            length=for_how_long(around_all([each.length for each in downtimes])) if downtimes else ""
+            length=for_how_long(enclosing_bounds([each.length for each in downtimes])) if downtimes else ""
         )
-    return stating(_BEGAN[facts[0].kind](slots) or Phrase(""), (*facts, *downtimes))
+    return statement_of(_BEGAN[facts[0].kind](slots) or Phrase(""), (*facts, *downtimes))
 
 
-def ended(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | None:
+def ended(facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement | None:
     """Describe how similar facts ended; None if they have not, or if their kind has no sentence for it."""
     ends = [fact.end for fact in facts if fact.end]
     statement = _worded(_ENDED, facts, ends, clock) if len(ends) == len(facts) else None
@@ -86,7 +96,7 @@ def ended(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | 
     return statement and statement._replace(sources=tuple(stops))
 
 
-def holds(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | None:
+def describe_state(facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement | None:
     """Describe in the present tense similar facts that are still true; None if any of them has ended."""
     return (
         _worded(_HOLDS, facts, [told_time(fact) for fact in facts], clock)
@@ -95,7 +105,7 @@ def holds(facts: Sequence[Fact], clock: Clock | None = TimeWord) -> Statement | 
     )
 
 
-def recurred(facts: Sequence[Fact], clock: Clock = TimeWord) -> Statement:
+def recurred(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) -> Statement:
     """Describe how often the same thing happened to one subject, with the first and the last time."""
     first, *_ = ordered = sorted(facts, key=order_of)
     slots = _slots([first._replace(occurrences=1)], [], None)._replace(length="", nodes=_nodes(ordered))
@@ -105,7 +115,7 @@ def recurred(facts: Sequence[Fact], clock: Clock = TimeWord) -> Statement:
         when=when(told_time(first), clock),
         last=when(max(ends, key=lambda end: end.time_us or 0), clock),
     )
-    return stating(of_resources.repeated(_BEGAN[first.kind](slots) or Phrase(""), times), ordered)
+    return statement_of(of_resources.repeated(_BEGAN[first.kind](slots) or Phrase(""), times), ordered)
 
 
 def total_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
@@ -113,7 +123,7 @@ def total_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
     first_resource_outages = [fact for fact in outages if fact.resource == outages[0].resource]
     slots = _slots(outages, [first_resource_outages[-1].begin], clock_of(incident))
     total = first_resource_outages[-1]._replace(occurrences=len(first_resource_outages))
-    return stating(
+    return statement_of(
         of_resources.was_down(slots._replace(fact=total, length=_total_length(incident, first_resource_outages))),
         outages,
     )
@@ -123,14 +133,14 @@ def service_interruption(incident: Incident, outages: Sequence[Fact]) -> Stateme
     """Describe for how long at least one of the resources was down."""
     spans = [each.whole for each in interruptions(outages)]
     if spans[-1].end and not _total_length(incident, spans):
-        return stating(
+        return statement_of(
             Phrase("Service became available {when|}", when=when(spans[-1].end, clock_of(incident))), outages
         )
     if spans[-1].end:
-        return stating(Phrase("Service was interrupted {length}", length=_total_length(incident, spans)), outages)
+        return statement_of(Phrase("Service was interrupted {length}", length=_total_length(incident, spans)), outages)
     if length := _total_length(incident, spans[-1:]):
-        return stating(Phrase("The outage has lasted {length} and is not over", length=length), outages)
-    return stating(Phrase("The outage is not over"), outages)
+        return statement_of(Phrase("The outage has lasted {length} and is not over", length=length), outages)
+    return statement_of(Phrase("The outage is not over"), outages)
 
 
 def _total_length(incident: Incident, facts: Sequence[Fact]) -> str:
@@ -141,12 +151,14 @@ def _total_length(incident: Incident, facts: Sequence[Fact]) -> str:
     return for_how_long(Bounds(least_us, sum(most) if len(most) == len(lengths) else None))
 
 
-def told(incident: Incident, facts: Iterable[Fact], clock: Clock | None = TimeWord) -> list[Statement]:
+def describe_facts(
+    incident: Incident, facts: Iterable[Fact], clock: TimeFormatter | None = TimeWord
+) -> list[Statement]:
     """Return a statement for each set of similar facts: in the present tense if they hold at the end, else in the past."""
     compared = (
         _without_begin(fact) if fact.lasts and (clock is None or fact.kind in _TIMELESS) else fact for fact in facts
     )
-    return [holds(same, clock) or began(incident, same, clock) for same in alike(compared)]
+    return [describe_state(same, clock) or began(incident, same, clock) for same in alike(compared)]
 
 
 def _without_begin(fact: Fact) -> Fact:
@@ -236,17 +248,17 @@ def _downtimes(incident: Incident, facts: Sequence[Fact]) -> list[Fact]:
 
 
 def _worded(
-    table: Mapping[FactKind, Wording], facts: Sequence[Fact], times: list[Bounds], clock: Clock | None
+    table: Mapping[FactKind, Wording], facts: Sequence[Fact], times: list[Bounds], clock: TimeFormatter | None
 ) -> Statement | None:
     wording = table.get(facts[0].kind)
     text = wording(_slots(facts, times, clock)) if wording else None
-    return stating(text, facts) if text else None
+    return statement_of(text, facts) if text else None
 
 
-def _slots(facts: Sequence[Fact], times: list[Bounds], clock: Clock | None) -> Slots:
+def _slots(facts: Sequence[Fact], times: list[Bounds], clock: TimeFormatter | None) -> Slots:
     """Return the template values for `facts`; for speed, only those that their sentence can use."""
     first, names = facts[0], list(dict.fromkeys(fact.resource for fact in facts if fact.resource))
-    length = for_how_long(around_all([fact.length for fact in facts])) if first.kind in _WITH_LENGTH else ""
+    length = for_how_long(enclosing_bounds([fact.length for fact in facts])) if first.kind in _WITH_LENGTH else ""
     slots = Slots(first, abbreviated_list(names), len(names), _nodes(facts), length=length)
     if clock is None:
         return slots
@@ -254,7 +266,7 @@ def _slots(facts: Sequence[Fact], times: list[Bounds], clock: Clock | None) -> S
     return slots._replace(when=when_all(times, clock), since=since_all(times, clock) if first.lasts else "", last=last)
 
 
-def stating(text: Phrase, facts: Sequence[Fact]) -> Statement:
+def statement_of(text: Phrase, facts: Sequence[Fact]) -> Statement:
     """Return `text` as a statement that is backed by `facts`."""
     sources = dict.fromkeys(source for fact in facts for source in fact.sources[:1])
     return Statement(text, tuple(fact.id for fact in facts), tuple(sources))

@@ -11,7 +11,7 @@ from ha_report.incident.tolerances import APPROXIMATE_TIME, CLOCK_SKEW, WIDEST_R
 from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase
 
-Clock = Callable[[int], str]  # formats a time, with its date if the reader needs it
+TimeFormatter = Callable[[int], str]  # formats a time, with its date if the reader needs it
 _UNITS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
 _TWO_DIGITS = 10
 _MAX_OF_A_UNIT = 100  # "95 s", but "2 min"
@@ -19,7 +19,7 @@ _CLOSE = 1.25  # bounds within this factor are shown as "about" their middle
 
 
 @per_incident
-def clock_of(incident: Incident) -> Clock:
+def clock_of(incident: Incident) -> TimeFormatter:
     """Return a formatter that adds the date, unless the time and all cluster events are on the same day."""
     first_us = next((event.time_us for event in cluster_events(incident) if event.time_us), None)
     begin_us, end_us = incident.window_us
@@ -28,7 +28,7 @@ def clock_of(incident: Incident) -> Clock:
     return lambda time_us: TimeWord(time_us, dated=bool(days - {instant(time_us).astimezone(incident.zone).date()}))
 
 
-def when(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
+def when(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
     """Return "at 12:00:05", "at about 12:00:05", "between 12:00:00 and 12:00:35"; nothing for an unknown time."""
     earliest_us, latest_us = time
     if latest_us is None:
@@ -42,7 +42,7 @@ def when(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
     return Phrase("between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us))
 
 
-def since(time: Bounds, clock: Clock, *, may_round: bool = True) -> str:
+def since(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
     """Return "since 12:00:05", "since about 12:00:05", "since 12:00:35 or earlier"; nothing if the start is unknown."""
     earliest_us, latest_us = time
     if earliest_us is None or latest_us is None:
@@ -66,14 +66,14 @@ def are_apart(times: list[Bounds]) -> bool:
     return len(known) > 1 and max(known) - min(known) > CLOCK_SKEW
 
 
-def when_all(times: list[Bounds], clock: Clock) -> str:
+def when_all(times: list[Bounds], clock: TimeFormatter) -> str:
     """Return the words of `when` that hold for each of several times."""
-    return when(around_all(times), clock, may_round=not are_apart(times))
+    return when(enclosing_bounds(times), clock, may_round=not are_apart(times))
 
 
-def since_all(times: list[Bounds], clock: Clock) -> str:
+def since_all(times: list[Bounds], clock: TimeFormatter) -> str:
     """Return the words of `since` that hold for each of several times."""
-    return since(around_all(times), clock, may_round=not are_apart(times))
+    return since(enclosing_bounds(times), clock, may_round=not are_apart(times))
 
 
 @lru_cache(maxsize=1024)  # an outage appears both by itself and with the start that ended it
@@ -107,7 +107,7 @@ def duration_text(seconds: float, rounded: Callable[[float], int] = round) -> st
     return Phrase(template, count=f"{rounded(seconds / size):,}")
 
 
-def around_all(times: list[Bounds]) -> Bounds:
+def enclosing_bounds(times: list[Bounds]) -> Bounds:
     """Return the smallest bounds that contain all of `times`."""
     if len(times) == 1:
         return times[0]

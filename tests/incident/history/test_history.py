@@ -8,7 +8,7 @@ from ha_report.incident.history.final_status import last_status
 from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.remaining_effects import is_cleaned_up
-from ha_report.incident.history.run_intervals import doubles
+from ha_report.incident.history.run_intervals import concurrent_runs
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.operations.folded_failures import failures as failures_of
@@ -148,7 +148,7 @@ HOURS = 8 * 3600
 def test_a_clock_that_is_wrong_after_a_boot_makes_nothing_run_twice(read, blue, last):
     red = start(0), lost(20, "blue"), back(100, "blue"), stop(110), start(201)
     incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
-    assert (doubles(incident), whereabouts(incident, "web").running) == ((), (last,))
+    assert (concurrent_runs(incident), whereabouts(incident, "web").running) == ((), (last,))
 
 
 @pytest.mark.parametrize(("ring", "boot", "twice"), [("1.2c", 80, 0), ("2.28", 80, 1), ("1.2c", 1, 1)])
@@ -157,7 +157,7 @@ def test_the_same_membership_shows_that_a_clock_is_seconds_behind_after_a_boot(r
     red = start(0), lost(20, "blue"), corosync(100, "red", formed.format("1.2c")), back(100, "blue"), stop(103)
     blue = stack_started(boot, "blue"), corosync(83, "blue", formed.format(ring)), start(86, node="blue")
     incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
-    assert (len(doubles(incident)), whereabouts(incident, "web").running) == (twice, ("blue",))
+    assert (len(concurrent_runs(incident)), whereabouts(incident, "web").running) == (twice, ("blue",))
     assert sum(" moved " in step.sentence for step in steps(incident)) == 1 - twice
 
 

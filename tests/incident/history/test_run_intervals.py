@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.incident.build import build
 from ha_report.incident.history.downtime import downtime
-from ha_report.incident.history.run_intervals import doubles, moves, placement
+from ha_report.incident.history.run_intervals import concurrent_runs, moves, placement
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
 from ha_report.incident.nodes.departures import departures
@@ -40,7 +40,7 @@ def test_what_ran_on_a_node_that_is_lost_and_not_fenced_runs_nowhere():
 
 
 def test_what_both_parts_of_a_cluster_ran_is_told_with_its_time():
-    pairs = answer_of("split-brain/positive", doubles)
+    pairs = answer_of("split-brain/positive", concurrent_runs)
     assert {first.resource for first, _ in pairs} == {"r_ip", "r_app"}
     for first, second in pairs:
         both = (min(first.end_us, second.end_us) - max(first.begin_us, second.begin_us)) / SECOND

@@ -5,7 +5,7 @@ import pytest
 from ha_report.incident.build import build
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.last_state import has_outage, is_down_now, is_node_up, whereabouts
-from ha_report.incident.history.run_intervals import doubles, doubtful_periods, placement
+from ha_report.incident.history.run_intervals import concurrent_runs, doubtful_periods, placement
 from ha_report.incident.history.service_state import impaired_resources, service_state
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
@@ -79,12 +79,12 @@ def test_the_gaps_of_all_resources_are_in_order_of_time(read):
 
 def test_a_start_in_the_instant_of_the_stop_makes_neither_a_gap_nor_a_double(read):
     log = read(start(0), stop(10), start(10, node="blue"))
-    assert (downtime(log), doubles(log)) == ((), ())
+    assert (downtime(log), concurrent_runs(log)) == ((), ())
 
 
 def test_a_short_stay_on_a_second_node_is_a_double_and_leaves_no_gap(read):
     log = read(start(0), start(10, node="blue"), stop(20, node="blue"))
-    assert [(first.node, second.node) for first, second in doubles(log)] == [("red", "blue")]
+    assert [(first.node, second.node) for first, second in concurrent_runs(log)] == [("red", "blue")]
     assert downtime(log) == ()
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.incident.history.absences import Onset, absences_of
-from ha_report.incident.history.run_intervals import doubles_during
+from ha_report.incident.history.run_intervals import concurrent_runs_during
 from ha_report.incident.nodes.daemon_deaths import causing_death, deaths, departures_caused_by
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.membership_changes import node_names, other_names
@@ -132,7 +132,7 @@ def test_each_partition_has_the_resources_that_began_to_run_twice_in_it(read):
         split(100) + start(110, "ip", "blue") + rejoined(200) + stop(210, "ip", "blue"),
         split(1000) + start(1010, "db", "blue") + start(1020, "web", "blue") + rejoined(1100),
     )
-    found = [[first.resource for first, _ in doubles_during(log, partition)] for partition in partitions(log)]
+    found = [[first.resource for first, _ in concurrent_runs_during(log, partition)] for partition in partitions(log)]
     assert found == [["ip"], ["db", "web"]]
 
 

@@ -39,7 +39,7 @@ def test_any_other_status_is_the_view_of_the_dc_or_of_the_only_node_that_is_onli
 @pytest.mark.parametrize(("state", "is_up"), [("standby", True), ("maintenance", True), ("pending", False)])
 def test_a_node_in_standby_or_maintenance_sees_itself_up(read, state, is_up):
     incident = read(files={"status.txt": status(nodes=f"Node red: {state}\nOnline: [ blue ]")})
-    assert last_views(incident)[0].is_of_member is is_up
+    assert last_views(incident)[0].shows_itself_as_member is is_up
 
 
 @pytest.mark.parametrize(("of_blue", "is_split"), [(BLUE_ALONE, True), (status(dc="blue"), False)], ids=["both", "one"])

@@ -20,7 +20,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
-from ha_report.incident.facts.episodes import boot_from, fact_of_boot, fencing_told_by
+from ha_report.incident.facts.episodes import boot_after_fencing, fact_of_boot, fencing_of_notice
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import Boot
@@ -49,8 +49,8 @@ def fenced_alive(incident: Incident) -> Iterator[Finding]:
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
     for event in distinct_events(events_of(incident, "fencing-of-itself")):
-        fencing = fencing_told_by(incident, event)
-        boot = boot_from(incident, fencing) if fencing else None
+        fencing = fencing_of_notice(incident, event)
+        boot = boot_after_fencing(incident, fencing) if fencing else None
         is_early = boot is not None and boot.time_us < (event.time_us or 0)
         yield _back_too_early(incident, event, boot) if boot and is_early else _finding(incident, event, fencing)
 

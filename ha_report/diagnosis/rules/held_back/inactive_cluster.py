@@ -51,7 +51,7 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
         for node in nodes
         if (absence := absence_of(incident, node)) and _has_stopped(incident, absence)
     }
-    if len(nodes) < 2 or len(ends) < len(nodes) or any(view.is_of_member for view in last_views(incident)):  # noqa: PLR2004 - one node is not a cluster
+    if len(nodes) < 2 or len(ends) < len(nodes) or any(view.shows_itself_as_member for view in last_views(incident)):  # noqa: PLR2004 - one node is not a cluster
         return
     times = [end.begin_us for end in ends.values() if end.is_exact and end.begin_us is not None]
     down = [name for name in stopped_everywhere(incident) if is_user_service(incident, name)]

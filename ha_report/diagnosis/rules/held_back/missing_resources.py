@@ -10,7 +10,7 @@ from ha_report.diagnosis.reason_chain.obstacles import Obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.incident.cluster_config.lookups import states_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.disabled_periods import vanished
+from ha_report.incident.history.disabled_periods import resources_lost_by_rollback
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of
@@ -50,8 +50,8 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
 
 def lost_with_configuration(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield a finding if resources are down because the cluster reverted to an older configuration without them."""
-    if names := [name for name in stopped if name in vanished(incident)]:
-        last, used = vanished(incident)[names[0]]
+    if names := [name for name in stopped if name in resources_lost_by_rollback(incident)]:
+        last, used = resources_lost_by_rollback(incident)[names[0]]
         words = {"last": str(last.epoch), "used": str(used.epoch), "file": last.source.file}
         yield not_started(
             incident,

@@ -20,7 +20,7 @@ from ha_report.incident.nodes.unmonitored_services import DeadService, dead_serv
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import abbreviated_list, listed
-from ha_report.incident.wording.statements import holds
+from ha_report.incident.wording.statements import describe_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -35,7 +35,7 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
 
 def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
     facts = [fact for fact in of_node(incident, node, FactKind.STANDBY) if fact.lasts]
-    statement = holds(facts) if facts else None
+    statement = describe_state(facts) if facts else None
     state = statement.text if statement else Phrase("{node} is in standby", node=node)
     return Finding(
         severity="notice",

@@ -38,7 +38,7 @@ from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.network_episodes import fact_of_partition, links_of_split
 from ha_report.incident.facts.of_cluster import reunion_us
 from ha_report.incident.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
-from ha_report.incident.history.run_intervals import doubles_during
+from ha_report.incident.history.run_intervals import concurrent_runs_during
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Source, base_name
 from ha_report.incident.nodes.conflicting_memberships import (
@@ -80,7 +80,7 @@ def split_brain(incident: Incident) -> Iterator[Finding]:
 
 def _multiply_active(incident: Incident, partition: Partition) -> list[str]:
     """Return the resources that ran twice, addresses first."""
-    names = {run.resource for run, _ in doubles_during(incident, partition)}
+    names = {run.resource for run, _ in concurrent_runs_during(incident, partition)}
     return sorted(names, key=lambda name: (not _is_address(incident, name), name))
 
 
@@ -153,7 +153,7 @@ def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source 
     yield from distinct_events(event for event in proof if event.kind in ("second-dc", "node-returned"))[:2]
     yield from paused(incident, partition)[:1]
     yield from partition.active_twice_events[:2]
-    yield from [run.source for pair in doubles_during(incident, partition)[:1] for run in pair]
+    yield from [run.source for pair in concurrent_runs_during(incident, partition)[:1] for run in pair]
     yield property_source(incident, "fencing-enabled", "stonith-enabled")
     yield property_source(incident, "no-quorum-policy")
 
@@ -187,7 +187,7 @@ def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> 
         " clients use, unless the other has newer data.",
         names=listed(names) if names else Phrase("the same resources"),
     )
-    for _, later in doubles_during(incident, partition):
+    for _, later in concurrent_runs_during(incident, partition):
         if _is_address(incident, later.resource):
             # A start announces the address to the network: run_arp_sender in heartbeat/IPaddr2 of resource-agents.
             yield Phrase(
