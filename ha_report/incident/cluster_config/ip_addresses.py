@@ -122,7 +122,7 @@ def segment_of(incident: Incident, address: str | None, parameters: Mapping[str,
     if network is not None and network.prefixlen < network.max_prefixlen:
         return str(network)
     segments = (segment for node_network in last_networks(incident) for _, segment, _ in node_network.segments())
-    return next((str(network_of(*each.split("/", 1))) for each in segments if covers(each, ip_of(address))), None)
+    return next((str(network_of(*subnet.split("/", 1))) for subnet in segments if covers(subnet, ip_of(address))), None)
 
 
 def needs_route(parameters: Mapping[str, str]) -> bool:

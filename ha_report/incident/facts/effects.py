@@ -44,7 +44,8 @@ def is_recovery(incident: Incident, fact: Fact) -> bool:
     span = (fact.end.earliest_us or fact.end.latest_us) - CLOCK_SKEW, fact.end.latest_us + CLOCK_SKEW
     gone = during(incident, span, FactKind.ABSENT, FactKind.FENCED)
     return not any(
-        each.node in nodes and (order_of(each) >= span[0] or each.span[1] > span[1] + NEW_MEMBERSHIP) for each in gone
+        absence.node in nodes and (order_of(absence) >= span[0] or absence.span[1] > span[1] + NEW_MEMBERSHIP)
+        for absence in gone
     )
 
 
@@ -105,7 +106,9 @@ def _effects_of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
     yield from _begun_during(incident, absence, FactKind.NO_QUORUM, FactKind.RAN_TWICE)
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
         stopped = _begun_within(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
-        requested = (each for each in stopped if each.node == absence.node and each.how == PeriodCause.REQUEST.value)
+        requested = (
+            outage for outage in stopped if outage.node == absence.node and outage.how == PeriodCause.REQUEST.value
+        )
         yield from {outage.resource: outage for outage in requested}.values()
 
 

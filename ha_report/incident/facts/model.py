@@ -103,4 +103,4 @@ def order_of(fact: Fact) -> int:
 
 def lines(*shown: Source | Event | None) -> tuple[Source, ...]:
     """Return the sources of the given lines and events, without duplicates."""
-    return tuple(dict.fromkeys(Source(each.file, each.line) for each in shown if each is not None))
+    return tuple(dict.fromkeys(Source(line.file, line.line) for line in shown if line is not None))

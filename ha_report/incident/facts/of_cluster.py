@@ -27,20 +27,20 @@ _WITHOUT_QUORUM = ("lost", "non-primary")
 
 
 def links_down(incident: Incident) -> list[Fact]:
-    """Return when a link between two nodes was down, unless that was because one of them was.  Both may log it."""
-    seen_by_one = (fact for fact in _links_by_writer(incident) if not _is_of_absence(incident, fact))
+    """Return when a link between two nodes was down while both were up, merging the reports of its two ends."""
+    seen_by_one = (fact for fact in _links_by_writer(incident) if not _is_due_to_absence(incident, fact))
     found: list[Fact] = []
-    for own in grouped(seen_by_one, lambda fact: (frozenset((fact.node, *fact.others)), fact.detail)).values():
-        ordered = sorted(own, key=lambda fact: fact.time_us or 0)
-        found += map(_as_one, in_runs(ordered, _is_other_end))
+    for link_facts in grouped(seen_by_one, lambda fact: (frozenset((fact.node, *fact.others)), fact.detail)).values():
+        ordered = sorted(link_facts, key=lambda fact: fact.time_us or 0)
+        found += map(_merged, in_runs(ordered, _is_other_end))
     return numbered(found)
 
 
 def _links_by_writer(incident: Incident) -> Iterator[Fact]:
-    """Yield each time in which one node had a link as down; what it knew ends when its corosync starts again."""
+    """Yield each period in which one node saw a link down; after a restart of its corosync, the end is unknown."""
     down: dict[str | None, dict[tuple[str | None, str], Fact]] = {}
     for event in events_of(incident, "link-state", "link-joined", "stack-started"):
-        own = down.setdefault(event.writer, {})
+        down_links = down.setdefault(event.writer, {})
         if event.kind == "stack-started":
             if "Pacemaker" not in event.text:
                 yield from (fact._replace(end=Bounds(fact.time_us, None)) for fact in down.pop(event.writer).values())
@@ -49,19 +49,19 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
             fact = Fact(
                 FactKind.LINK_DOWN, _noticed(incident, event), None, node=event.writer, others=peers, detail=link[1]
             )
-            own.setdefault(link, fact._replace(sources=lines(event)))
-        elif link in own and link and (event.kind == "link-joined" or (event.value or "").lower() in _UP):
-            fact = own.pop(link)
+            down_links.setdefault(link, fact._replace(sources=lines(event)))
+        elif link in down_links and link and (event.kind == "link-joined" or (event.value or "").lower() in _UP):
+            fact = down_links.pop(link)
             end = _noticed(incident, event)
             yield fact._replace(
                 end=within(last_of(end.earliest_us, fact.begin.earliest_us), end.latest_us),
                 sources=lines(*fact.sources, event),
             )
-    yield from (_unless_peer_joined(incident, fact) for own in down.values() for fact in own.values())
+    yield from (_unless_peer_joined(incident, fact) for down_links in down.values() for fact in down_links.values())
 
 
 def _unless_peer_joined(incident: Incident, fact: Fact) -> Fact:
-    """Return a link that no line shows up again; it may be up all the same if the node at its other end has joined since."""
+    """Give a link that was never reported up an unknown end, if its peer has joined since."""
     joined_us = last_of(*(time_us for peer in fact.others for time_us in times_as_member(incident, peer)[-1:]))
     return fact._replace(end=Bounds(fact.time_us, None)) if (joined_us or 0) > (fact.time_us or END_OF_TIME) else fact
 
@@ -75,7 +75,9 @@ def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
     if "network interface" in event.text or event.reason is None:
         return None
     is_ring = event.value in ("FAULTY", "recovered")
-    return (None, event.reason) if is_ring else (event.node, event.reason) if event.node != event.writer else None
+    if is_ring:
+        return None, event.reason
+    return (event.node, event.reason) if event.node != event.writer else None
 
 
 def _noticed(incident: Incident, event: Event) -> Bounds:
@@ -85,7 +87,7 @@ def _noticed(incident: Incident, event: Event) -> Bounds:
     return Bounds(event.time_us and event.time_us - delay_us, event.time_us)
 
 
-def _is_of_absence(incident: Incident, fact: Fact) -> bool:
+def _is_due_to_absence(incident: Incident, fact: Fact) -> bool:
     """Say whether a link went down because a node at one of its ends did."""
     for node in (fact.node, *fact.others) if fact.time_us else ():
         absence = absence_at(incident, node, fact.time_us or 0)
@@ -109,11 +111,11 @@ def _width(fact: Fact) -> int:
     return fact.begin.width_us or 0
 
 
-def _as_one(run: list[Fact]) -> Fact:
+def _merged(run: list[Fact]) -> Fact:
     """Return a link that was down from when one node noticed until both had it again."""
     ends = [fact.end for fact in run if fact.end and fact.end.latest_us] or [fact.end for fact in run if fact.end]
     end = (
-        Bounds(first_of(*(each.earliest_us for each in ends)), last_of(*(each.latest_us for each in ends)))
+        Bounds(first_of(*(bounds.earliest_us for bounds in ends)), last_of(*(bounds.latest_us for bounds in ends)))
         if ends
         else None
     )
@@ -123,15 +125,15 @@ def _as_one(run: list[Fact]) -> Fact:
 @per_incident
 def split_facts(incident: Incident) -> dict[Partition | None, Fact]:
     """Return the fact of each partition; None stands for one that only the nodes' last outputs show."""
-    made: dict[Partition | None, Fact] = {
-        each: _split(incident, each) for each in partitions(incident) if len(each.sides) > 1
+    by_partition: dict[Partition | None, Fact] = {
+        partition: _split(incident, partition) for partition in partitions(incident) if len(partition.sides) > 1
     }
     sides, status = members_of(incident).sides, last_status(incident)
-    if sides and not any(fact.lasts for fact in made.values()):
+    if sides and not any(fact.lasts for fact in by_partition.values()):
         begin = Bounds(None, status.time_us if status else None)
-        made[None] = Fact(FactKind.SPLIT, begin, None, sides=sides, sources=lines(status and status.source))
-    keys = sorted(made, key=lambda key: made[key].time_us or END_OF_TIME)
-    return dict(zip(keys, numbered(made[key] for key in keys), strict=True))
+        by_partition[None] = Fact(FactKind.SPLIT, begin, None, sides=sides, sources=lines(status and status.source))
+    keys = sorted(by_partition, key=lambda key: by_partition[key].time_us or END_OF_TIME)
+    return dict(zip(keys, numbered(by_partition[key] for key in keys), strict=True))
 
 
 def splits(incident: Incident) -> list[Fact]:
@@ -141,13 +143,13 @@ def splits(incident: Incident) -> list[Fact]:
 
 def _split(incident: Incident, partition: Partition) -> Fact:
     """Return a split.  It ends when its sides meet again, or when only one of them still runs."""
-    earliest_us = first_of(*(in_ring_until(incident, each) for each in partition.departures))
-    begin = within(earliest_us, min(silent_since(incident, each) for each in partition.departures))
+    earliest_us = first_of(*(in_ring_until(incident, departure) for departure in partition.departures))
+    begin = within(earliest_us, min(silent_since(incident, departure) for departure in partition.departures))
     ends = [at(partition.end_us)] if partition.end_us else []
     if len(partition.sides) == 2:  # noqa: PLR2004 - with more sides, two are left when one is gone
-        ends += filter(None, (_gone(incident, side, partition.begin_us) for side in partition.sides))
+        ends += filter(None, (_side_down_time(incident, side, partition.begin_us) for side in partition.sides))
     end = (
-        Bounds(first_of(*(each.earliest_us for each in ends)), first_of(*(each.latest_us for each in ends)))
+        Bounds(first_of(*(bounds.earliest_us for bounds in ends)), first_of(*(bounds.latest_us for bounds in ends)))
         if ends
         else _shown_together(incident, partition)
     )
@@ -156,7 +158,7 @@ def _split(incident: Incident, partition: Partition) -> Fact:
         begin,
         end,
         sides=partition.sides,
-        sources=lines(*(each.reports[0] for each in partition.departures)),
+        sources=lines(*(departure.reports[0] for departure in partition.departures)),
     )
 
 
@@ -174,7 +176,7 @@ def _shown_together(incident: Incident, partition: Partition) -> Bounds | None:
     return Bounds(partition.begin_us, status.order_us) if all(state.startswith(MEMBER) for state in states) else None
 
 
-def _gone(incident: Incident, side: tuple[str, ...], since_us: int) -> Bounds | None:
+def _side_down_time(incident: Incident, side: tuple[str, ...], since_us: int) -> Bounds | None:
     """Return when the last node of a side went down after a time; None if one never did."""
     halts = [_next_halt(incident, node, since_us) for node in side]
     known = [halt for halt in halts if halt]
@@ -195,17 +197,21 @@ def _next_halt(incident: Incident, node: str, since_us: int) -> Bounds | None:
 @per_incident
 def without_quorum(incident: Incident) -> list[Fact]:
     """Return when nodes ran without quorum after they had had it, or at the end; those that lost it together are one fact."""
-    own = sorted(
-        (fact for node, events in _quorum_lines(incident).items() for fact in _of_node(incident, node, events)),
+    losses = sorted(
+        (
+            fact
+            for node, events in _quorum_lines(incident).items()
+            for fact in _quorum_losses_of(incident, node, events)
+        ),
         key=lambda fact: fact.time_us or 0,
     )
     found = [
-        run[0]._replace(others=tuple(sorted(node for each in run for node in each.others)))
-        for run in in_runs(own, _is_same_loss)
+        run[0]._replace(others=tuple(sorted(node for loss in run for node in loss.others)))
+        for run in in_runs(losses, _is_same_loss)
     ]
     status = last_status(incident)
-    is_told = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in found)
-    if status and status.snapshot.cluster.quorum is False and not is_told:
+    is_covered = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in found)
+    if status and status.snapshot.cluster.quorum is False and not is_covered:
         nodes = tuple(node for node, state in status.node_states.items() if state.startswith(MEMBER))
         found.append(
             Fact(
@@ -223,7 +229,7 @@ def _quorum_lines(incident: Incident) -> dict[str | None, list[Event]]:
     return grouped(events_of(incident, "quorum"), lambda event: event.writer)
 
 
-def _of_node(incident: Incident, node: str | None, events: list[Event]) -> Iterator[Fact]:
+def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event]) -> Iterator[Fact]:
     readings = [
         SwitchObservation(event.value in _WITHOUT_QUORUM, at(event.time_us), Source(event.file, event.line))
         for event in events
@@ -231,27 +237,27 @@ def _of_node(incident: Incident, node: str | None, events: list[Event]) -> Itera
     status = last_status(incident)
     if status and status.snapshot.cluster.quorum and status.node_states.get(node or "", "").startswith(MEMBER):
         readings.append(seen(status.time_us and status.order_us, status.source, is_on=False))
-    for on in times_on(readings):
-        if on.end and node and _is_starting(incident, node, on.begin.time_us or 0):
+    for period in times_on(readings):
+        if period.end and node and _is_starting(incident, node, period.begin.time_us or 0):
             continue
-        halt = _next_halt(incident, node, on.begin.time_us or 0) if node and on.begin.time_us else None
-        is_gone_first = halt and (on.end is None or (halt.latest_us or 0) < (on.end.latest_us or END_OF_TIME))
-        end = halt if is_gone_first else on.end
+        halt = _next_halt(incident, node, period.begin.time_us or 0) if node and period.begin.time_us else None
+        is_gone_first = halt and (period.end is None or (halt.latest_us or 0) < (period.end.latest_us or END_OF_TIME))
+        end = halt if is_gone_first else period.end
         if (
-            end is None or (end.latest_us or END_OF_TIME) - (on.begin.time_us or 0) > CLOCK_SKEW
+            end is None or (end.latest_us or END_OF_TIME) - (period.begin.time_us or 0) > CLOCK_SKEW
         ):  # not only while a membership formed
-            yield Fact(FactKind.NO_QUORUM, on.begin, end, others=(node,) if node else (), sources=on.sources)
+            yield Fact(FactKind.NO_QUORUM, period.begin, end, others=(node,) if node else (), sources=period.sources)
 
 
 def _is_starting(incident: Incident, node: str, time_us: int) -> bool:
     """Say whether a node has just started its cluster, and has not had quorum since."""
     recent = logged_by(incident, node, time_us - NEW_MEMBERSHIP, time_us, "stack-started", "quorum")
-    return bool(recent) and {each.kind for each in recent if each.value not in _WITHOUT_QUORUM} == {"stack-started"}
+    return bool(recent) and {event.kind for event in recent if event.value not in _WITHOUT_QUORUM} == {"stack-started"}
 
 
 def _is_same_loss(run: list[Fact], fact: Fact) -> bool:
     first = run[0]
-    ends = [each.end.time_us or 0 if each.end else END_OF_TIME for each in (first, fact)]
+    ends = [loss.end.time_us or 0 if loss.end else END_OF_TIME for loss in (first, fact)]
     return (fact.time_us or 0) - (first.time_us or 0) <= ONE_MOMENT and abs(ends[0] - ends[1]) <= ONE_MOMENT
 
 
@@ -259,9 +265,11 @@ def _absence_before(incident: Incident, fact: Fact) -> str | None:
     """Return the id of the absence that had begun last when quorum was lost, and still lasted."""
     time_us = (fact.time_us or END_OF_TIME) + CLOCK_SKEW
     during = (
-        each for each in reversed(absent(incident)) if (each.time_us or 0) <= time_us <= each.span[1] + CLOCK_SKEW
+        absence
+        for absence in reversed(absent(incident))
+        if (absence.time_us or 0) <= time_us <= absence.span[1] + CLOCK_SKEW
     )
-    return next((each.id for each in during), None)
+    return next((absence.id for absence in during), None)
 
 
 def tickets(incident: Incident) -> list[Fact]:
@@ -276,7 +284,7 @@ def tickets(incident: Incident) -> list[Fact]:
     for ticket in last.tickets if last else ():
         readings.setdefault(ticket.name, []).append(seen(incident.window_us[1], ticket.source, is_on=ticket.is_granted))
     return numbered(
-        Fact(FactKind.TICKET, on.begin, on.end, detail=name, sources=on.sources)
-        for name, own in readings.items()
-        for on in times_on(own)
+        Fact(FactKind.TICKET, period.begin, period.end, detail=name, sources=period.sources)
+        for name, observations in readings.items()
+        for period in times_on(observations)
     )

@@ -76,9 +76,9 @@ def last_failure(incident: Incident, resource: str, node: str | None, time_us: i
 def _runs_at(incident: Incident, resource: str, node: str | None) -> list[tuple[int, Failure]]:
     """Return each time at which a resource failed on a node; a failure without a time counts as the oldest."""
     runs = (
-        (microseconds(run.time) if run.time else 0, each)
-        for each in failures_at(incident, resource, node)
-        for run in each.operations
+        (microseconds(run.time) if run.time else 0, failure)
+        for failure in failures_at(incident, resource, node)
+        for run in failure.operations
     )
     return sorted(runs, key=lambda run: run[0])
 
@@ -132,8 +132,8 @@ def _on_fail(incident: Incident, failure: Failure) -> str | None:
     resource, interval_ms = resource_of(incident, failure.resource), failure.first.interval_ms
     if failure.is_probe:
         return None
-    named = [each for each in resource.operations if each.name == failure.operation] if resource else []
-    settings = {each.on_fail for each in named if interval_ms in (None, each.interval_ms or 0)}
+    named = [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
+    settings = {operation.on_fail for operation in named if interval_ms in (None, operation.interval_ms or 0)}
     if failure.operation == "stop" and settings <= {None} and fencing_is_off(incident):
         return "block"
     return settings.pop() if len(settings) == 1 else None
@@ -184,7 +184,11 @@ def _fail_count_events(incident: Incident) -> dict[_ResourceAndNode, list[Event]
         members = primitives_in(incident, name)
         if members == [name] and event.kind == "banned-by-failures" and not failures_at(incident, name, node):
             members = _failed_in(incident, name, node) or members
-        for member in members if len(members) == 1 else [each for each in members if failures_at(incident, each, node)]:
+        for member in (
+            members
+            if len(members) == 1
+            else [primitive for primitive in members if failures_at(incident, primitive, node)]
+        ):
             found.setdefault((member, "" if event.value == "anywhere" else node or ""), []).append(event)
     return found
 
@@ -192,7 +196,7 @@ def _fail_count_events(incident: Incident) -> dict[_ResourceAndNode, list[Event]
 @per_incident
 def _failed_in(incident: Incident, clone: str, node: str | None) -> list[str]:
     """Return what failed on a node in a clone that no configuration shows: pcs and crm name it after its primitive."""
-    failed = {each.resource for each in failures(incident) if each.node == node}
+    failed = {failure.resource for failure in failures(incident) if failure.node == node}
     names = (
         clone.removesuffix("-clone"),
         clone.removesuffix("-master"),
@@ -231,8 +235,10 @@ def _announcement(incident: Incident, key: _ResourceAndNode, ban: SwitchedOnPeri
 
 
 def _fatal_node(incident: Incident, resource: str) -> str | None:
-    fatal = (each for each in failures(incident) if each.resource == resource and each.rc == OcfRc.NOT_CONFIGURED)
-    return next((each.node for each in fatal), None)
+    fatal = (
+        failure for failure in failures(incident) if failure.resource == resource and failure.rc == OcfRc.NOT_CONFIGURED
+    )
+    return next((failure.node for failure in fatal), None)
 
 
 def _times_banned(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:

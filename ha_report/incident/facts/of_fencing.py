@@ -30,10 +30,10 @@ from ha_report.incident.tolerances import FENCING_DEVICE, NEW_MEMBERSHIP, ROUNDI
 def request_facts(incident: Incident) -> dict[FenceRequest, Fact]:
     """Return the fact of each request to fence a node."""
     requests = sorted(
-        (each for node_requests in fence_requests(incident).values() for each in node_requests),
-        key=lambda each: each.time_us,
+        (request for node_requests in fence_requests(incident).values() for request in node_requests),
+        key=lambda item: item.time_us,
     )
-    return dict(zip(requests, numbered(_requested(incident, each) for each in requests), strict=True))
+    return dict(zip(requests, numbered(_requested(incident, request) for request in requests), strict=True))
 
 
 def requests(incident: Incident) -> list[Fact]:
@@ -163,8 +163,10 @@ def _end_of_wait(incident: Incident, fencing: Fencing) -> Bounds | None:
         return within(last_of(fencing.end_us, back_us), fencing.rejoined_us)
     if not (absence or fencing.request) and absence_at(incident, fencing.node, fencing.end_us - NEW_MEMBERSHIP):
         return at(fencing.end_us)  # it joined while the attempt was under way
-    later = (each for each in fencings(incident) if each.node == fencing.node and each.end_us > fencing.end_us)
-    if done := next((each for each in later if each.done), None):
+    later = (
+        attempt for attempt in fencings(incident) if attempt.node == fencing.node and attempt.end_us > fencing.end_us
+    )
+    if done := next((attempt for attempt in later if attempt.done), None):
         return at(done.end_us)
     status = last_status(incident)
     state = status.node_states.get(fencing.node, "unclean") if status else "unclean"

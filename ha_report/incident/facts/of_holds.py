@@ -40,8 +40,8 @@ def bans(incident: Incident) -> list[Fact]:
 def _by_constraints(incident: Incident) -> Iterator[Fact]:
     readings: dict[tuple[str | None, str, str], list[SwitchObservation]] = {}
     for change in configuration_changes(incident)[0]:
-        is_of_constraint = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
-        if is_of_constraint and (ban := _BAN.fullmatch(change.after or change.before or "")):
+        is_constraint_change = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
+        if is_constraint_change and (ban := _BAN.fullmatch(change.after or change.before or "")):
             key: tuple[str | None, str, str] = change.subject, ban["resource"], ban["node"]
             readings.setdefault(key, []).append(of_change(change, is_on=change.effect == ADDED))
     lasting: dict[tuple[str | None, str, str], Source] = {
@@ -50,26 +50,37 @@ def _by_constraints(incident: Incident) -> Iterator[Fact]:
         if row.node and row.score in MINUS_INFINITY and not is_of_promotion(row)
         for name in row.resources
     }
-    has_constraints = any(each.source_format == "cib" or each.constraints for each in configurations(incident))
+    has_constraints = any(
+        configuration.source_format == "cib" or configuration.constraints for configuration in configurations(incident)
+    )
     for key in dict.fromkeys([*readings, *lasting]):
-        own = readings.get(key, [])
-        if has_constraints and not (own and own[-1].is_on == (key in lasting)):
-            own.append(seen(incident.window_us[1], lasting.get(key), is_on=key in lasting))
-        for on in times_on(own):
+        observations = readings.get(key, [])
+        if has_constraints and not (observations and observations[-1].is_on == (key in lasting)):
+            observations.append(seen(incident.window_us[1], lasting.get(key), is_on=key in lasting))
+        for period in times_on(observations):
             yield Fact(
-                FactKind.BANNED, on.begin, on.end, key[1], key[2], how="constraint", detail=key[0], sources=on.sources
+                FactKind.BANNED,
+                period.begin,
+                period.end,
+                key[1],
+                key[2],
+                how="constraint",
+                detail=key[0],
+                sources=period.sources,
             )
 
 
 def holds(incident: Incident) -> list[Fact]:
     """Return when a resource was disabled, deleted or unmanaged, held by its on-fail, or not started for lack of quorum."""
-    return numbered([*_unwanted(incident), *_unmanaged(incident), *_by_on_fail(incident), *_without_quorum(incident)])
+    return numbered(
+        [*_disabled_or_removed(incident), *_unmanaged(incident), *_by_on_fail(incident), *_without_quorum(incident)]
+    )
 
 
-def _unwanted(incident: Incident) -> Iterator[Fact]:
+def _disabled_or_removed(incident: Incident) -> Iterator[Fact]:
     status_files = {snapshot.file for snapshot in incident.snapshots}
     for name, spans in history_of(incident).unwanted.items():
-        for span in (each for each in spans if _is_real(each, status_files)):
+        for span in (candidate for candidate in spans if _is_real(candidate, status_files)):
             begin_us, end_us = (time_us if time_us < END_OF_TIME - 1 else None for time_us in span[:2])
             begin = at(begin_us) if span.is_exact else Bounds(None, begin_us)
             yield Fact(
@@ -83,7 +94,7 @@ def _unwanted(incident: Incident) -> Iterator[Fact]:
 
 
 def _is_real(span: Span, status_files: set[str]) -> bool:
-    """Say whether a resource was disabled or deleted: a status also lacks one before it is added, and on a node that was away."""
+    """Say whether a resource was really disabled or deleted, and not just temporarily missing from a status."""
     return span.lasts or span.what != REMOVED or span.source is None or span.source.file not in status_files
 
 
@@ -93,16 +104,17 @@ def _unmanaged(incident: Incident) -> Iterator[Fact]:
         for name in primitives_in(incident, subject):
             readings.setdefault(name, []).extend(switched(changes, FALSE))
     status = last_status(incident)
-    is_maintained = any(on.end is None for on in cluster_maintenance(incident))
+    is_maintained = any(period.end is None for period in cluster_maintenance(incident))
     maintained = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}
     for row in status.snapshot.resources if status and not is_maintained else ():
         if row.managed is False and not (row.failed or row.blocked or row.node in maintained):
             readings.setdefault(base_name(row.id), []).append(
                 seen(status and status.time_us, status and status.source, is_on=True)
             )
-    for name, own in readings.items():
+    for name, observations in readings.items():
         yield from (
-            Fact(FactKind.HELD, on.begin, on.end, name, how="unmanaged", sources=on.sources) for on in times_on(own)
+            Fact(FactKind.HELD, period.begin, period.end, name, how="unmanaged", sources=period.sources)
+            for period in times_on(observations)
         )
 
 
@@ -136,7 +148,7 @@ def _by_on_fail(incident: Incident) -> Iterator[Fact]:
 
 
 def _without_quorum(incident: Incident) -> Iterator[Fact]:
-    """Yield the starts that the scheduler held back, of resources that were down: another side may have run them."""
+    """Yield the starts that were blocked for lack of quorum while the resource ran in no partition."""
     plans = events_of(incident, "action-planned")
     blocked = (
         plan
@@ -145,8 +157,8 @@ def _without_quorum(incident: Incident) -> Iterator[Fact]:
     )
     by_resource = grouped(blocked, lambda plan: base_name(plan.resource or ""))
     down = grouped(outages(incident, FactKind.DOWN), lambda fact: fact.resource) if by_resource else {}
-    for name, own in by_resource.items():
-        times = TimeIndex(own, lambda plan: (plan.time_us or 0, plan.time_us or 0))
+    for name, blocked_starts in by_resource.items():
+        times = TimeIndex(blocked_starts, lambda plan: (plan.time_us or 0, plan.time_us or 0))
         for outage in down.get(name, ()):
             if during := times.touching(outage.time_us or 0, outage.span[1]):
                 end = (

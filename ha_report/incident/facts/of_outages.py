@@ -220,9 +220,9 @@ def _with_cause(incident: Incident, fact: Fact, run: BoundedRun) -> Fact:
         return fact._replace(follows=id_of_absence(incident, node, ended_by.begin_us))
     time_us = ended_by.begin_us or 0
     quorum_losses = [
-        each
-        for each in _quorum_losses(incident).touching((fact.span[0] or time_us) - ROUNDING, time_us)
-        if node in each.others
+        loss
+        for loss in _quorum_losses(incident).touching((fact.span[0] or time_us) - ROUNDING, time_us)
+        if node in loss.others
     ]
     if quorum_losses and ended_by.cause != PeriodCause.REQUEST:
         return fact._replace(how="no quorum", follows=quorum_losses[0].id)
@@ -238,7 +238,11 @@ def _failed_us(incident: Incident, run: BoundedRun) -> int | None:
         return None
     next_periods = periods[bisect_left(periods, ended_by.begin_us, key=lambda period: period.begin_us or 0) :][:3]
     return next(
-        (each.confirmed_us for each in next_periods if each == ended_by and each.operation == "monitor"),
+        (
+            candidate.confirmed_us
+            for candidate in next_periods
+            if candidate == ended_by and candidate.operation == "monitor"
+        ),
         ended_by.begin_us,
     )
 
@@ -249,7 +253,7 @@ def _after_failed_start(incident: Incident, fact: Fact) -> Fact:
         last_failure(incident, name, node, fact.end.latest_us if fact.end else None)
         for node in history_of(incident).periods[name]
     )
-    first = min(filter(None, failed), key=lambda each: each.time_us or END_OF_TIME, default=None)
+    first = min(filter(None, failed), key=lambda item: item.time_us or END_OF_TIME, default=None)
     return fact._replace(follows=first and first.id)
 
 
@@ -390,12 +394,16 @@ def _overlaps(runs: list[BoundedRun]) -> Iterator[Fact]:
     running: list[Fact] = []
     for fact in (run.fact for run in runs if run.fact.node):
         running = [
-            each for each in running if each.end is None or (each.end.earliest_us or 0) > (fact.time_us or END_OF_TIME)
+            earlier
+            for earlier in running
+            if earlier.end is None or (earlier.end.earliest_us or 0) > (fact.time_us or END_OF_TIME)
         ]
-        for other in (each for each in running if each.node != fact.node):
-            ends = [each.end for each in (fact, other) if each.end]
+        for other in (earlier for earlier in running if earlier.node != fact.node):
+            ends = [earlier.end for earlier in (fact, other) if earlier.end]
             end = (
-                Bounds(first_of(*(each.earliest_us for each in ends)), first_of(*(each.latest_us for each in ends)))
+                Bounds(
+                    first_of(*(bounds.earliest_us for bounds in ends)), first_of(*(bounds.latest_us for bounds in ends))
+                )
                 if ends
                 else None
             )

@@ -211,7 +211,9 @@ def _last_good_check(incident: Incident, last: ResourcePeriod, failed: ResourceP
     results = _results(incident, failed.resource).get(failed.node, [])
     index = bisect_left(results, time_us, key=time_or_end)
     monitor = results[index] if index < len(results) and results[index].operation == "monitor" else None
-    before = next((results[each] for each in range(index - 1, -1, -1) if results[each].status != CANCELLED), None)
+    before = next(
+        (results[position] for position in range(index - 1, -1, -1) if results[position].status != CANCELLED), None
+    )
     known_us = last_of(
         last.begin_us, before.time_us if before and before.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED) else None
     )
@@ -227,7 +229,11 @@ def _last_good_check(incident: Incident, last: ResourcePeriod, failed: ResourceP
 def _interval_us(incident: Incident, failed: ResourcePeriod, result: Event | None) -> int | None:
     """Return the interval of a failed monitor; syslog lacks it, so then the longest that is configured."""
     resource = resource_of(incident, failed.resource)
-    configured = [each.interval_ms or 0 for each in (resource.operations if resource else ()) if each.name == "monitor"]
+    configured = [
+        operation.interval_ms or 0
+        for operation in (resource.operations if resource else ())
+        if operation.name == "monitor"
+    ]
     interval_ms = result.interval_ms if result and result.interval_ms is not None else max(configured, default=0)
     return interval_ms * MILLISECOND or None
 
@@ -237,7 +243,11 @@ def _timeout_us(incident: Incident, failed: ResourcePeriod, result: Event | None
     if result is None or result.status != TIMED_OUT:
         return 0
     resource = resource_of(incident, failed.resource)
-    limits = [each.timeout_ms or 0 for each in (resource.operations if resource else ()) if each.name == "monitor"]
+    limits = [
+        operation.timeout_ms or 0
+        for operation in (resource.operations if resource else ())
+        if operation.name == "monitor"
+    ]
     return max(limits, default=0) * MILLISECOND or LONGEST_OPERATION
 
 
@@ -256,7 +266,7 @@ def done_us(incident: Incident, period: ResourcePeriod) -> int | None:
         return recorded.latest_us
     requests = _requests(incident, period.resource).get((period.node, period.operation), [])
     index = bisect_left(requests, period.begin_us or 0, key=time_or_end)
-    if not any(Source(each.file, each.line) == period.source for each in requests[index : index + 3]):
+    if not any(Source(request.file, request.line) == period.source for request in requests[index : index + 3]):
         return period.begin_us
     after_us = (period.begin_us or 0) + 1
     steps = (events_about(incident, [period.resource], "action-requested"), events_of(incident, "transition-ended"))
@@ -275,7 +285,9 @@ def unanswered_start_us(incident: Incident, resource: str, begin_us: int, end_us
 @per_incident
 def _lines_of_starts(incident: Incident, resource: str) -> list[Event]:
     """Return the requests and results of a resource's starts in order; within one instant, results come last."""
-    starts = (each for each in events_about(incident, [resource], *_REQUESTS, *_ANSWERS) if each.operation == "start")
+    starts = (
+        event for event in events_about(incident, [resource], *_REQUESTS, *_ANSWERS) if event.operation == "start"
+    )
     return sorted(starts, key=lambda event: (time_or_end(event), event.kind in _ANSWERS))
 
 

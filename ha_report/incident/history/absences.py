@@ -109,15 +109,19 @@ def absences_of(incident: Incident, node: str) -> list[Absence]:
     """Return the absences of a node in order of time."""
     runs = list(_away_periods(incident, node))
     spans = list(_end_times(runs))
-    departures = _by_episode(spans, _departures(incident).get(node, []), lambda each: each.time_us)
-    requests = _by_episode(spans, fence_requests(incident).get(node, []), lambda each: each.time_us)
-    fenced = _by_episode(spans, _fencings(incident).get(node, []), lambda each: each.end_us)
-    boots = _by_episode(spans, boots_by_node(incident).get(node, []), lambda each: each.time_us)
+    departures = _by_episode(spans, _departures(incident).get(node, []), lambda item: item.time_us)
+    requests = _by_episode(spans, fence_requests(incident).get(node, []), lambda item: item.time_us)
+    fenced = _by_episode(spans, _fencings(incident).get(node, []), lambda item: item.end_us)
+    boots = _by_episode(spans, boots_by_node(incident).get(node, []), lambda item: item.time_us)
     found = []
     for number, run in enumerate(runs):
         ends = tuple(boot_ends(incident)[boot] for boot in boots[number])
         known = Absence(node, Onset.UNKNOWN, Bounds(), None, Bounds(), run.periods, boots=ends)
-        current = (each for each in departures[number] if (each.back_us or END_OF_TIME) >= (known.noticed_us or 0))
+        current = (
+            departure
+            for departure in departures[number]
+            if (departure.back_us or END_OF_TIME) >= (known.noticed_us or 0)
+        )
         known = known._replace(departure=next(current, None))
         found.append(_completed(incident, _with_fencings(known, requests[number], fenced[number]), run))
     return found
@@ -142,7 +146,9 @@ def is_view_of_minority(incident: Incident, absence: Absence) -> bool:
         return False
     nodes = [node for node in history_of(incident).nodes if node not in remote_nodes(incident)]
     away = (absence_at(incident, node, absence.noticed_us or 0) for node in nodes)
-    return 2 * sum(each is not None and each.onset is Onset.LOST and not each.fenced for each in away) > len(nodes)
+    return 2 * sum(
+        absence is not None and absence.onset is Onset.LOST and not absence.fenced for absence in away
+    ) > len(nodes)
 
 
 def _end_us(absence: Absence) -> int:
@@ -206,14 +212,15 @@ def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: lis
     """Add its fencings to an absence, ignoring those that ended before it began."""
     since_us = (absence.noticed_us or 0) - FENCING_PENDING
     related = tuple(
-        each
-        for each in attempts
-        if each.end_us >= since_us and (each.rejoined_us or END_OF_TIME) > (absence.noticed_us or 0)
+        attempt
+        for attempt in attempts
+        if attempt.end_us >= since_us and (attempt.rejoined_us or END_OF_TIME) > (absence.noticed_us or 0)
     )
-    answered = {each.request for each in attempts if each not in related}
-    asked = (each for each in requests if each not in answered and each.last_us >= since_us)
+    answered = {attempt.request for attempt in attempts if attempt not in related}
+    asked = (request for request in requests if request not in answered and request.last_us >= since_us)
     return absence._replace(
-        fencings=related, request=next((each.request for each in related if each.request), None) or next(asked, None)
+        fencings=related,
+        request=next((attempt.request for attempt in related if attempt.request), None) or next(asked, None),
     )
 
 
@@ -387,7 +394,7 @@ def _fencings(incident: Incident) -> dict[str, list[Fencing]]:
 
 @per_incident
 def _splits(incident: Incident) -> TimeIndex[Partition]:
-    return TimeIndex(partitions(incident), lambda each: (each.begin_us, each.end_us or END_OF_TIME))
+    return TimeIndex(partitions(incident), lambda item: (item.begin_us, item.end_us or END_OF_TIME))
 
 
 @per_incident

@@ -70,7 +70,7 @@ def _missing_on(incident: Incident, name: str) -> Iterator[str]:
             is_remote = not {"remote", "guest"}.isdisjoint(ready[node].roles)
             if period.cause == PeriodCause.FAILURE or node in failed or (is_free and not is_remote):
                 yield node
-        elif node in failed and period.state not in RUNS and not any(each.state for each in incident.nodes):
+        elif node in failed and period.state not in RUNS and not any(listed.state for listed in incident.nodes):
             yield node  # a pasted status may lack the list of nodes
 
 

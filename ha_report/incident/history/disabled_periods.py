@@ -77,7 +77,7 @@ def _added_with(incident: Incident) -> dict[str | None, list[str]]:
     """Return the primitives with which each group or clone was added: their lines follow its line, without a path."""
     members: dict[str | None, list[str]] = {}
     current: dict[str, list[str]] = {}
-    for event in sorted(events_of(incident, "parent-added", "resource-added"), key=lambda each: (each.file, each.line)):
+    for event in sorted(events_of(incident, "parent-added", "resource-added"), key=lambda item: (item.file, item.line)):
         if event.kind == "parent-added":
             members[event.resource] = current[event.file] = []
         elif "/cib/" in event.text:
@@ -125,7 +125,8 @@ def resources_lost_by_rollback(incident: Incident) -> dict[str, tuple[Revision, 
     return {
         name: (revision, whole[-1][1])
         for name, (instances, revision) in last_with.items()
-        if revision.epoch > whole[-1][1].epoch and not any(each.orphaned or each.disabled for each in instances)
+        if revision.epoch > whole[-1][1].epoch
+        and not any(candidate.orphaned or candidate.disabled for candidate in instances)
     }
 
 

@@ -65,15 +65,17 @@ def downtime_from(incident: Incident, begin_us: int, end_us: int) -> list[Downti
 
 def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us: int = 0) -> list[Downtime]:
     """Return the downtime of the resources that ran on a node until it left, give or take `slack_us`."""
-    stays = _ends_and_begins(incident)[0].touching(time_us - slack_us, time_us + slack_us)
-    names = {stay.resource for stay in stays if stay.node == node and stay.begin_us < time_us}
+    intervals = _ends_and_begins(incident)[0].touching(time_us - slack_us, time_us + slack_us)
+    names = {interval.resource for interval in intervals if interval.node == node and interval.begin_us < time_us}
     return [gap for gap in downtime_from(incident, time_us - slack_us, time_us + slack_us) if gap.resource in names]
 
 
 @per_incident
 def _ends_and_begins(incident: Incident) -> tuple[TimeIndex[RunInterval], TimeIndex[Downtime]]:
-    stays = TimeIndex(placement(incident), lambda stay: (stay.end_us or END_OF_TIME, stay.end_us or END_OF_TIME))
-    return stays, TimeIndex(downtime(incident), lambda gap: (gap.begin_us, gap.begin_us))
+    intervals = TimeIndex(
+        placement(incident), lambda interval: (interval.end_us or END_OF_TIME, interval.end_us or END_OF_TIME)
+    )
+    return intervals, TimeIndex(downtime(incident), lambda gap: (gap.begin_us, gap.begin_us))
 
 
 @per_incident
@@ -95,12 +97,15 @@ def is_history(incident: Incident, resource: str, time_us: int) -> bool:
     name = base_name(resource)
     if history_of(incident).unwanted_now(name) == REMOVED:
         return True
-    gaps, stays = gaps_of(incident, name), run_intervals_of(incident, name)
+    gaps, intervals = gaps_of(incident, name), run_intervals_of(incident, name)
     is_stopped_otherwise = (
         bool(gaps) and gaps[-1].end_us is None and gaps[-1].cause in (PeriodCause.LOST_NODE, PeriodCause.REQUEST)
     )
     return (
-        is_stopped_otherwise and bool(stays) and stays[-1].first.operation == "start" and stays[-1].begin_us > time_us
+        is_stopped_otherwise
+        and bool(intervals)
+        and intervals[-1].first.operation == "start"
+        and intervals[-1].begin_us > time_us
     )
 
 
@@ -119,27 +124,29 @@ def _gaps(incident: Incident) -> dict[str, list[Downtime]]:
 
 
 def _gaps_between_runs(incident: Incident, name: str) -> Iterator[Downtime]:
-    stays = run_intervals_of(incident, name)
-    first = _first_sign_of_outage(incident, name, stays[0].begin_us if stays else END_OF_TIME)
+    intervals = run_intervals_of(incident, name)
+    first = _first_sign_of_outage(incident, name, intervals[0].begin_us if intervals else END_OF_TIME)
     if first is not None:
-        yield from _gap(incident, first, stays[0] if stays else None, ran_before=False)
-    latest: RunInterval | None = None  # the stay so far that ends last
-    for stay in (*stays, None):
+        yield from _gap(incident, first, intervals[0] if intervals else None, ran_before=False)
+    latest: RunInterval | None = None  # the run so far that ends last
+    for interval in (*intervals, None):
         after = latest.after if latest is not None and latest.has_exact_end else None
-        if after is not None and (stay is None or _is_later(stay, after)):
-            yield from _gap(incident, after, stay, ran_before=True)
-        if stay is not None and (latest is None or (stay.end_us or END_OF_TIME) >= (latest.end_us or END_OF_TIME)):
-            latest = stay
+        if after is not None and (interval is None or _is_later(interval, after)):
+            yield from _gap(incident, after, interval, ran_before=True)
+        if interval is not None and (
+            latest is None or (interval.end_us or END_OF_TIME) >= (latest.end_us or END_OF_TIME)
+        ):
+            latest = interval
 
 
-def _is_later(stay: RunInterval, after: ResourcePeriod) -> bool:
-    """Say whether a stay began after another had ended; a log in whole seconds gives a quick move one time."""
-    is_stop_and_start = (after.operation, stay.first.operation) == ("stop", "start")
-    return stay.begin_us > (after.begin_us or 0) or (stay.begin_us == after.begin_us and is_stop_and_start)
+def _is_later(interval: RunInterval, after: ResourcePeriod) -> bool:
+    """Say whether a run began after another had ended; a log in whole seconds gives a quick move one time."""
+    is_stop_and_start = (after.operation, interval.first.operation) == ("stop", "start")
+    return interval.begin_us > (after.begin_us or 0) or (interval.begin_us == after.begin_us and is_stop_and_start)
 
 
 def _first_sign_of_outage(incident: Incident, name: str, before_us: int) -> ResourcePeriod | None:
-    """Return the failure or stop that shows a resource down before its first known stay: the logs may begin after its start."""
+    """Return the failure or stop that shows a resource down before its first known run: the logs may begin after its start."""
     signs = [
         period
         for periods in history_of(incident).periods[name].values()
@@ -159,21 +166,21 @@ def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
 
 
 def _gap(
-    incident: Incident, first: ResourcePeriod, stay: RunInterval | None, *, ran_before: bool
+    incident: Incident, first: ResourcePeriod, interval: RunInterval | None, *, ran_before: bool
 ) -> Iterator[Downtime]:
-    """Yield the gap from the period `first` to `stay`, unless its end is unknown or the resource turned out to have kept running."""
+    """Yield the gap from the period `first` to `interval`, unless its end is unknown or the resource turned out to have kept running."""
     name, begin_us = first.resource, first.begin_us or 0
-    if stay is None:
+    if interval is None:
         is_down = is_down_now(incident, name)
         if is_down is not False:
             yield Downtime(name, begin_us, None, None, DOWN if is_down else UNSURE, first.cause, ran_before)
         return
     has_kept_running = (
-        first.state == State.POSSIBLY_RUNNING and first.end_us == stay.begin_us and stay.node == first.node
+        first.state == State.POSSIBLY_RUNNING and first.end_us == interval.begin_us and interval.node == first.node
     )
-    if stay.first.is_exact and not (has_kept_running and stay.first.operation == "monitor"):
-        kind = DOWN if is_observed(incident, name, begin_us, stay.begin_us) else UNSURE
-        yield Downtime(name, begin_us, stay.begin_us, stay.source, kind, first.cause, ran_before)
+    if interval.first.is_exact and not (has_kept_running and interval.first.operation == "monitor"):
+        kind = DOWN if is_observed(incident, name, begin_us, interval.begin_us) else UNSURE
+        yield Downtime(name, begin_us, interval.begin_us, interval.source, kind, first.cause, ran_before)
 
 
 def _split_by_intent(incident: Incident, gap: Downtime, unwanted: Sequence[Span]) -> Iterator[Downtime]:

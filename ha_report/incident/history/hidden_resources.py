@@ -36,8 +36,12 @@ def add_failed_and_inactive(incident: Incident) -> None:
     if (hidden := _left_out(incident)) is None:
         return
     status = next(snapshot for snapshot in reversed(incident.snapshots) if snapshot.resources)
-    failed = (each for each in incident.failed_operations if any(place.file == status.file for place in each.sources))
-    names = {base_name(each.resource) for each in failed} - {base_name(row.id) for row in status.resources}
+    failed = (
+        operation
+        for operation in incident.failed_operations
+        if any(source.file == status.file for source in operation.sources)
+    )
+    names = {base_name(operation.resource) for operation in failed} - {base_name(row.id) for row in status.resources}
     # A row without an agent is a clone, whose member may be the one that failed.
     if len(names) <= hidden.missing - hidden.disabled and all(row.agent for row in status.resources):
         status.resources = [*status.resources, *(ResourceState(name, role="Stopped") for name in sorted(names))]

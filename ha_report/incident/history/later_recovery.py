@@ -96,7 +96,7 @@ def end_of_set_up(incident: Incident) -> int | None:
     """Return when the first service started in a cluster that began without a configuration; None if there is no such start."""
     empty = [event.time_us for event in events_of(incident, "cib-empty") if event.time_us is not None]
     first = (
-        next((stay for stay in placement(incident) if is_user_service(incident, stay.resource)), None)
+        next((interval for interval in placement(incident) if is_user_service(incident, interval.resource)), None)
         if empty
         else None
     )

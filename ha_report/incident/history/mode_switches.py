@@ -50,7 +50,7 @@ def times_on(readings: Iterable[SwitchObservation]) -> list[SwitchedOnPeriod]:
     found: list[SwitchedOnPeriod] = []
     last: SwitchObservation | None = None
     for reading in sorted(
-        readings, key=lambda each: (each.time.latest_us or END_OF_TIME, each.time.earliest_us is None)
+        readings, key=lambda item: (item.time.latest_us or END_OF_TIME, item.time.earliest_us is None)
     ):
         is_on = bool(found) and found[-1].end is None
         if last and reading.is_on != is_on and _is_stale(reading, last):

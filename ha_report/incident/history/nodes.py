@@ -90,8 +90,12 @@ def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
     found = [*_from_own_logs(incident, times), *_from_peer_logs(incident), *_from_statuses(incident, times)]
     found += _from_corosync_deaths(incident)
     found += _from_any_line(incident, {sighting.node for sighting in found})
-    known = {sighting.node for sighting in found} | {name for each in configurations(incident) for name in each.nodes}
-    found += (each for each in _from_fencing(incident, times) if each.node in known)  # a target may be no node
+    known = {sighting.node for sighting in found} | {
+        name for configuration in configurations(incident) for name in configuration.nodes
+    }
+    found += (
+        observed for observed in _from_fencing(incident, times) if observed.node in known
+    )  # a target may be no node
     found += (
         _Sighting(boot.time_us, _LOGGED, boot.time_us, node, Membership.BOOTED, boot.source, boot)
         for node, boots in boots_by_node(incident).items()
@@ -101,7 +105,11 @@ def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
     others = {*incident.strangers, *(event.reason for event in events_of(incident, "ping-node"))}
     # The others call a node a member as soon as its corosync has joined.
     until = {node: without_pacemaker_since(incident, node) for node in known - others if " " not in node}
-    return [each for each in found if each.node in until and (each.order_us < until[each.node] or each.state in AWAY)]
+    return [
+        observed
+        for observed in found
+        if observed.node in until and (observed.order_us < until[observed.node] or observed.state in AWAY)
+    ]
 
 
 class _Recorder:
@@ -240,7 +248,7 @@ def _from_corosync_deaths(incident: Incident) -> Iterator[_Sighting]:
     for death in ends_of_corosync(incident):
         time_us = death.time_us or 0
         states = logged_about(incident, death.writer, time_us - LOSS_REPORTED, time_us + LONGEST_TOKEN, "node-state")
-        if death.writer and not any(each.value in GONE for each in states):
+        if death.writer and not any(event.value in GONE for event in states):
             yield _sighting_from(death, death.writer, Membership.OFFLINE, _LOGGED, time_us)
 
 
@@ -265,7 +273,7 @@ def _from_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
     for event in events_of(incident, "node-unclean"):
         if event.node and event.time_us is not None:
             no_quorum = between(events_of(incident, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
-            is_one_view = any(each.writer == event.writer for each in no_quorum) or _has_not_met(incident, event)
+            is_one_view = any(logged.writer == event.writer for logged in no_quorum) or _has_not_met(incident, event)
             if is_one_view and times.covers(event.node, event.time_us):
                 continue  # the node's own log knows better than a partition without quorum, or a node that has just started
             yield _sighting_from(event, event.node, Membership.UNCLEAN, _LOGGED, event.time_us)
@@ -283,7 +291,7 @@ def _has_not_met(incident: Incident, event: Event) -> bool:
         writer_events[index]
         for index in reversed(range(bisect_right(writer_events, event.time_us or 0, key=time_or_end)))
     )
-    last = next((each for each in earlier if each.kind == "stack-started" or each.node == event.node), None)
+    last = next((logged for logged in earlier if logged.kind == "stack-started" or logged.node == event.node), None)
     return last is not None and last.kind == "stack-started"
 
 
@@ -313,7 +321,9 @@ def _cut_off_among(incident: Incident, members: set[str], time_us: int) -> set[s
         if partition.begin_us <= time_us <= (partition.end_us or END_OF_TIME):
             is_one_side = sum(not members.isdisjoint(side) for side in partition.sides) == 1
             lost = {left.node for left in partition.departures}
-            fenced = {each.node for each in fencings_while_away(incident, partition.begin_us, time_us) if each.done}
+            fenced = {
+                attempt.node for attempt in fencings_while_away(incident, partition.begin_us, time_us) if attempt.done
+            }
             cut_off = set(partition.cut_off) or lost & fenced or lost
             return members & cut_off if is_one_side else set()
     return set()
@@ -330,7 +340,7 @@ def _membership_of(text: str) -> Membership | None:
 
 def _from_any_line(incident: Incident, seen: set[str]) -> Iterator[_Sighting]:
     """Yield otherwise unknown nodes as online if their daemons logged anything or they ran an operation."""
-    for event in (each for each in incident.event_rows if each.writer not in seen or each.node not in seen):
+    for event in (event for event in incident.event_rows if event.writer not in seen or event.node not in seen):
         for node in (
             event.writer if event.program in _NODE_DAEMONS else None,
             event.node if event.kind in ("operation-result", "action-confirmed") else None,
@@ -366,14 +376,20 @@ def modes(incident: Incident) -> dict[str, list[Span]]:
 def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> list[Span]:
     """Return when a node was the DC, from its log, or without one from the logs of other nodes."""
     events = events_of(incident, "dc-takeover", "dc-set", "dc-unset")
-    relevant = [event for event in events if event.writer == node] or [each for each in events if each.kind == "dc-set"]
+    relevant = [event for event in events if event.writer == node] or [
+        event for event in events if event.kind == "dc-set"
+    ]
     changes: list[tuple[int, Source | None]] = [
         (event.time_us, Source(event.file, event.line) if _makes_dc(event, node) else None)
         for event in relevant
         if event.time_us is not None
     ]
     ending = {Membership.STARTING, *AWAY} - {Membership.CUT_OFF, Membership.UNCLEAN, Membership.OFFLINE}
-    ends = (each for each in periods if each.state in ending or (each.state == Membership.OFFLINE and each.is_exact))
+    ends = (
+        candidate
+        for candidate in periods
+        if candidate.state in ending or (candidate.state == Membership.OFFLINE and candidate.is_exact)
+    )
     changes += [(period.begin_us, None) for period in ends if period.begin_us]
     spans: list[Span] = []
     for time_us, source in sorted(changes, key=lambda change: change[0]):

@@ -1,4 +1,4 @@
-"""How the boot before each boot ended: on request, by fencing, by the watchdog, by a panic, or without a word.
+"""Finds why a machine went down before each boot: a request, fencing, the watchdog, a panic, or no logged reason.
 
 Sources: `inquisitor_child()` of sbd, which feeds the watchdog while it has most of its disks or a healthy cluster, and its
 `set_servant_health()`; src/core/job.c and src/shutdown/shutdown.c of systemd.
@@ -47,13 +47,13 @@ _STOPS_CLUSTER = lazy_compile(
     r"(?:\S*/)?(?:(?:pcs|crm) cluster (?:stop|restart)|systemctl .*\b(?:stop|restart|--now)\b.* (?:pacemaker|corosync)"
     r"|service (?:pacemaker|corosync|heartbeat) (?:stop|restart))"
 )
-_OF_CRON = lazy_compile(r"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>.{1,300})\)")
+_CRON_JOB = lazy_compile(r"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>.{1,300})\)")
 _BETWEEN_COMMANDS = lazy_compile(r"[;&|]+ *|\b(?:sudo|then) +")
 _JOB = lazy_compile(
     r"systemd\[1\]: Starting (?!systemd-|user|pacemaker|corosync)([\w@.-]+\.service) - (?!Cluster Controlled)"
 )
 _ANNOUNCES = lazy_compile(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
-_OF_SYSTEM = ("systemd", "kernel", "shutdown", "sudo", "pacemaker", "crmd", "stonith", "fence_", "sbd")
+_SYSTEM_PROGRAMS = ("systemd", "kernel", "shutdown", "sudo", "pacemaker", "crmd", "stonith", "fence_", "sbd")
 _LOGIN = lazy_compile(r"sshd[\w-]*\[\d+\]: Accepted \S+ for (?P<user>\S+) from (?P<address>\S+)")
 _REQUESTERS = {
     "key pressed": Phrase("its power key was pressed, or its hypervisor sent that signal"),
@@ -61,7 +61,7 @@ _REQUESTERS = {
     "request received": Phrase("its hypervisor requested it"),
     "reboot-required": Phrase("unattended-upgrades requested it after an upgrade"),
 }
-_OF_SBD = {
+_SBD_MESSAGES = {
     "disk": lazy_compile(
         r"Opening device \S+ failed|Short IO|Unable to read|No longer found a valid header|Cancelling IO request|read failed"
         r"|Servant (?:for )?/\S+ (?:is )?outdated|Majority of devices lost"
@@ -96,17 +96,17 @@ class Request(NamedTuple):
     is_reboot: bool
     sources: tuple[Source | Event, ...]
     reason: str | None = None  # a clause on who asked for it
-    login: str | None = None  # a sentence on who was there, if no line shows who asked
+    login: str | None = None  # a sentence on the latest login or job, if no line shows who asked
     job: str | None = None  # the unit that asked, or was running
     of_machine: bool = True
 
 
 class BootEnd(NamedTuple):
-    """The end of the boot before `boot`."""
+    """How the machine went down before `boot`."""
 
     boot: Boot
     how: ShutdownKind
-    departure: Departure | None  # as which the other nodes saw it
+    departure: Departure | None  # the matching departure that the other nodes saw
     sources: tuple[Source | Event, ...] = ()
     request: Request | None = None
     panic: Panic | None = None
@@ -124,7 +124,7 @@ def boot_ends(incident: Incident) -> dict[Boot, BootEnd]:
     """Return for each boot how the one before it ended."""
     if not boots_by_node(incident):
         return {}
-    seen = {boot: each for each in departures(incident) if (boot := boot_after(incident, each))}
+    seen = {boot: departure for departure in departures(incident) if (boot := boot_after(incident, departure))}
     return {boot: _end(incident, boot, seen.get(boot)) for boots in boots_by_node(incident).values() for boot in boots}
 
 
@@ -150,26 +150,31 @@ def _end(incident: Incident, boot: Boot, departure: Departure | None) -> BootEnd
     end = BootEnd(
         boot, ShutdownKind.ABRUPT if last or _is_end_logged(incident, boot) else ShutdownKind.UNKNOWN, departure, last
     )
-    said = _last_words_of_sbd(incident, boot)
+    sbd_reports = _final_sbd_reports(incident, boot)
     panic = panic_of(incident, boot.node, boot.last_us or boot.time_us, boot.time_us)
-    if panic and not ("sysrq" in panic.reason and said.keys() & {"reset", "message"}):  # sbd can crash the kernel
+    if panic and not (
+        "sysrq" in panic.reason and sbd_reports.keys() & {"reset", "message"}
+    ):  # sbd can crash the kernel
         return end._replace(how=ShutdownKind.PANIC, sources=panic.sources, panic=panic)
-    if "message" in said:
-        return end._replace(how=ShutdownKind.FENCING, sources=(said["message"],))
-    if lacked := _lacked_by_sbd(incident, boot, said):
+    if "message" in sbd_reports:
+        return end._replace(how=ShutdownKind.FENCING, sources=(sbd_reports["message"],))
+    if lacked := _sbd_reset_reasons(incident, boot, sbd_reports):
         return end._replace(
-            how=ShutdownKind.WATCHDOG, sources=tuple(said.values()), lacked=lacked, is_stated="reset" in said
+            how=ShutdownKind.WATCHDOG,
+            sources=tuple(sbd_reports.values()),
+            lacked=lacked,
+            is_stated="reset" in sbd_reports,
         )
     request = _request_before(incident, boot)
-    if (fencing := _fencing_alive(incident, boot, departure)) and not (request and _has_shut_down(boot)):
+    if (fencing := _fencing_while_running(incident, boot, departure)) and not (request and _has_shut_down(boot)):
         return end._replace(how=ShutdownKind.FENCING, sources=fencing.results[:1])
     return end._replace(how=ShutdownKind.REQUEST, sources=request.sources, request=request) if request else end
 
 
 def _is_end_logged(incident: Incident, boot: Boot) -> bool:
     """Say whether a journal of the machine has the last entry that the list of boots gives."""
-    own = (file for file in incident.inputs if file.node == boot.node and file.first_time_us is not None)
-    journals = (file for file in own if "journal" in file.path or file.path.endswith("boot_ends.txt"))
+    node_files = (file for file in incident.inputs if file.node == boot.node and file.first_time_us is not None)
+    journals = (file for file in node_files if "journal" in file.path or file.path.endswith("boot_ends.txt"))
     last_us = boot.last_us or 0
     return any((file.first_time_us or 0) - ROUNDING <= last_us <= (file.last_time_us or 0) for file in journals)
 
@@ -182,12 +187,14 @@ def panic_of(incident: Incident, node: str, alive_us: int, down_us: int) -> Pani
     return next((row for row in panics if alive_us - LAST_LINES <= (row.saved_us or 0) <= until_us), None)
 
 
-def _fencing_alive(incident: Incident, boot: Boot, departure: Departure | None) -> Fencing | None:
+def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure | None) -> Fencing | None:
     """Return the fencing of a machine that still ran when the others lost it, or decided to fence it."""
     if departure is None:  # it had not joined, and was fenced as unseen
         near = fencings_while_away(incident, boot.last_us, boot.last_us) if boot.last_us else []
-        asked = (each for each in near if each.request and each.request.time_us < boot.time_us)
-        return next((each for each in asked if each.node == boot.node and each.done and not each.by_hand), None)
+        asked = (fencing for fencing in near if fencing.request and fencing.request.time_us < boot.time_us)
+        return next(
+            (fencing for fencing in asked if fencing.node == boot.node and fencing.done and not fencing.by_hand), None
+        )
     if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + CLOCK_SKEW:
         return None
     during = fencings_while_away(
@@ -195,40 +202,44 @@ def _fencing_alive(incident: Incident, boot: Boot, departure: Departure | None) 
         max(departure.time_us - LONGEST_TOKEN, departure.since_us),
         departure.back_us or boot.time_us + LONGEST_TOKEN,
     )
-    done = (each for each in during if each.node == boot.node and each.done and not each.by_hand)
-    return next((each for each in done if each.end_us >= (boot.last_us or 0) - LAST_LINES), None)
+    done = (fencing for fencing in during if fencing.node == boot.node and fencing.done and not fencing.by_hand)
+    return next((fencing for fencing in done if fencing.end_us >= (boot.last_us or 0) - LAST_LINES), None)
 
 
 @per_incident
-def _of_sbd(incident: Incident, node: str) -> list[Event]:
+def _sbd_events(incident: Incident, node: str) -> list[Event]:
     return [event for event in incident.event_rows if event.program == "sbd" and event.writer == node]
 
 
-def _last_words_of_sbd(incident: Incident, boot: Boot) -> dict[str, Event]:
-    """Return sbd's first line on each trouble, of those that it still reported in the last minute of the log."""
-    events = between(_of_sbd(incident, boot.node), boot.previous_us, boot.time_us - 1)
+def _final_sbd_reports(incident: Incident, boot: Boot) -> dict[str, Event]:
+    """Return sbd's first line about each problem that it reported in the last minute before the machine went down."""
+    events = between(_sbd_events(incident, boot.node), boot.previous_us, boot.time_us - 1)
     recent = between(events, (boot.last_us or boot.time_us - LONGEST_TOKEN) - LAST_LINES, boot.time_us)
-    said = {name: each for name, regex in _OF_SBD.items() for each in reversed(recent) if regex.search(each.text)}
-    if "disk" in said:  # the cluster may have been unhealthy for long, which sbd reports once
-        earlier = between(events, (said["disk"].time_us or 0) - DUMP_SAVED, (said["disk"].time_us or 0) - 1)
-        if alone := [each for each in earlier if _OF_SBD["quorum"].search(each.text)]:
-            said.setdefault("quorum", alone[-1])
-        if said.keys() == {"disk"} and any(_OF_SBD["disk"].search(each.text) for each in earlier):
-            return {}  # it had lived without the disk
-    return said
+    sbd_reports = {
+        name: event for name, regex in _SBD_MESSAGES.items() for event in reversed(recent) if regex.search(event.text)
+    }
+    if "disk" in sbd_reports:  # the cluster may have been unhealthy for long, which sbd reports once
+        earlier = between(
+            events, (sbd_reports["disk"].time_us or 0) - DUMP_SAVED, (sbd_reports["disk"].time_us or 0) - 1
+        )
+        if quorum_losses := [event for event in earlier if _SBD_MESSAGES["quorum"].search(event.text)]:
+            sbd_reports.setdefault("quorum", quorum_losses[-1])
+        if sbd_reports.keys() == {"disk"} and any(_SBD_MESSAGES["disk"].search(event.text) for event in earlier):
+            return {}  # it had already survived without the disk
+    return sbd_reports
 
 
-def _lacked_by_sbd(incident: Incident, boot: Boot, said: dict[str, Event]) -> tuple[str, ...]:
+def _sbd_reset_reasons(incident: Incident, boot: Boot, sbd_reports: dict[str, Event]) -> tuple[str, ...]:
     """Return what made sbd stop feeding the watchdog; nothing if it had no reason to."""
-    of_cluster = tuple(name for name in ("quorum", "corosync", "Pacemaker") if name in said)[:1]
-    if "disk" in said:
-        survives = said.keys() == {"disk"} and any("surviving on pacemaker" in line.text for line in boot.tail)
-        return () if survives or _has_shut_down(boot) else ("disk", *of_cluster)
-    if "reset" in said:
-        return of_cluster or ("",)
+    cluster_reasons = tuple(name for name in ("quorum", "corosync", "Pacemaker") if name in sbd_reports)[:1]
+    if "disk" in sbd_reports:
+        survives = sbd_reports.keys() == {"disk"} and any("surviving on pacemaker" in line.text for line in boot.tail)
+        return () if survives or _has_shut_down(boot) else ("disk", *cluster_reasons)
+    if "reset" in sbd_reports:
+        return cluster_reasons or ("",)
     settings = sbd_settings(incident, boot.node)
     is_diskless = bool(settings) and not ("SBD_DEVICE" in settings and settings["SBD_DEVICE"].value)
-    return of_cluster if is_diskless and not _has_shut_down(boot) else ()
+    return cluster_reasons if is_diskless and not _has_shut_down(boot) else ()
 
 
 def _has_shut_down(boot: Boot) -> Source | None:
@@ -240,7 +251,7 @@ def _request_before(incident: Incident, boot: Boot) -> Request | None:
     request = shutdown_between(incident, boot.node, since_us, boot.time_us)
     line = _has_shut_down(boot)
     if request is None and line and boot.last_us:
-        is_reboot = any("eboot" in each.text for each in boot.tail[-20:])
+        is_reboot = any("eboot" in line.text for line in boot.tail[-20:])
         return with_requester(incident, boot.node, Request(boot.last_us, is_reboot, (line,)))
     return request
 
@@ -261,30 +272,35 @@ def with_requester(incident: Incident, node: str, request: Request) -> Request:
     lines, pattern = [*_lines_before(incident, request, booted_us)], _REBOOTS if request.of_machine else _STOPS_CLUSTER
     found = [*_requests(incident, node, booted_us, request.time_us, pattern)]
     for time_us, line in lines:
-        if (job := _OF_CRON.search(line.text)) and any(map(pattern.match, _BETWEEN_COMMANDS.split(job["command"]))):
+        if (job := _CRON_JOB.search(line.text)) and any(map(pattern.match, _BETWEEN_COMMANDS.split(job["command"]))):
             reason = Phrase("a cron job of {user} ran {command}", user=job["user"], command=job["command"].strip())
             found.append((time_us, reason, Source(line.file, line.line)))
     if found:
-        _, reason, source = max(found, key=lambda each: each[0])
+        _, reason, source = max(found, key=lambda item: item[0])
         return request._replace(reason=reason, sources=(source, *request.sources))
-    return _with_bystander(incident, request, lines)
+    return _with_likely_requester(incident, request, lines)
 
 
-def _with_bystander(incident: Incident, request: Request, lines: list[tuple[int, Evidence]]) -> Request:
+def _with_likely_requester(incident: Incident, request: Request, lines: list[tuple[int, Evidence]]) -> Request:
     """Return a shutdown with the program that announced it; else with the job that was running, or the last login."""
-    for place, (time_us, line) in reversed([*enumerate(lines)]):
+    for index, (time_us, line) in reversed([*enumerate(lines)]):
         fields, source = incident.fields_of(line.text), Source(line.file, line.line)
         program, is_near = fields.program or "systemd", time_us >= request.time_us - SHUTDOWN_ANNOUNCED
-        if is_near and request.of_machine and _ANNOUNCES.search(fields.message) and not program.startswith(_OF_SYSTEM):
+        if (
+            is_near
+            and request.of_machine
+            and _ANNOUNCES.search(fields.message)
+            and not program.startswith(_SYSTEM_PROGRAMS)
+        ):
             reason = Phrase('{program} logged "{words}"', program=program, words=clause_of(fields.message))
-            is_unit = any(f"Starting {program}.service" in each.text for _, each in lines)
+            is_unit = any(f"Starting {program}.service" in line.text for _, line in lines)
             return request._replace(
                 reason=reason, sources=(source, *request.sources), job=f"{program}.service" if is_unit else None
             )
         job = _JOB.search(line.text)
         if job and not any(
-            re.search(rf"(?:Started|Finished) {re.escape(job[1])}|{re.escape(job[1])}: ", each.text)
-            for _, each in lines[place:]
+            re.search(rf"(?:Started|Finished) {re.escape(job[1])}|{re.escape(job[1])}: ", line.text)
+            for _, line in lines[index:]
         ):
             sentence = Phrase("The job {unit} was running at that time.", unit=job[1])
             return request._replace(login=sentence, sources=(*request.sources, source), job=job[1])
@@ -301,8 +317,8 @@ def _lines_before(incident: Incident, request: Request, booted_us: int) -> Itera
     dated = [(second, line) for line in lines if (second := second_of_day_in(line.text)) is not None]
     for second, line in dated:
         time_us = request.time_us - (dated[-1][0] - second) % DAY_S * SECOND
-        is_own = incident.fields_of(line.text).node == incident.fields_of(dated[-1][1].text).node
-        if time_us >= max(request.time_us - SHUTDOWN_AT_ONCE, booted_us) and is_own:
+        is_same_host = incident.fields_of(line.text).node == incident.fields_of(dated[-1][1].text).node
+        if time_us >= max(request.time_us - SHUTDOWN_AT_ONCE, booted_us) and is_same_host:
             yield time_us, line
 
 
@@ -312,9 +328,9 @@ def _requests(
     """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
     since_us = max(booted_us, time_us - SHUTDOWN_SCHEDULED)
     for event in between(written_by(incident, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):
-        at = event.time_us or 0
-        if pattern is _REBOOTS and (at >= time_us - SHUTDOWN_AT_ONCE or event.value == "reboot-required"):
-            yield at, _REQUESTERS[event.value or ""], Source(event.file, event.line)
+        asked_us = event.time_us or 0
+        if pattern is _REBOOTS and (asked_us >= time_us - SHUTDOWN_AT_ONCE or event.value == "reboot-required"):
+            yield asked_us, _REQUESTERS[event.value or ""], Source(event.file, event.line)
     for row in system_of(incident, node).sudo_commands:
         match = pattern.match(row.command) if since_us <= (row.time_us or 0) <= time_us + ROUNDING else None
         if match and (

@@ -68,12 +68,22 @@ def _last_clean_ups(incident: Incident, resource: str) -> dict[tuple[str | None,
 @per_incident
 def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[str]]:
     """Return the time of the last XML status and its failed resources on a node; a text status may be an excerpt."""
-    status = next((each for each in reversed(statuses(incident)) if each.snapshot.format == "crm_mon-xml"), None)
+    status = next(
+        (candidate for candidate in reversed(statuses(incident)) if candidate.snapshot.format == "crm_mon-xml"), None
+    )
     is_whole = status is not None and not status.snapshot.is_cut_off and status.node_states.get(node or "") == "online"
     if status is None or status.time_us is None or not is_whole:
         return 0, frozenset()
-    files = {each.snapshot.file for each in statuses(incident) if each.order_us >= status.order_us - STATUS_CATCHES_UP}
-    failed = [each for each in incident.failed_operations if any(source.file in files for source in each.sources)]
+    files = {
+        candidate.snapshot.file
+        for candidate in statuses(incident)
+        if candidate.order_us >= status.order_us - STATUS_CATCHES_UP
+    }
+    failed = [
+        operation
+        for operation in incident.failed_operations
+        if any(source.file in files for source in operation.sources)
+    ]
     records: tuple[FailedOperation | FailCount, ...] = (*failed, *status.snapshot.fail_counts, *incident.fail_counts)
     return status.time_us, frozenset(base_name(record.resource) for record in records if record.node == node)
 
@@ -176,7 +186,9 @@ def starts_under_way(incident: Incident) -> list[tuple[Event, int]]:
         return []
     events = distinct_events(events_of(incident, "action-requested", "operation-requested", "operation-result"))
     last = {
-        (base_name(each.resource or ""), each.node or each.writer): each for each in events if each.operation == "start"
+        (base_name(event.resource or ""), event.node or event.writer): event
+        for event in events
+        if event.operation == "start"
     }
     return [
         (event, status.time_us - event.time_us)

@@ -48,8 +48,10 @@ class RunInterval(NamedTuple):
 @per_incident
 def placement(incident: Incident) -> tuple[RunInterval, ...]:
     """Return where resources ran, in order of time."""
-    stays = (stay for resource_intervals in _intervals_by_resource(incident).values() for stay in resource_intervals)
-    return tuple(sorted(stays, key=lambda stay: (stay.begin_us, stay.resource, stay.node)))
+    intervals = (
+        interval for resource_intervals in _intervals_by_resource(incident).values() for interval in resource_intervals
+    )
+    return tuple(sorted(intervals, key=lambda interval: (interval.begin_us, interval.resource, interval.node)))
 
 
 def run_intervals_of(incident: Incident, resource: str) -> list[RunInterval]:
@@ -61,8 +63,8 @@ def run_intervals_of(incident: Incident, resource: str) -> list[RunInterval]:
 def _intervals_by_resource(incident: Incident) -> dict[str, list[RunInterval]]:
     return {
         name: sorted(
-            (stay for node, periods in by_node.items() if node != ANY_NODE for stay in _on_node(periods)),
-            key=lambda stay: stay.begin_us,
+            (interval for node, periods in by_node.items() if node != ANY_NODE for interval in _on_node(periods)),
+            key=lambda interval: interval.begin_us,
         )
         for name, by_node in history_of(incident).periods.items()
     }
@@ -95,10 +97,10 @@ def _starts(incident: Incident, resource: str, node: str | None) -> list[Resourc
 
 def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInterval]]:
     """Return the intervals before and after each move of a resource; a clone does not move."""
-    stays = [] if resource in multi_node_resources(incident) else run_intervals_of(incident, resource)
+    intervals = [] if resource in multi_node_resources(incident) else run_intervals_of(incident, resource)
     return [
         (before, after)
-        for before, after in pairwise(stays)
+        for before, after in pairwise(intervals)
         if before.node != after.node and before.end_us is not None and before.end_us <= after.begin_us
     ]
 
@@ -108,26 +110,26 @@ def concurrent_runs(incident: Incident) -> tuple[tuple[RunInterval, RunInterval]
     """Return the pairs of intervals in which a service ran on two nodes at once, in order; clones are left out."""
     cloned = multi_node_resources(incident)
     served = [
-        stays
-        for name, stays in _intervals_by_resource(incident).items()
+        intervals
+        for name, intervals in _intervals_by_resource(incident).items()
         if name not in cloned and is_user_service(incident, name)
     ]
-    return tuple(sorted((pair for stays in served for pair in _overlapping(stays)), key=_overlap_begin_us))
+    return tuple(sorted((pair for intervals in served for pair in _overlapping(intervals)), key=_overlap_begin_us))
 
 
 def _overlap_begin_us(pair: tuple[RunInterval, RunInterval]) -> int:
     return pair[1].begin_us
 
 
-def _overlapping(stays: list[RunInterval]) -> Iterator[tuple[RunInterval, RunInterval]]:
-    """Yield the pairs of `stays` in which the second began elsewhere before the first had ended, by exact times."""
+def _overlapping(intervals: list[RunInterval]) -> Iterator[tuple[RunInterval, RunInterval]]:
+    """Yield the pairs of `intervals` in which the second began elsewhere before the first had ended, by exact times."""
     open_intervals: list[RunInterval] = []
-    for stay in stays:
-        open_intervals = [earlier for earlier in open_intervals if (earlier.end_us or END_OF_TIME) > stay.begin_us]
-        if stay.first.is_exact:
-            yield from ((earlier, stay) for earlier in open_intervals if earlier.node != stay.node)
-        if stay.after is None or stay.has_exact_end:
-            open_intervals.append(stay)
+    for interval in intervals:
+        open_intervals = [earlier for earlier in open_intervals if (earlier.end_us or END_OF_TIME) > interval.begin_us]
+        if interval.first.is_exact:
+            yield from ((earlier, interval) for earlier in open_intervals if earlier.node != interval.node)
+        if interval.after is None or interval.has_exact_end:
+            open_intervals.append(interval)
 
 
 def concurrent_runs_during(incident: Incident, partition: Partition) -> tuple[tuple[RunInterval, RunInterval], ...]:

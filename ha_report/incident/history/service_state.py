@@ -244,7 +244,7 @@ def _outage(incident: Incident, name: str, trouble: OutageKind, members: list[st
     if trouble == "runs twice":
         lasting = (second for first, second in concurrent_runs(incident) if first.end_us is second.end_us is None)
         return outage._replace(
-            since_us=min((stay.begin_us for stay in lasting if stay.resource in members), default=None)
+            since_us=min((interval.begin_us for interval in lasting if interval.resource in members), default=None)
         )
     gaps = [gap for member in members for gap in gaps_of(incident, member)[-1:] if _lasts(gap)]
     first = min(gaps, key=lambda gap: (not gap.ran_before, gap.begin_us), default=None)

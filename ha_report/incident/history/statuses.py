@@ -82,13 +82,13 @@ def statuses(incident: Incident) -> tuple[ClusterStatus, ...]:
         if snapshot.shows_state
     ]
     # An output without a time, as of crm_simulate, adds nothing to the XML of crm_mon beside it, and may be older.
-    with_xml = {_folder(each.file) for each in incident.snapshots if each.time_us and each.format == "crm_mon-xml"} - {
-        ""
-    }
+    with_xml = {
+        _folder(output.file) for output in incident.snapshots if output.time_us and output.format == "crm_mon-xml"
+    } - {""}
     datable = [
-        each
-        for each in found
-        if each.time_us is not None or not (each.is_cib or _folder(each.snapshot.file) in with_xml)
+        candidate
+        for candidate in found
+        if candidate.time_us is not None or not (candidate.is_cib or _folder(candidate.snapshot.file) in with_xml)
     ]
     return tuple(sorted(datable or found, key=_order))
 
@@ -100,11 +100,13 @@ def _folder(file: str) -> str:
 def _times_of_collection(incident: Incident) -> dict[str, int | None]:
     """Return when each file was gathered.  A CIB without a time must not overrule the outputs gathered with it."""
     found = {file.file: file.time_us for file in incident.facts}
-    outputs = grouped((each for each in incident.snapshots if each.format != "cib"), lambda each: _folder(each.file))
+    outputs = grouped(
+        (output for output in incident.snapshots if output.format != "cib"), lambda item: _folder(item.file)
+    )
     for cib in incident.snapshots:
         if cib.format == "cib" and cib.time_us is None and (last_us := found.get(cib.file)):
             since_us = max(last_us - ONE_GATHERING, cib.last_operation_us or 0)
-            output_times = (each.time_us or 0 for each in outputs.get(_folder(cib.file), ()))
+            output_times = (output.time_us or 0 for output in outputs.get(_folder(cib.file), ()))
             found[cib.file] = min([last_us, *(time_us for time_us in output_times if time_us >= since_us)])
     return found
 

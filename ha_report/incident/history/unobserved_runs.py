@@ -91,7 +91,7 @@ def may_have_run_until(incident: Incident, resource: str, begin_us: int, end_us:
     ends += (period.end_us or end_us for period in _unanswered(incident, resource).touching(begin_us, end_us))
     if resource in multi_node_resources(incident):
         ends += (_unknown_until(incident, resource, node, begin_us, end_us) for node in cluster_nodes(incident))
-    return max((min(each, end_us) for each in ends if each is not None), default=None)
+    return max((min(limit_us, end_us) for limit_us in ends if limit_us is not None), default=None)
 
 
 @per_incident
@@ -129,7 +129,10 @@ def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, 
         begin_us, begin_us
     ):
         return None
-    known = next((periods[each] for each in range(index, len(periods)) if periods[each].state != State.UNKNOWN), None)
+    known = next(
+        (periods[candidate] for candidate in range(index, len(periods)) if periods[candidate].state != State.UNKNOWN),
+        None,
+    )
     if known is None:
         return end_us
     would_show_stop = not _log_gaps(incident, node).touches(begin_us, known.begin_us or end_us)

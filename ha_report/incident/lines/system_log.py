@@ -139,7 +139,9 @@ def _range_around(anchor: Source) -> tuple[int, int]:
 @per_incident
 def _read_ahead(incident: Incident) -> None:
     """Read all lines that may be needed from each compressed log in one pass, as it can be read only from its beginning."""
-    moments: list[tuple[str | None, int | None]] = [(each.node, each.time_us) for each in departures(incident)]
+    moments: list[tuple[str | None, int | None]] = [
+        (departure.node, departure.time_us) for departure in departures(incident)
+    ]
     moments += [(failure.node, failure.time_us) for failure in failures(incident)]
     for failure in failures(incident):
         for node, period in ((failure.node, period_of(incident, failure)), *good_periods(incident, failure)):
@@ -147,7 +149,7 @@ def _read_ahead(incident: Incident) -> None:
     anchors = [*dict.fromkeys(anchor for moment in moments for anchor in _anchors(incident, *moment))][:_MAX_PREFETCHED]
     for file, sources in grouped(anchors, lambda anchor: anchor.file).items():
         incident.quotes.read_ahead(
-            file, [part for each in sources for part in (_range_around(each), (each.line, each.line))]
+            file, [part for source in sources for part in (_range_around(source), (source.line, source.line))]
         )
 
 
@@ -171,4 +173,4 @@ def lines_up_to(incident: Incident, node: str | None, end_us: int) -> list[tuple
             time_of_day = second_of_day_in(line.text)
             if time_of_day is not None and not are_days_apart(text, line.text):
                 found.append(((event_s - (event_time_of_day - time_of_day) % DAY_S) * SECOND, line))
-    return sorted(each for each in found if end_us - DAY_S // 2 * SECOND < each[0] <= end_us)
+    return sorted(timed_line for timed_line in found if end_us - DAY_S // 2 * SECOND < timed_line[0] <= end_us)

@@ -23,15 +23,15 @@ from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.tolerances import AFTER_SPLIT, DAEMON_OUTAGE, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
 
 COROSYNC = "corosync"
-_LAYER = lazy_compile("cluster layer|[Cc]orosync|OpenAIS|CPG API")
-_ASKED = ("15", "2", "1")  # signals that ask a process to end
+_CLUSTER_LAYER = lazy_compile("cluster layer|[Cc]orosync|OpenAIS|CPG API")
+_TERMINATION_SIGNALS = ("15", "2", "1")  # signals that ask a process to end
 
 
 @per_incident
 def deaths(incident: Incident) -> list[Event]:
-    """Return the unexpected deaths of daemons, each once, without those after a partition ended.
+    """Return each unexpected death of a daemon once, except those during or just after a partition.
 
-    If a log has no line on the death itself, the line on the restart of the daemon counts.
+    If the death itself is not logged, the line about the daemon's restart is used.
     """
     died = distinct_events(events_of(incident, "daemon-died"))
     respawned = distinct_events(events_of(incident, "daemon-respawned"))
@@ -39,7 +39,7 @@ def deaths(incident: Incident) -> list[Event]:
     unexpected = [
         event
         for event in (*died, *restarted, *ends_of_corosync(incident))
-        if event.reason not in _ASKED and not _after_split(incident, event)
+        if event.reason not in _TERMINATION_SIGNALS and not _after_split(incident, event)
     ]
     return sorted(unexpected, key=time_or_end)
 
@@ -49,35 +49,43 @@ def ends_of_corosync(incident: Incident) -> Iterator[Event]:
     latest: dict[str | None, int] = {}
     stops = events_of(incident, "stack-stopping", "stack-stopped", "daemon-stopping")
     for event in events_of(incident, "connection-lost"):
-        at = event.time_us
-        if at is None or not _LAYER.search(event.value or ""):
+        time_us = event.time_us
+        if time_us is None or not _CLUSTER_LAYER.search(event.value or ""):
             continue
-        known, latest[event.writer] = latest.get(event.writer), at
-        stopped = any(stop.writer == event.writer for stop in between(stops, at - ORDERLY_STOP, at))
-        if not stopped and (known is None or at - known > ORDERLY_STOP):
+        previous_us, latest[event.writer] = latest.get(event.writer), time_us
+        stopped = any(stop.writer == event.writer for stop in between(stops, time_us - ORDERLY_STOP, time_us))
+        if not stopped and (previous_us is None or time_us - previous_us > ORDERLY_STOP):
             yield event._replace(kind="daemon-died", value=COROSYNC, reason=None)
 
 
 @per_incident
 def stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event]]:
-    """Return the lines that corosync was told to stop while Pacemaker ran, each with Pacemaker's reports of the loss."""
+    """Return each stop of corosync while Pacemaker was running, with Pacemaker's reports of the lost connection."""
     stops = events_of(incident, "stack-stopping", "daemon-stopping")
-    losses = [event for event in events_of(incident, "connection-lost") if _LAYER.search(event.value or "")]
+    losses = [event for event in events_of(incident, "connection-lost") if _CLUSTER_LAYER.search(event.value or "")]
     found = {}
     for stop in distinct_events(event for event in stops if event.program == COROSYNC and event.time_us is not None):
-        at = stop.time_us or 0
-        lost = [event for event in between(losses, at - ROUNDING, at + DEATH_NOTICED) if event.writer == stop.writer]
-        starts = between(written_by(incident, stop.writer or "", ("stack-started",)), at - ORDERLY_STOP, at - ROUNDING)
-        before = between(stops, max([at - ORDERLY_STOP, *(start.time_us or 0 for start in starts)]), at)
+        time_us = stop.time_us or 0
+        lost = [
+            event
+            for event in between(losses, time_us - ROUNDING, time_us + DEATH_NOTICED)
+            if event.writer == stop.writer
+        ]
+        starts = between(
+            written_by(incident, stop.writer or "", ("stack-started",)), time_us - ORDERLY_STOP, time_us - ROUNDING
+        )
+        before = between(stops, max([time_us - ORDERLY_STOP, *(start.time_us or 0 for start in starts)]), time_us)
         if lost and all(event.program == COROSYNC for event in before if event.writer == stop.writer):
             found[stop] = distinct_events(lost)
     return found
 
 
 def _has_death(event: Event, died: list[Event]) -> bool:
-    """Say whether the node logged a death about when it restarted a daemon."""
-    at = event.time_us or 0
-    return any(death.writer == event.writer for death in between(died, at - DEATH_NOTICED, at + DEATH_NOTICED))
+    """Say whether the node logged a death around the time that it restarted a daemon."""
+    time_us = event.time_us or 0
+    return any(
+        death.writer == event.writer for death in between(died, time_us - DEATH_NOTICED, time_us + DEATH_NOTICED)
+    )
 
 
 def _after_split(incident: Incident, event: Event) -> bool:
@@ -87,7 +95,7 @@ def _after_split(incident: Incident, event: Event) -> bool:
 @per_incident
 def _splits(incident: Incident) -> TimeIndex[Departure]:
     cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
-    return TimeIndex(cut_off, lambda each: (each.time_us, (each.back_us or each.time_us) + AFTER_SPLIT))
+    return TimeIndex(cut_off, lambda split: (split.time_us, (split.back_us or split.time_us) + AFTER_SPLIT))
 
 
 def outage_of_daemon(death: Event) -> tuple[int, int]:
@@ -102,7 +110,7 @@ def causing_death(incident: Incident, departure: Departure) -> Event | None:
 
 
 def departures_caused_by(incident: Incident, died: list[Event]) -> Iterator[Departure]:
-    """Yield the departures that followed from some deaths, which are in order of time."""
+    """Yield the departures that followed from the deaths in `died`, which must be sorted by time."""
     return (departure for departure in departures(incident) if any(_causes(died, departure)))
 
 

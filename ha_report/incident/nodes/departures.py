@@ -46,9 +46,9 @@ from ha_report.incident.tolerances import (
     SHUTDOWN_ESCALATION,
 )
 
-_WITH_OWN_PEERS = ("attrd", "cib", "stonith-ng", "pacemaker-attrd", "pacemaker-based", "pacemaker-fenced")
-_TO_FENCE = ("fencing-scheduled", "fencing-requested")
-_PROOFS = ("link-lost", "token-lost", *_TO_FENCE)  # the weaker proofs, in the order in which they are quoted
+_DAEMONS_WITH_PEER_CACHE = ("attrd", "cib", "stonith-ng", "pacemaker-attrd", "pacemaker-based", "pacemaker-fenced")
+_FENCING_DECISIONS = ("fencing-scheduled", "fencing-requested")
+_PROOFS = ("link-lost", "token-lost", *_FENCING_DECISIONS)  # the weaker proofs, in the order in which they are quoted
 _NODE_ID = lazy_compile(r"\bnodeid=([1-9]\d*)")
 
 
@@ -58,13 +58,13 @@ class Departure(NamedTuple):
     node: str
     time_us: int
     kind: str  # "shutdown", "cut off", "fenced", "lost"; "left": it is not known whether it was shut down
-    reports: tuple[Event, ...]  # of other nodes, that it left
-    proof: tuple[Event, ...]  # of the kind
+    reports: tuple[Event, ...]  # the other nodes' lines about its departure
+    proof: tuple[Event, ...]  # the lines that prove `kind`
     back_us: int | None  # when it was seen again
     since_us: int = 0  # when it had last returned; what is older belongs to an earlier absence
 
 
-class _Going(NamedTuple):
+class _DepartureReports(NamedTuple):
     reports: list[Event]
     since_us: int
     back_us: int | None
@@ -73,7 +73,7 @@ class _Going(NamedTuple):
 @per_incident
 def departures(incident: Incident) -> tuple[Departure, ...]:
     """Return the nodes that left the cluster, in order of time."""
-    found = (_departure(incident, *going) for going in _goings(incident))
+    found = (_departure(incident, *reports) for reports in _departure_reports(incident))
     return tuple(sorted(found, key=lambda departure: departure.time_us))
 
 
@@ -91,13 +91,18 @@ def tells_loss_of_node(incident: Incident, finding: Finding) -> bool:
 
 @per_incident
 def _lines_of_losses(incident: Incident) -> set[tuple[str, int]]:
-    lost = [event for each in departures(incident) if each.kind not in ("shutdown", "left") for event in each.reports]
+    lost = [
+        event
+        for departure in departures(incident)
+        if departure.kind not in ("shutdown", "left")
+        for event in departure.reports
+    ]
     fenced = [event for fencing in fencings(incident) if fencing.done for event in fencing.results]
     return {(event.file, event.line) for event in (*lost, *fenced)}
 
 
-def _goings(incident: Incident) -> Iterator[_Going]:
-    """Yield the reports on each departure, between the times at which the node joined before and after."""
+def _departure_reports(incident: Incident) -> Iterator[_DepartureReports]:
+    """Yield the reports of each departure, with the times of the node's previous and next join."""
     by_node: dict[str, list[Event]] = defaultdict(list, {node: [] for node in sorted(remote_nodes(incident))})
     reported = _reported_states(incident)
     for event in sorted([*reported, *changes_of_members(incident, reported)], key=lambda event: event.time_us or 0):
@@ -105,45 +110,45 @@ def _goings(incident: Incident) -> Iterator[_Going]:
             by_node[event.node].append(event)
     for node, events in by_node.items():
         states = states_of_remote(incident, node, events) if node in remote_nodes(incident) else events
-        yield from _goings_of(incident, states)
+        yield from _group_reports(incident, states)
 
 
-def _goings_of(incident: Incident, states: list[Event]) -> Iterator[_Going]:
+def _group_reports(incident: Incident, states: list[Event]) -> Iterator[_DepartureReports]:
     reports: list[Event] = []
     since_us, is_away = 0, True
     for event in states:
         time_us = event.time_us or 0
         if event.value in GONE and "previous=unknown" in event.text:
             is_away = True  # it was fenced before it had joined
-        elif event.value in GONE and not _is_of_one_daemon(incident, event, states):
-            if reports and _is_another(incident, reports, event):
-                yield _Going(reports, since_us, None)
+        elif event.value in GONE and not _is_single_daemon_restart(incident, event, states):
+            if reports and _is_new_departure(incident, reports, event):
+                yield _DepartureReports(reports, since_us, None)
                 reports, since_us = [], (reports[-1].time_us or 0) + 1
             reports.append(event)
         elif event.value in THERE and reports and _is_back(incident, reports, event):
-            yield _Going(reports, since_us, time_us)
+            yield _DepartureReports(reports, since_us, time_us)
             reports, since_us, is_away = [], time_us, False
         elif event.value in THERE and is_away and not reports:
             since_us, is_away = time_us, False
     if reports:
-        yield _Going(reports, since_us, None)
+        yield _DepartureReports(reports, since_us, None)
 
 
 def _is_back(incident: Incident, reports: list[Event], event: Event) -> bool:
     """Say whether a node joined after its loss.  One that restarted before it was missed leaves and joins at once."""
     time_us = event.time_us or 0
-    is_of_daemon = event.program in _WITH_OWN_PEERS  # it names a peer only when that has started
-    if time_us - (reports[-1].time_us or 0) >= (ROUNDING if is_of_daemon else ROUNDING + 1):
+    has_peer_cache = event.program in _DAEMONS_WITH_PEER_CACHE  # it names a peer only when that has started
+    if time_us - (reports[-1].time_us or 0) >= (ROUNDING if has_peer_cache else ROUNDING + 1):
         return True
     ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
     changes = [
-        {state for node_id, state in changes_in(each) if node_id in ids}
-        for each in logged_by(incident, event.writer, time_us - CLOCK_SKEW, time_us, "membership")
+        {state for node_id, state in changes_in(listed) if node_id in ids}
+        for listed in logged_by(incident, event.writer, time_us - CLOCK_SKEW, time_us, "membership")
     ]
     later = between(_reported_states(incident), time_us, time_us + ROUNDING)
     is_last = not any(
-        each.node == event.node and each.value in GONE and all(each.writer != known.writer for known in reports)
-        for each in later
+        listed.node == event.node and listed.value in GONE and all(listed.writer != known.writer for known in reports)
+        for listed in later
     )
     return {"member", "lost"} in changes and is_last
 
@@ -154,9 +159,9 @@ def _reported_states(incident: Incident) -> list[Event]:
     return sorted(dict.fromkeys([*distinct_events(events), *distinct_events(second_losses(events))]), key=time_or_end)
 
 
-def _is_of_one_daemon(incident: Incident, report: Event, states: list[Event]) -> bool:
-    """Say whether only one daemon of a node was gone for a moment: each of these calls a node lost if its own peer exits."""
-    if report.program not in _WITH_OWN_PEERS:
+def _is_single_daemon_restart(incident: Incident, report: Event, states: list[Event]) -> bool:
+    """Say whether only one daemon of a node restarted: its counterparts on other nodes then report the node lost."""
+    if report.program not in _DAEMONS_WITH_PEER_CACHE:
         return False
     time_us = report.time_us or 0
     if between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + ROUNDING):
@@ -167,10 +172,10 @@ def _is_of_one_daemon(incident: Incident, report: Event, states: list[Event]) ->
     return is_alone and any((event.writer, event.program) == (report.writer, report.program) for event in later)
 
 
-def _is_another(incident: Incident, reports: list[Event], event: Event) -> bool:
+def _is_new_departure(incident: Incident, reports: list[Event], event: Event) -> bool:
     """Say whether `event` reports a later departure than `reports`.
 
-    It is much later, or the node had started again, or it had worked on for another node than those that lost it first.
+    That is so if it is much later, if the node has restarted, or if the node kept running in another partition.
     """
     time_us, last_us = event.time_us or 0, reports[-1].time_us or 0
     if time_us - last_us <= NEW_MEMBERSHIP:
@@ -179,8 +184,10 @@ def _is_another(incident: Incident, reports: list[Event], event: Event) -> bool:
     starts = between(written_by(incident, node, ("stack-started",)), last_us, until_us)
     has_restarted = bool(starts) and time_us - last_us > LOSS_REPORTED
     is_other_view = all(report.writer != event.writer for report in reports)
-    has_worked_on = is_other_view and _has_lost(incident, node, {each.writer for each in reports}, last_us, last_us)
-    return has_restarted or bool(has_worked_on) or time_us - (reports[0].time_us or 0) > SHUTDOWN_ESCALATION
+    has_kept_running = is_other_view and _peer_losses(
+        incident, node, {listed.writer for listed in reports}, last_us, last_us
+    )
+    return has_restarted or bool(has_kept_running) or time_us - (reports[0].time_us or 0) > SHUTDOWN_ESCALATION
 
 
 def _departure(incident: Incident, events: list[Event], since_us: int, back_us: int | None) -> Departure:
@@ -192,41 +199,41 @@ def _departure(incident: Incident, events: list[Event], since_us: int, back_us: 
     def departure(kind: str, proof: list[Event]) -> Departure:
         return left._replace(kind=kind, proof=tuple(proof))
 
-    shutdown = [] if has_lost_connection(events) else _shutdown(incident, left)
+    shutdown = [] if has_lost_connection(events) else _shutdown_proof(incident, left)
     if shutdown and not _was_fenced_meanwhile(incident, left, shutdown[0].time_us or time_us):
         return departure("shutdown", shutdown)
-    if _left_remotely(incident, events):
+    if _is_clean_remote_stop(incident, events):
         return departure("shutdown", events[:1])
-    alive = _alive(incident, left) or _on_other_side(incident, node, time_us, events)
+    alive = _still_running_proof(incident, left) or _memberships_of_other_side(incident, node, time_us, events)
     if alive and time_us == reported_us:
         return departure("cut off", alive)
-    if fenced := _fenced_alive(incident, left):
+    if fenced := _fenced_while_member_proof(incident, left):
         return departure("fenced", fenced)
-    proof = _unclean(incident, left, reported_us)
+    proof = _unclean_loss_proof(incident, left, reported_us)
     return departure("lost" if proof or not _has_left(incident, events) else "left", proof)
 
 
 def _down_unnoticed_us(incident: Incident, node: str, since_us: int, time_us: int) -> int | None:
-    """Return by when a node went down that had started its cluster again before the others missed it."""
+    """Return the latest time at which a node can have gone down, if it restarted before the others noticed."""
     begin_us = max(since_us, time_us - LONGEST_TOKEN)
     boot = next_boot(incident, node, begin_us)
     if boot and boot.last_us and boot.time_us <= time_us + ROUNDING:
         last_us, restart_us = boot.last_us, boot.time_us
     else:  # it had been a member, so a start of corosync is its second
         starts = logged_by(incident, node, begin_us + 1, time_us - 1, "stack-started") if since_us else []
-        restart_us = next((each.time_us or 0 for each in starts if "Corosync Cluster " in each.text), 0)
-        own = between(written_by(incident, node), since_us, restart_us - ROUNDING)
-        if not own or logged_by(incident, node, begin_us, time_us, "stack-stopping", "stack-stopped"):
+        restart_us = next((listed.time_us or 0 for listed in starts if "Corosync Cluster " in listed.text), 0)
+        node_events = between(written_by(incident, node), since_us, restart_us - ROUNDING)
+        if not node_events or logged_by(incident, node, begin_us, time_us, "stack-stopping", "stack-stopped"):
             return None
-        last_us = own[-1].time_us or 0
+        last_us = node_events[-1].time_us or 0
     if not logged_by(incident, node, restart_us - ROUNDING, time_us, "stack-started"):
         return None
     states = between(events_of(incident, "node-state"), max(last_us - ONE_MOMENT, since_us + ONE_MOMENT), time_us - 1)
-    states = [each for each in states if each.value in GONE or (each.time_us or 0) > last_us + ROUNDING]
-    if time_us - last_us > LONGEST_TOKEN or any(each.node == node != each.writer for each in states):
+    states = [listed for listed in states if listed.value in GONE or (listed.time_us or 0) > last_us + ROUNDING]
+    if time_us - last_us > LONGEST_TOKEN or any(listed.node == node != listed.writer for listed in states):
         return None
     signs = between(events_of(incident, "fencing-device-result", "link-lost"), last_us, restart_us - 1)
-    return next((each.time_us for each in signs if each.node in (node, None)), restart_us - ROUNDING)
+    return next((listed.time_us for listed in signs if listed.node in (node, None)), restart_us - ROUNDING)
 
 
 def _has_left(incident: Incident, events: list[Event]) -> bool:
@@ -237,7 +244,7 @@ def _has_left(incident: Incident, events: list[Event]) -> bool:
     return any(event.writer in writers and " left: " in (event.reason or "") for event in near)
 
 
-def _shutdown(incident: Incident, left: Departure) -> list[Event]:
+def _shutdown_proof(incident: Incident, left: Departure) -> list[Event]:
     """Return the lines that prove a shutdown of the node since it last started.
 
     A node that restarts at once can log its start, in whole seconds, before the others log that it left.
@@ -247,9 +254,9 @@ def _shutdown(incident: Incident, left: Departure) -> list[Event]:
     begin = max([time_us - SHUTDOWN_ESCALATION, left.since_us - ROUNDING, *(start.time_us or 0 for start in starts)])
     restarts = logged_by(incident, node, time_us - ROUNDING + 1, time_us + DEADTIME, "stack-started")
     down_us = min([time_us + DEADTIME, *(max(start.time_us or 0, time_us) for start in restarts)])
-    down_us, end = (min(each, left.back_us or each) for each in (down_us, time_us + ONE_MOMENT))
-    if _has_lost(incident, node, {report.writer for report in left.reports}, time_us, time_us):
-        down_us = end = time_us  # it outlived its loss, so a later shutdown is another matter
+    down_us, end = (min(limit_us, left.back_us or limit_us) for limit_us in (down_us, time_us + ONE_MOMENT))
+    if _peer_losses(incident, node, {report.writer for report in left.reports}, time_us, time_us):
+        down_us = end = time_us  # it kept running after its loss, so a later shutdown is unrelated
     events = logged_by(incident, node, begin, down_us, "stack-stopping", "stack-stopped")
     events += (
         event
@@ -268,30 +275,34 @@ def _shutdown(incident: Incident, left: Departure) -> list[Event]:
 def _was_fenced_meanwhile(incident: Incident, left: Departure, begin_us: int) -> bool:
     """Say whether the cluster had a node fenced while it shut down, as after a failed stop, or just before."""
     since_us, until_us = max(begin_us - LOSS_REPORTED, left.since_us), left.time_us + LONGEST_TOKEN
-    return bool(logged_about(incident, left.node, since_us, left.time_us + NEW_MEMBERSHIP, *_TO_FENCE)) and any(
+    return bool(
+        logged_about(incident, left.node, since_us, left.time_us + NEW_MEMBERSHIP, *_FENCING_DECISIONS)
+    ) and any(
         fencing.node == left.node and fencing.done and since_us <= fencing.end_us <= until_us
         for fencing in fencings_while_away(incident, since_us, min(until_us, left.back_us or END_OF_TIME))
     )
 
 
-def _left_remotely(incident: Incident, events: list[Event]) -> bool:
+def _is_clean_remote_stop(incident: Incident, events: list[Event]) -> bool:
     """Say whether this is a Pacemaker Remote node whose connection was stopped, and not lost."""
     is_remote = any("remote_node_down" in event.text or "nodeid=0 " in event.text for event in events)
     if not (is_remote or events[0].node in remote_nodes(incident)) or has_lost_connection(events):
         return False
     time_us = events[0].time_us or 0
-    kinds = ("remote-node-lost", "fencing-result", *_TO_FENCE)
+    kinds = ("remote-node-lost", "fencing-result", *_FENCING_DECISIONS)
     return not logged_about(incident, events[0].node, time_us - 2 * LOSS_REPORTED, time_us + LOSS_REPORTED, *kinds)
 
 
-def _alive(incident: Incident, left: Departure) -> list[Event]:
-    """Return the lines that prove that the node kept running: it lost those that lost it, or came back without a restart."""
+def _still_running_proof(incident: Incident, left: Departure) -> list[Event]:
+    """Return the lines that prove that the node kept running: it lost its peers, too, or rejoined without a restart."""
     node, time_us = left.node, left.time_us
     end = (left.back_us or time_us) + LOSS_REPORTED
     starts = logged_by(incident, node, time_us + 1, end, "stack-started", "booted")
     end = min([end, *((start.time_us or 0) - 1 for start in starts)])
-    lost = _has_lost(incident, node, {report.writer for report in left.reports}, time_us, min(end, left.back_us or end))
-    resets = (each.end_us for each in _resets(incident, left) if not each.by_hand)
+    lost = _peer_losses(
+        incident, node, {report.writer for report in left.reports}, time_us, min(end, left.back_us or end)
+    )
+    resets = (attempt.end_us for attempt in _successful_fencings(incident, left) if not attempt.by_hand)
     end = min([end, *resets])  # after its boot it is its own DC, too, until it joins
     returned = [
         event
@@ -301,14 +312,14 @@ def _alive(incident: Incident, left: Departure) -> list[Event]:
     return distinct_events([*lost, *returned])
 
 
-def _resets(incident: Incident, left: Departure) -> list[Fencing]:
+def _successful_fencings(incident: Incident, left: Departure) -> list[Fencing]:
     """Return the successful fencings of a node since it had last joined, up to its return."""
     since_us = max(left.since_us + ROUNDING, left.time_us - LONGEST_TOKEN)
     during = fencings_while_away(incident, since_us, left.back_us)
-    return [each for each in during if each.node == left.node and each.done and each.end_us >= since_us]
+    return [fencing for fencing in during if fencing.node == left.node and fencing.done and fencing.end_us >= since_us]
 
 
-def _has_lost(incident: Incident, node: str, others: set[str | None], time_us: int, end_us: int) -> list[Event]:
+def _peer_losses(incident: Incident, node: str, others: set[str | None], time_us: int, end_us: int) -> list[Event]:
     """Return the lines in which a node reports the loss of one of `others` around a time, since it last saw them."""
     kinds = ("node-state", "membership", "node-left-unclean", "stack-started")
     names = node_names(incident)
@@ -329,34 +340,46 @@ def _has_lost(incident: Incident, node: str, others: set[str | None], time_us: i
     return lost
 
 
-def _on_other_side(incident: Incident, node: str, time_us: int, reports: list[Event]) -> list[Event]:
+def _memberships_of_other_side(incident: Incident, node: str, time_us: int, reports: list[Event]) -> list[Event]:
     """Return the new memberships of other nodes that have the node, but none of the nodes that lost it."""
-    names, strangers = node_names(incident), {None, *(event.writer for event in reports)}
+    names, reporters = node_names(incident), {None, *(event.writer for event in reports)}
     return [
         event
         for event in between(events_of(incident, "membership"), time_us - ROUNDING, time_us + NEW_MEMBERSHIP)
-        if node in (members := {names.get(each) for each in (event.value or "").split()})
+        if node in (members := {names.get(listed) for listed in (event.value or "").split()})
         and event.writer in members - {node}
-        and members.isdisjoint(strangers)
+        and members.isdisjoint(reporters)
     ]
 
 
-def _fenced_alive(incident: Incident, left: Departure) -> list[Event]:
+def _fenced_while_member_proof(incident: Incident, left: Departure) -> list[Event]:
     """Return the lines that prove that the node was a member until it was fenced, or was to be."""
     node, since_us = left.node, max(left.time_us - LOSS_REPORTED, left.since_us)
     if logged_about(incident, node, since_us, left.time_us, "remote-node-lost"):
         return []
-    during = [each for each in fencings_while_away(incident, since_us, left.back_us) if each.node == node]
+    during = [attempt for attempt in fencings_while_away(incident, since_us, left.back_us) if attempt.node == node]
     if not any(fencing.done for fencing in during) and (during or events_of(incident, "fencing-result")):
         return []
-    requests = (each.request for each in _resets(incident, left) if each.end_us <= left.time_us + FENCING_RESULT)
-    pending = [each.line for each in requests if each and each.time_us < since_us]  # from before it joined
+    requests = (
+        attempt.request
+        for attempt in _successful_fencings(incident, left)
+        if attempt.end_us <= left.time_us + FENCING_RESULT
+    )
+    pending = [attempt.line for attempt in requests if attempt and attempt.time_us < since_us]  # from before it joined
     missed_us = (left.reports[0].time_us or 0) - ONE_MOMENT
-    before = [each.results[0] for each in _resets(incident, left) if each.end_us < missed_us and not each.by_hand]
-    return distinct_events(logged_about(incident, node, since_us, left.time_us - 1, *_TO_FENCE)) or pending or before
+    before = [
+        attempt.results[0]
+        for attempt in _successful_fencings(incident, left)
+        if attempt.end_us < missed_us and not attempt.by_hand
+    ]
+    return (
+        distinct_events(logged_about(incident, node, since_us, left.time_us - 1, *_FENCING_DECISIONS))
+        or pending
+        or before
+    )
 
 
-def _unclean(incident: Incident, left: Departure, time_us: int) -> list[Event]:
+def _unclean_loss_proof(incident: Incident, left: Departure, time_us: int) -> list[Event]:
     """Return the lines that prove that the node was lost without a shutdown.
 
     corosync names nodes by their id, and can lose several at once.
@@ -376,7 +399,7 @@ def _unclean(incident: Incident, left: Departure, time_us: int) -> list[Event]:
         if event.value in ids and event.writer != node
     ]
     last_links = {event.writer: event for event in links}.values()  # earlier ones came up again
-    unexpected = logged_about(incident, node, time_us, time_us + LOSS_REPORTED, *_TO_FENCE)
+    unexpected = logged_about(incident, node, time_us, time_us + LOSS_REPORTED, *_FENCING_DECISIONS)
     return sorted(
         distinct_events([*reports, *last_links, *unexpected]),
         key=lambda event: _PROOFS.index(event.kind) if event.kind in _PROOFS else -1,

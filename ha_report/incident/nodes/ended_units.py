@@ -12,18 +12,18 @@ from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.tolerances import UNIT_REPORTED
 
 _UNIT = lazy_compile(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
-_OF_THE_CLUSTER = lazy_compile(
+_CLUSTER_UNITS = lazy_compile(
     r"(?i)corosync|pacemaker|heartbeat|pcsd|booth|csync2|hawk|resource-agents|crm_mon|\b(?:sbd|dlm|drbd|cman|lvmlockd|clvmd)\b"
 )
 
 
 def is_about_other_unit(incident: Incident, program: str | None, text: str) -> bool:
-    """Say whether a line that no program of the cluster wrote names only units that the cluster does not use.
+    """Say whether a line from systemd names only units that the cluster does not use.
 
     The cluster uses its own services, and those of its resources; a resource of an unknown kind may be named after its unit.
     """
     units = set(_UNIT.findall(text[:MAX_TEXT_LENGTH])) if program in (None, "systemd", "systemctl") else set()
-    if not units or _OF_THE_CLUSTER.search(text):
+    if not units or _CLUSTER_UNITS.search(text):
         return False
     return units.isdisjoint(_units_of_resources(incident))
 
@@ -41,7 +41,7 @@ def _units_of_resources(incident: Incident) -> set[str]:
 
 
 def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterator[tuple[Event, Event, int]]:
-    """Yield each monitor that found a unit stopped, systemd's line on its end, and since when it was down.
+    """Yield each monitor that found a unit stopped, systemd's line about its end, and the time that it went down.
 
     A unit can end just before its start is reported as a success; it then counts as down from that result on.
     """
@@ -50,19 +50,21 @@ def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterat
     for result in results if ends else ():
         before = latest.get((result.resource, result.node))
         latest[result.resource, result.node] = result
-        is_gone = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
-        if is_gone and before and before.rc == OcfRc.OK and before.operation in ("start", "monitor"):
+        is_found_stopped = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
+        if is_found_stopped and before and before.rc == OcfRc.OK and before.operation in ("start", "monitor"):
             unit, good_us = unit_name(agent_of(incident, base_name(result.resource or ""))), before.time_us or 0
             since = between(ends, good_us - UNIT_REPORTED * (before.operation == "start"), result.time_us or 0)
-            own = (
+            unit_ends = (
                 end for end in reversed(since) if (unit_name(f"systemd:{end.value}"), end.writer) == (unit, result.node)
             )
-            if end := next((end for end in own if end.kind == "unit-failed" or (end.time_us or 0) > good_us), None):
+            if end := next(
+                (end for end in unit_ends if end.kind == "unit-failed" or (end.time_us or 0) > good_us), None
+            ):
                 yield result, end, max(end.time_us or 0, good_us + 1)
 
 
 def kill_of_unit(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> Event | None:
-    """Return systemd's line that a resource's unit was killed in a time; where its agent is not known, any unit."""
+    """Return systemd's line that a resource's unit was killed in a period; any unit counts if the agent is unknown."""
     agent = agent_of(incident, resource)
     ends = logged_by(incident, node, begin_us, end_us, "unit-failed")
     kills = (end for end in ends if (end.reason or "").startswith("killed"))
@@ -70,7 +72,7 @@ def kill_of_unit(incident: Incident, resource: str, node: str, begin_us: int, en
 
 
 def ends_of_units(incident: Incident) -> Iterator[Event]:
-    """Yield for each service that ended with an error the message that systemd logged then."""
+    """Yield an event for each unit whose status shows that it failed, worded as systemd would have logged it."""
     unknown = Event._make([None] * len(Event._fields))
     for node, facts in machine_facts(incident):
         for unit, code, status, (file, line) in facts.ended_units:

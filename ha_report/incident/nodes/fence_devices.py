@@ -23,11 +23,11 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, CLOCK_SKEW, FENCING_DEVICE
 from ha_report.incident.wording.phrases import join_escaped_lines
 
-_STATEMENTS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
+_AGENT_MESSAGE_KINDS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
 _HOST = lazy_compile(r"[^\s,;]+")
 _ALIAS = lazy_compile(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]*)")
 _SBD = "sbd"  # the program, which the agents external/sbd and fence_sbd call; it writes to syslog itself
-_PLUGINS = ("external/", "stonith", "fence_")  # how programs are named that write for a fence device
+_AGENT_PREFIXES = ("external/", "stonith", "fence_")  # of the programs that log for a fence device
 # What Python prints before the last line of an exception, and what fence agents print after each complaint.
 _NOISE = lazy_compile(
     r"^\s*$|^\s+(?:File|raise|return|self\.)|^During handling|Please use '-h' for usage|^[\s^~]*$"
@@ -37,7 +37,7 @@ _NOISE = lazy_compile(
 FOR_TESTS = frozenset({"external/ssh", "ssh", "external/null", "null", "suicide", "meatware", "fence_dummy"})
 # Agents that take a node's access to the disks away, and leave it running (agents/scsi and agents/mpath of fence-agents).
 STORAGE_AGENTS = ("fence_scsi", "fence_mpath")
-# Agents of management boards, which are inside the machine that they switch.
+# Agents for management controllers (BMCs), which are part of the machine that they power off.
 BOARD_AGENTS = (
     "fence_ipmilan", "fence_idrac", "fence_drac", "fence_drac5", "fence_ilo", "fence_ilo2", "fence_ilo3", "fence_ilo4", "fence_ilo5",
     "fence_ilo_mp", "fence_ilo_ssh", "fence_ilo3_ssh", "fence_ilo4_ssh", "fence_ilo5_ssh", "fence_imm", "fence_rsa", "fence_rsb",
@@ -76,8 +76,8 @@ def device_for(incident: Incident, node: str) -> str | None:
 
 def _targets(incident: Incident, device: str) -> set[str]:
     parameters = parameters_of(incident, device) or {}
-    of_plugin = _HOST.findall(f"{parameters.get('hostlist', '')} {parameters.get('hostname', '')}".replace(":", " "))
-    return {*listed_hosts(parameters), *of_plugin}
+    plugin_hosts = _HOST.findall(f"{parameters.get('hostlist', '')} {parameters.get('hostname', '')}".replace(":", " "))
+    return {*listed_hosts(parameters), *plugin_hosts}
 
 
 def host_map(parameters: Mapping[str, str]) -> dict[str, str]:
@@ -114,7 +114,7 @@ def agent_statements(incident: Incident) -> list[Event]:
     """Return what fence agents report, in order of time; each text once for each second."""
     found: dict[tuple[str, str | None, int | None], Event] = {}
     for event in sorted(
-        events_of(incident, *_STATEMENTS), key=lambda event: (file_rank(event.file), event.file, event.line)
+        events_of(incident, *_AGENT_MESSAGE_KINDS), key=lambda event: (file_rank(event.file), event.file, event.line)
     ):
         text = words_of_agent(event)
         if (event.kind != "agent-error" or is_plugin(event)) and text and not _NOISE.search(text):
@@ -131,10 +131,10 @@ def statements_before(incident: Incident, result: Event) -> list[Event]:
     return [*between(lines, end_us - AGENT_BEFORE_RESULT, end_us), *between(lines, END_OF_TIME, END_OF_TIME)]
 
 
-def results_after(incident: Incident, statement: Event) -> list[Event]:
-    """Return the results that may be of the run in which a fence agent reported something, or of its retry."""
+def results_after(incident: Incident, message: Event) -> list[Event]:
+    """Return the results that may belong to the run in which a fence agent logged `message`, or to its retry."""
     results = events_of(incident, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
-    return [] if statement.time_us is None else between(results, statement.time_us, statement.time_us + FENCING_DEVICE)
+    return [] if message.time_us is None else between(results, message.time_us, message.time_us + FENCING_DEVICE)
 
 
 def words_of_agent(event: Event) -> str:
@@ -143,18 +143,18 @@ def words_of_agent(event: Event) -> str:
 
 
 def is_plugin(event: Event) -> bool:
-    """Say whether an agent's line is of a fence device: its program is the agent or the plugin."""
-    return (event.program or "").startswith(_PLUGINS)
+    """Say whether a line was logged by a fence agent or a stonith plugin."""
+    return (event.program or "").startswith(_AGENT_PREFIXES)
 
 
 def program_of(event: Event) -> str | None:
-    """Return the agent or the device that a statement names; None where the line was cut."""
+    """Return the agent or device that a message names; None if the line is truncated."""
     return event.program if event.kind == "agent-error" else event.value
 
 
 def statements_of(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return what the agent of a fence device reports on a failed operation: the lines nearest to it in time."""
-    related = [event for event in agent_statements(incident) if _is_of(event, failure)]
+    related = [event for event in agent_statements(incident) if _may_belong_to(event, failure)]
     if (failure.agent_type or failure.resource).endswith(_SBD):
         events = events_of(incident, "unexplained", "daemon-warning")
         related += [event for event in events if event.program == _SBD and event.writer in (failure.node, None)]
@@ -165,12 +165,12 @@ def statements_of(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     return tuple(near or related)
 
 
-def _is_of(event: Event, failure: Failure) -> bool:
+def _may_belong_to(event: Event, failure: Failure) -> bool:
     if failure.node is not None and event.writer not in (failure.node, None):
         return False
     program, agent = program_of(event), failure.agent_type
     if program in (None, failure.resource, agent) or event.resource == failure.resource:
         return True
     if agent is None:  # the files do not name its agent
-        return (program or "").startswith(_PLUGINS)
+        return (program or "").startswith(_AGENT_PREFIXES)
     return "/" in agent and program == "fence_legacy"  # which runs the plugins of cluster-glue

@@ -33,7 +33,7 @@ from ha_report.incident.tolerances import (
     ROUNDING,
 )
 
-_GOOD = {"ok", "success", "succeeded", "passed", "reset", "assumed complete"}
+_SUCCESS_WORDS = {"ok", "success", "succeeded", "passed", "reset", "assumed complete"}
 _BY_HAND = "a human"  # the fencer's name for whoever confirms: fenced_handle_manual_confirmation() in fenced_remote.c
 _UNFENCING = "on"
 LISTED = "crm_mon"  # the program of results that only snapshots list
@@ -43,7 +43,7 @@ _TIMED_OUT = lazy_compile(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complet
 # The client that requested it, as in: for pacemaker-controld.95@node01, on behalf of stonith_admin.1940, client=crmd.95.
 _CLIENT = lazy_compile(r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P<program>[\w-]+)\.\d+")
 # "stonith-api" is the name under which the lock manager asks: stonith_api_kick() in lib/fencing/st_client.c.
-_OF_CLUSTER = ("stonith-api", "crmd", "pacemaker-controld", "tengine")
+_CLUSTER_CLIENTS = ("stonith-api", "crmd", "pacemaker-controld", "tengine")
 
 
 class FenceRequest(NamedTuple):
@@ -58,7 +58,7 @@ class FenceRequest(NamedTuple):
 
 
 class Fencing(NamedTuple):
-    """The attempts in a row to fence a node.  A success ends them, and so does the return of the node."""
+    """Consecutive attempts to fence a node, up to a success or the return of the node."""
 
     node: str
     begin_us: int
@@ -87,16 +87,16 @@ def worked(event: Event) -> bool:
     """Say whether a result of fencing is a success."""
     if (event.value or "").strip() == "not":  # "was not terminated"; other lines have the node that fenced there
         return False
-    return (event.status or "").lower() in _GOOD
+    return (event.status or "").lower() in _SUCCESS_WORDS
 
 
 @per_incident
 def fencings(incident: Incident) -> tuple[Fencing, ...]:
     """Return the attempts to fence nodes, in order of time."""
-    # The first of these that has anything on a node counts: a result says most, and logs say more than snapshots.
+    # For each node, use the first of these sources that mentions it; they are in order of reliability.
     sources = (
         _by_node(_results(incident)),
-        _told_by_devices(incident),
+        _results_from_devices(incident),
         _by_node(event for event in events_of(incident, "fencing-abandoned") if not is_unfencing(event)),
         {node: events[:1] for node, events in _by_node(events_of(incident, "fencing-impossible")).items()},
         _by_node(event for snapshot in incident.snapshots for event in snapshot.fencings if not is_unfencing(event)),
@@ -119,18 +119,22 @@ def is_unfencing(event: Event) -> bool:
 
 @per_incident
 def _results(incident: Incident) -> list[Event]:
-    """Return the results of fencing without those of unfencing.  One that names no action is of that beside it."""
+    """Return the results of fencing, not unfencing.  A result without an action takes it from a neighbouring line."""
     results = [
         event._replace(status="OK", value=_BY_HAND) if event.kind == "fencing-by-hand" else event
         for event in events_of(incident, "fencing-result", "fencing-by-hand")
     ]
 
-    def is_of_unfencing(result: Event) -> bool:
+    def is_unfencing_result(result: Event) -> bool:
         time_us = result.time_us or 0
         near = () if result.operation else between(results, time_us - ROUNDING, time_us + ROUNDING)
-        return {each.operation for each in (result, *near) if each.node == result.node} - {None} == {_UNFENCING}
+        return {listed.operation for listed in (result, *near) if listed.node == result.node} - {None} == {_UNFENCING}
 
-    return [result for result in results if not is_of_unfencing(result)] if any(map(is_unfencing, results)) else results
+    return (
+        [result for result in results if not is_unfencing_result(result)]
+        if any(map(is_unfencing, results))
+        else results
+    )
 
 
 @per_incident
@@ -161,10 +165,12 @@ def _requests(incident: Incident, node: str, lines: list[Event]) -> Iterator[Fen
     for run in in_runs(lines, is_repeat):
         time_us = run[0].time_us or 0
         decisions = logged_about(incident, node, time_us - FENCING_PENDING, time_us + ROUNDING, "fencing-scheduled")
-        since = [each for each in decisions if not any_between(ends, (each.time_us or 0) + ROUNDING, time_us - 1)]
-        decision = next((each for each in reversed(since) if each.reason), None)
-        clients = {each.reason.partition(".")[0] for each in run if each.reason and "wants to fence" in each.text}
-        client = min(clients) if clients and clients.isdisjoint(_OF_CLUSTER) else None
+        since = [listed for listed in decisions if not any_between(ends, (listed.time_us or 0) + ROUNDING, time_us - 1)]
+        decision = next((listed for listed in reversed(since) if listed.reason), None)
+        clients = {
+            listed.reason.partition(".")[0] for listed in run if listed.reason and "wants to fence" in listed.text
+        }
+        client = min(clients) if clients and clients.isdisjoint(_CLUSTER_CLIENTS) else None
         yield FenceRequest(node, time_us, run[-1].time_us or 0, run[0], decision, client)
 
 
@@ -178,8 +184,8 @@ def _by_time(incident: Incident) -> TimeIndex[Fencing]:
     return TimeIndex(fencings(incident), lambda fencing: (fencing.begin_us, fencing.end_us))
 
 
-def _told_by_devices(incident: Incident) -> dict[str, list[Event]]:
-    """Return as a result the last answer of a device on each node, if it is that the node was reset or powered off."""
+def _results_from_devices(incident: Incident) -> dict[str, list[Event]]:
+    """Treat a device's last answer for each node as a result, if it reports a successful reboot or power-off."""
     last = {event.node: event for event in events_of(incident, "fencing-device-result") if event.time_us is not None}
     return {
         node: [event._replace(status="OK", value=None)]
@@ -195,7 +201,7 @@ def _by_node(events: Iterable[Event]) -> dict[str, list[Event]]:
 
 
 def _continues(incident: Incident, node: str, run: list[Event], event: Event) -> bool:
-    """Say whether a result belongs to the attempts before it: the node was not back, nor asked for again after a success."""
+    """Say whether a result continues the earlier attempts: the node has not rejoined, and this is no new fencing."""
     last_us, time_us = run[-1].time_us or 0, event.time_us or 0
     if time_us - last_us <= ROUNDING:
         return True
@@ -224,14 +230,17 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
     since_us = max(begin - FENCING_DEVICE, request.time_us - ROUNDING if request else 0)
     near = between(events_of(incident, "fencing-device-result"), since_us, end + FENCING_RESULT)
     devices = [event for event in distinct_events(near) if event.node == node]
-    bad = [event for event in devices if not device_worked(event)]
-    said = agent_statements(incident)
-    words = [*between(said, begin - FENCING_DEVICE, end + ROUNDING), *between(said, END_OF_TIME, END_OF_TIME)]
+    device_failures = [event for event in devices if not device_worked(event)]
+    agent_messages = agent_statements(incident)
+    agent_lines = [
+        *between(agent_messages, begin - FENCING_DEVICE, end + ROUNDING),
+        *between(agent_messages, END_OF_TIME, END_OF_TIME),
+    ]
     failed = [event for event in run if not worked(event)]
     impossible = logged_about(incident, node, begin - FENCING_RESULT, end, "fencing-impossible")
     abandoned = logged_about(incident, node, since_us, end, "fencing-abandoned")
     clients = [found for event in run if (found := _CLIENT.search(event.text))]
-    is_of_client = bool(clients) and not any(match["program"] in _OF_CLUSTER for match in clients)
+    is_external_client = bool(clients) and not any(match["program"] in _CLUSTER_CLIENTS for match in clients)
     done_us = _reset_us(incident, node, devices, since_us, end) or end if successes else end
     by_hand = any(_BY_HAND in f"{event.value} {event.reason}" for event in successes)
     return Fencing(
@@ -241,13 +250,13 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
         done=bool(successes),
         failed_tries=_attempts(failed),
         results=tuple(sorted(run, key=lambda event: (worked(event) != bool(successes), -(event.time_us or 0)))),
-        devices=tuple(dict.fromkeys(event.value for event in (bad or devices) if event.value)),
-        device_lines=tuple(bad),
-        agent_lines=tuple(sorted(words, key=lambda event: event.kind == "fencing-plugin-failed")),
+        devices=tuple(dict.fromkeys(event.value for event in (device_failures or devices) if event.value)),
+        device_lines=tuple(device_failures),
+        agent_lines=tuple(sorted(agent_lines, key=lambda event: event.kind == "fencing-plugin-failed")),
         fenced_by=None if by_hand else _fenced_by(successes),
-        client=clients[0]["program"] if is_of_client and not by_hand else None,
-        no_device=not bad and (bool(impossible) or any(_matches(event, _NO_DEVICE) for event in failed)),
-        timed_out=any(_matches(event, _TIMED_OUT) for event in (*failed, *bad, *abandoned)),
+        client=clients[0]["program"] if is_external_client and not by_hand else None,
+        no_device=not device_failures and (bool(impossible) or any(_matches(event, _NO_DEVICE) for event in failed)),
+        timed_out=any(_matches(event, _TIMED_OUT) for event in (*failed, *device_failures, *abandoned)),
         by_hand=by_hand,
         request=request,
         rejoined_us=None if successes else _rejoined_us(incident, node, end),
@@ -256,7 +265,7 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
 
 def _reset_us(incident: Incident, node: str, devices: list[Event], since_us: int, result_us: int) -> int | None:
     """Return when a device reset a node, if the result came only after its boot, or waited for a new membership."""
-    resets = [each.time_us or 0 for each in devices if device_worked(each) and (each.time_us or 0) < result_us]
+    resets = [answer.time_us or 0 for answer in devices if device_worked(answer) and (answer.time_us or 0) < result_us]
     boot = next_boot(incident, node, max(result_us - FENCING_DEVICE, since_us))
     if boot and boot.time_us < result_us and resets and resets[0] < boot.time_us:
         return resets[0]
@@ -273,27 +282,27 @@ def _request_of(incident: Incident, node: str, result_us: int) -> FenceRequest |
     """Return the request that a result answers: the last one before it, unless that had an answer long before."""
     requests = fence_requests(incident).get(node, [])
     until_us = result_us if result_us % ROUNDING else result_us + ROUNDING  # a time in whole seconds is rounded down
-    place = bisect_right(requests, until_us, key=lambda request: request.time_us)
-    return requests[place - 1] if place and result_us - requests[place - 1].last_us <= FENCING_RETRIES else None
+    index = bisect_right(requests, until_us, key=lambda request: request.time_us)
+    return requests[index - 1] if index and result_us - requests[index - 1].last_us <= FENCING_RETRIES else None
 
 
 def _rejoined_us(incident: Incident, node: str, result_us: int) -> int | None:
     """Return when a node joined after the last request to fence it, which may have failed only afterwards."""
-    asked = _request_times(incident, node)
-    place = bisect_right(asked, result_us - ROUNDING)
-    is_recent = place and result_us - asked[place - 1] <= FENCING_DEVICE
-    back_us = _next_as_member(incident, node, asked[place - 1] + ROUNDING if is_recent else result_us)
+    request_times = _request_times(incident, node)
+    index = bisect_right(request_times, result_us - ROUNDING)
+    is_recent = index and result_us - request_times[index - 1] <= FENCING_DEVICE
+    back_us = _next_as_member(incident, node, request_times[index - 1] + ROUNDING if is_recent else result_us)
     return back_us and max(back_us, result_us)
 
 
 def _next_as_member(incident: Incident, node: str, time_us: int) -> int | None:
     times = times_as_member(incident, node)
-    place = bisect_right(times, time_us)
-    return times[place] if place < len(times) else None
+    index = bisect_right(times, time_us)
+    return times[index] if index < len(times) else None
 
 
 def _attempts(failed: list[Event]) -> int:
-    """Return how many attempts failed: each daemon of each node has its own line on each of them."""
+    """Return how many attempts failed; every daemon on every node logs each attempt."""
     counts = Counter((event.writer, event.program, event.value, event.operation) for event in failed)
     return max(counts.values(), default=0)
 

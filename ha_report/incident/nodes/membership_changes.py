@@ -48,7 +48,7 @@ def _joins(incident: Incident) -> dict[str | None, list[Event]]:
 def changes_of_members(incident: Incident, reported: list[Event]) -> list[Event]:
     """Return the changes of membership that only corosync reports, as "node-state" events.
 
-    `reported` are the states that Pacemaker reports, in order of time; they count more at the same time.
+    `reported` are the states that Pacemaker logged, in order of time; they take precedence.
     """
     names = node_names(incident)
     changes = (
@@ -65,7 +65,7 @@ def _is_reported(change: Event, reported: list[Event]) -> bool:
     time_us = change.time_us or 0
     near = between(reported, time_us - ROUNDING, time_us + MEMBERSHIP_COMPLETE)
     if change.value in THERE and name_of(change.node or ""):
-        return any(each.node != change.writer for each in near)
+        return any(report.node != change.writer for report in near)
     return bool(near)
 
 
@@ -89,17 +89,17 @@ def node_names(incident: Incident) -> dict[str, str]:
         # A node that is alone sees only itself.  Other lines have the number of the ring as their value.
         if len(members) == 1 and "Members[" in event.text and event.writer:
             names[members[0]] = event.writer
-        names |= _lost_at_once(event, states)
+        names |= _name_of_lost_node(event, states)
     names |= dict(_ids_and_names(incident))
     for file in incident.facts:
         if isinstance(file.facts, StackFacts):
             listed = {str(member.id): member.name for member in file.facts.nodes if member.id and member.name}
             # crm_report has corosync-quorumtool print addresses in place of names.
             names |= {number: name for number, name in listed.items() if number not in names or not ip_of(name)}
-    return names | (_last_name(incident, names) or _last_member(incident, names))
+    return names | (_name_of_fenced_node(incident, names) or _name_by_elimination(incident, names))
 
 
-def _last_member(incident: Incident, names: dict[str, str]) -> dict[str, str]:
+def _name_by_elimination(incident: Incident, names: dict[str, str]) -> dict[str, str]:
     """Return the name of the only id that has none, if corosync and Pacemaker list the same members otherwise."""
     lists = (event.value or "" for event in events_of(incident, "membership") if "Members[" in event.text)
     ids = {node_id for members in lists for node_id in members.split()}
@@ -108,14 +108,14 @@ def _last_member(incident: Incident, names: dict[str, str]) -> dict[str, str]:
     return {unnamed.pop(): without_id.pop()} if len(ids) == len(nodes) and len(unnamed) == len(without_id) == 1 else {}
 
 
-def _last_name(incident: Incident, names: dict[str, str]) -> dict[str, str]:
+def _name_of_fenced_node(incident: Incident, names: dict[str, str]) -> dict[str, str]:
     """Return the name of the only id that has none, if exactly one fenced node has no id: they are the same node."""
     ids = {node_id for event in events_of(incident, "membership") for node_id, _ in changes_in(event)} - names.keys()
     fenced = {event.node for event in events_of(incident, *_FENCINGS) if event.node} - set(names.values())
     return {ids.pop(): fenced.pop()} if len(ids) == len(fenced) == 1 else {}
 
 
-def _lost_at_once(event: Event, states: list[Event]) -> dict[str, str]:
+def _name_of_lost_node(event: Event, states: list[Event]) -> dict[str, str]:
     """Return the name of the only member that a membership lost, if Pacemaker then reports exactly one lost node."""
     ids = [node_id for node_id, state in changes_in(event) if state == "lost"]
     if len(ids) != 1 or event.time_us is None:
@@ -157,8 +157,10 @@ def _ids_and_names(incident: Incident) -> list[tuple[str, str]]:
 
 def second_losses(reports: list[Event]) -> Iterator[Event]:
     """Yield the losses that look like a repeated line: within a moment, a daemon lost a node, saw it, and lost it again."""
-    for own in grouped(reports, lambda report: (report.file, report.writer, report.program, report.node)).values():
-        for first, back, second in zip(own, own[1:], own[2:], strict=False):
+    for daemon_reports in grouped(
+        reports, lambda report: (report.file, report.writer, report.program, report.node)
+    ).values():
+        for first, back, second in zip(daemon_reports, daemon_reports[1:], daemon_reports[2:], strict=False):
             is_at_once = (second.time_us or 0) - (first.time_us or 0) <= CLOCK_SKEW
             if is_at_once and first.value in GONE and back.value in THERE and second.value in GONE:
                 yield second

@@ -1,4 +1,4 @@
-"""Partitions: times when the cluster was in parts that did not see each other, and whether quorum is missing at the end."""
+"""Finds the periods in which the cluster was partitioned, and whether it lacks quorum at the end of the files."""
 
 from bisect import bisect_left, bisect_right
 from operator import attrgetter
@@ -18,7 +18,7 @@ from ha_report.numerals import natural_sort_key
 
 
 class Partition(NamedTuple):
-    """A time during which the cluster was in parts."""
+    """A period in which the cluster was split."""
 
     departures: tuple[Departure, ...]
     sides: tuple[tuple[str, ...], ...]  # nodes that saw each other, the largest side first
@@ -59,13 +59,15 @@ def departures_from_cluster(incident: Incident) -> list[Departure]:
 
 @per_incident
 def departures_of_absent(incident: Incident) -> list[Departure]:
-    """Return the departures with which absences begin.
+    """Return the departures of the nodes that were really absent, not just lost by a node that was cut off.
 
-    A node that is cut off loses all others.  Where their logs are missing, only that shows its own departure.
+    If only the log of the isolated node is available, its departure is inferred from its loss of all others.
     """
-    found = [each for each in departures_from_cluster(incident) if not _is_lost_by_cut_off(incident, each)]
+    found = [
+        departure for departure in departures_from_cluster(incident) if not _is_lost_by_cut_off(incident, departure)
+    ]
     for partition in partitions(incident):
-        unreported = set(partition.cut_off) - {each.node for each in partition.departures}
+        unreported = set(partition.cut_off) - {departure.node for departure in partition.departures}
         found += (partition.departures[0]._replace(node=node) for node in sorted(unreported))
     return sorted(found, key=attrgetter("time_us"))
 
@@ -93,8 +95,8 @@ def partitions(incident: Incident) -> tuple[Partition, ...]:
 
 def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
     begin = min(departure.time_us for departure in group)
-    backs = [departure.back_us for departure in group if departure.back_us is not None]
-    end = max(backs) if backs else None
+    return_times = [departure.back_us for departure in group if departure.back_us is not None]
+    end = max(return_times) if return_times else None
     until = begin + LOSS_REPORTED if end is None else end + LOSS_REPORTED
     quorum = between(events_of(incident, "quorum"), begin - LOSS_REPORTED, until if end is None else end)
     lost = tuple(
@@ -102,7 +104,7 @@ def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
     )
     return Partition(
         departures=group,
-        sides=_sides(group, _companions(incident, group)),
+        sides=_sides(group, _nodes_on_reporters_side(incident, group)),
         begin_us=begin,
         end_us=end,
         without_quorum=tuple(name for name in lost if not _regained_at_once(incident, name, begin)),
@@ -116,14 +118,16 @@ def _regained_at_once(incident: Incident, node: str, begin_us: int) -> bool:
     return any(event.value in ("(re)attained", "acquired", "primary") for event in last)
 
 
-def _companions(incident: Incident, group: tuple[Departure, ...]) -> dict[str, str]:
-    """Return the nodes that corosync lists as members beside one that reports a loss, each with that node."""
+def _nodes_on_reporters_side(incident: Incident, group: tuple[Departure, ...]) -> dict[str, str]:
+    """Map each node that corosync lists in the same membership as the reporter of a loss to that reporter."""
     names = node_names(incident)
     found: dict[str, str] = {}
     for writer, time_us in {report.writer: left.time_us for left in group for report in left.reports}.items():
         near = logged_by(incident, writer, time_us - ONE_MOMENT, time_us + ROUNDING, "membership")
         lists = [event.value or "" for event in near if "Members[" in event.text]
-        found |= {names[each]: writer for each in lists[-1].split() if each in names} if writer and lists else {}
+        found |= (
+            {names[node_id]: writer for node_id in lists[-1].split() if node_id in names} if writer and lists else {}
+        )
     return found
 
 
@@ -151,7 +155,7 @@ def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tu
 
 
 def stops_without_quorum(incident: Incident) -> bool:
-    """Say whether a partition without quorum stops its resources or more: any no-quorum-policy but "ignore"."""
+    """Say whether a partition without quorum stops managing its resources normally: any no-quorum-policy but "ignore"."""
     return properties_of(incident).get("no-quorum-policy", "stop") != "ignore"
 
 
@@ -189,7 +193,7 @@ def _ignores_quorum(incident: Incident) -> bool:
 
 
 def _is_together_again(incident: Incident) -> bool:
-    """Say whether the last that is known of quorum is its loss in a partition that has ended since."""
+    """Say whether the last news of quorum is its loss in a partition that has since ended."""
     if any(snapshot.cluster.quorum is not None for snapshot in incident.snapshots):
         return False
     losses = events_of(incident, "quorum")[-1:]

@@ -1,4 +1,4 @@
-"""Finds the processes that use a directory or device, in the outputs of lsof and fuser, for failures because it is in use."""
+"""Finds the processes that keep a directory or device busy, in the outputs of lsof and fuser."""
 
 from collections.abc import Iterator
 
@@ -11,7 +11,7 @@ from ha_report.incident.nodes.node_views import is_of_node
 from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
-_MOST_NAMED = 3
+_MAX_NAMED = 3
 # LVM's name for /dev/VOLUME_GROUP/VOLUME; a hyphen in either of them is doubled (build_dm_name() of LVM's libdm).
 _MAPPED = lazy_compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
 
@@ -19,18 +19,20 @@ _MAPPED = lazy_compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|
 def path_users(incident: Incident, resource: str | None, node: str | None, path: str) -> list[OpenFile]:
     """Return for each process that uses `path`, or a path below it, a file that it has open; none if no output shows it.
 
-    Where the resource runs when the files end, its clients may use it.
+    Returns nothing if the resource still runs on the node, as its clients then use the path legitimately.
     """
     if len(path) < 2 or not path.startswith("/"):  # noqa: PLR2004 - all processes use "/"
         return []
     running = whereabouts(incident, resource).running if resource else ()
     if running and node in (None, *running):
         return []
-    paths = [_plain(path), *_mounted_from(incident, _plain(path))]
+    paths = [_normalised(path), *_mounted_from(incident, _normalised(path))]
     found: dict[tuple[str, int | None], OpenFile] = {}
     for owner, facts in machine_facts(incident):
         for used in facts.open_files:
-            if is_of_node(incident, used.host or owner, node) and any(_is_in(used.path, each) for each in paths):
+            if is_of_node(incident, used.host or owner, node) and any(
+                _is_in(used.path, directory) for directory in paths
+            ):
                 found.setdefault((used.process, used.pid), used)
     return list(found.values())
 
@@ -41,17 +43,17 @@ def named(users: list[OpenFile]) -> str:
         Phrase("{process} (pid {pid})", process=used.process, pid=used.pid) if used.pid else used.process
         for used in users
     ]
-    if len(names) <= _MOST_NAMED:
+    if len(names) <= _MAX_NAMED:
         return listed(names)
-    return Phrase("{items} and {count} more", items=", ".join(names[:_MOST_NAMED]), count=len(names) - _MOST_NAMED)
+    return Phrase("{items} and {count} more", items=", ".join(names[:_MAX_NAMED]), count=len(names) - _MAX_NAMED)
 
 
 def _is_in(used: str, path: str) -> bool:
-    return f"{_plain(used)}/".startswith(f"{path}/")
+    return f"{_normalised(used)}/".startswith(f"{path}/")
 
 
-def _plain(path: str) -> str:
-    """Return a path without a slash at its end, and of a logical volume the path with the volume group."""
+def _normalised(path: str) -> str:
+    """Return a path without its trailing slash; /dev/mapper/VG-LV becomes /dev/VG/LV."""
     mapped = _MAPPED.fullmatch(path)
     if mapped is None:
         return path.rstrip("/")

@@ -24,7 +24,7 @@ def name_remote_nodes(readings: Readings, ordered: list[Event]) -> None:
         return
     request_times, result_times = (
         _times(requests),
-        _times([each for each in ordered if each.kind in ("operation-result", "fail-count")]),
+        _times([listed for listed in ordered if listed.kind in ("operation-result", "fail-count")]),
     )
     nodes = {
         Source(event.file, event.line): node

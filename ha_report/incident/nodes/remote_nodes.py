@@ -40,7 +40,7 @@ def states_of_remote(incident: Incident, node: str, reports: list[Event]) -> lis
         if report.value not in GONE or _is_real_loss(incident, report, controller_reports)
     ]
     return sorted(
-        [*states, *_states_from_connection(incident, node)], key=lambda each: (each.time_us or 0, each.file, each.line)
+        [*states, *_states_from_connection(incident, node)], key=lambda item: (item.time_us or 0, item.file, item.line)
     )
 
 
@@ -52,8 +52,12 @@ def has_lost_connection(reports: Iterable[Event]) -> bool:
 def last_good_check(incident: Incident, node: str, failed_us: int) -> int | None:
     """Return a time at which a remote node still answered, if the monitor of its connection is configured."""
     connection = resource_of(incident, node)
-    monitors = [each for each in (connection.operations if connection else ()) if each.name == "monitor"]
-    waits_ms = [each.interval_ms + each.timeout_ms for each in monitors if each.interval_ms and each.timeout_ms]
+    monitors = [operation for operation in (connection.operations if connection else ()) if operation.name == "monitor"]
+    waits_ms = [
+        operation.interval_ms + operation.timeout_ms
+        for operation in monitors
+        if operation.interval_ms and operation.timeout_ms
+    ]
     return failed_us - max(waits_ms) * MILLISECOND if waits_ms else None
 
 
@@ -61,7 +65,7 @@ def _is_real_loss(incident: Incident, report: Event, reports: list[Event]) -> bo
     """Say whether a node was really lost: it is also called lost while it connects, and by a new controller."""
     time_us = report.time_us or 0
     recent = between(reports, time_us - LOSS_REPORTED, time_us)
-    joins = [each.time_us or 0 for each in recent if each.writer == report.writer and each.value not in GONE]
+    joins = [listed.time_us or 0 for listed in recent if listed.writer == report.writer and listed.value not in GONE]
     if joins and time_us - joins[-1] <= ROUNDING:
         return False
     starts = between(written_by(incident, report.writer or "", ("stack-started",)), time_us - LOSS_REPORTED, time_us)

@@ -16,14 +16,14 @@ from ha_report.incident.nodes.service_config_differences import config_files, di
 from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND
 
-_OF_ACCOUNT = lazy_compile(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
-_OF_SECRET = lazy_compile(r"(?i)pass|pwd|secret|token|key")
+_ACCOUNT_PARAMETER = lazy_compile(r"(?!(?:test|monitor|replication|check|db)_)(?:\w+_)?(?:user|pgdba|owner|run_?as)")
+_SECRET_PARAMETER = lazy_compile(r"(?i)pass|pwd|secret|token|key")
 _HOST = lazy_compile(r"(?<![\w.-])(\d{1,3}(?:\.\d{1,3}){3}|[A-Za-z][\w.-]{0,200})(?::(\d{1,5}))?(?![\w.-])")
 _PROGRAMS = {"pgsql": ("postgres", "postmaster"), "mysql": ("mysqld", "mariadbd"), "apache": ("apache2", "httpd"), "redis": ("redis-server",)}  # fmt: skip
 
 
 def needs_of(incident: Incident, node: str, resource: str, *kinds: str) -> list[Need]:
-    """Return what of these kinds a node has noted for a resource."""
+    """Return the requirements of the given kinds that a node recorded for a resource."""
     return [need for need in _by_resource(incident, node).get(resource, ()) if need.kind in kinds]
 
 
@@ -35,7 +35,7 @@ def _by_resource(incident: Incident, node: str) -> dict[str, list[Need]]:
 def account_names(incident: Incident, trouble: Trouble, node: str, defaults: dict[str, str]) -> list[str]:
     """Return the accounts of a resource, by its parameters, its agent's defaults, its unit and its processes."""
     facts, settings = system_of(incident, node), {**defaults, **trouble.named}
-    names = [value for name, value in settings.items() if _OF_ACCOUNT.fullmatch(name)]
+    names = [value for name, value in settings.items() if _ACCOUNT_PARAMETER.fullmatch(name)]
     unit = f"{(trouble.agent_type or '').removesuffix('.service')}.service User"
     names += [row.value for row in facts.unit_settings if row.name == unit]
     names += [need.thing for need in needs_of(incident, node, trouble.resource or "", "user", "account")]
@@ -64,21 +64,21 @@ def hosts_named(incident: Incident, node: str, resource: str) -> Iterator[tuple[
     configured = resource_of(incident, resource)
     texts = [(need.word(0), need.source) for need in needs_of(incident, node, resource, "host", "peer")]
     for name, value in configured.parameters.items() if configured else ():
-        if configured and not _OF_SECRET.search(name) and not value.startswith("/"):
+        if configured and not _SECRET_PARAMETER.search(name) and not value.startswith("/"):
             texts.append((value, configured.parameter_sources.get(name, configured.source)))
     for text, source in texts:
         yield from ((host, int(port) if port else None, source) for host, port in _HOST.findall(text))
 
 
 def certificates_of(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int, Source]]:
-    """Yield the path of each certificate of a resource, and when it ends."""
+    """Yield the path of each certificate of a resource, and when it expires."""
     for need in needs_of(incident, node, resource, "certificate"):
         if found := re.fullmatch(r"(\d{1,11}) (/.*)", need.thing):
             yield found[2], int(found[1]) * SECOND, need.source
 
 
 def has_same_settings(incident: Incident, path: str, node: str, peer: str) -> bool:
-    """Say whether the text of a file shows that two nodes differ only as they should; a masked secret may differ unseen."""
+    """Say whether a file is known to have the same settings on two nodes; not if it has masked values."""
     files = [config_files(incident, name).get(path) for name in (node, peer)]
     is_known = all(file and file.is_whole and not any("******" in line.text for line in file.lines) for file in files)
     return is_known and all(row.path != path for row in differing_lines(incident, node, peer))

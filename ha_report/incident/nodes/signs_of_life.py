@@ -1,4 +1,4 @@
-"""When a node that was lost last showed that it ran, and when the others first noticed its silence.
+"""Finds a lost node's last sign of life, and when the other nodes first noticed its silence.
 
 Sources: `timer_function_orf_token_timeout()` and `timer_function_orf_token_warning()` of exec/totemsrp.c in corosync.
 """
@@ -24,7 +24,7 @@ _WAITED = lazy_compile(r"has not been received in (\d{1,9}) ms|token timed out \
 
 
 def last_line(incident: Incident, node: str, until_us: int) -> Event | None:
-    """Return the last line up to a time that shows a node at work: its own, or the DC's on an operation there."""
+    """Return the last line up to a time that shows a node alive: its own, or the DC's about an operation there."""
     candidates = (
         _last(events, until_us)
         for events in (written_by(incident, node, _WHILE_UP), _confirmed(incident).get(node, []))
@@ -38,8 +38,8 @@ def last_own_line(incident: Incident, node: str, until_us: int) -> Event | None:
 
 
 def _last(events: list[Event], until_us: int) -> Event | None:
-    place = bisect_right(events, until_us, key=time_or_end)
-    return events[place - 1] if place else None
+    index = bisect_right(events, until_us, key=time_or_end)
+    return events[index - 1] if index else None
 
 
 @per_incident
@@ -66,7 +66,7 @@ def in_ring_until(incident: Incident, departure: Departure) -> int | None:
 
 
 def _lost_links(incident: Incident, departure: Departure) -> list[Event]:
-    """Return for each node that lost another the line on its last link to it, unless a link came up again."""
+    """Return each observer's line about losing its last link to the node, unless a link came up again."""
     ids = {node_id for node_id, name in node_names(incident).items() if name == departure.node}
     lost: dict[str | None, Event] = {}
     has_started: set[str | None] = set()  # corosync reports every node as unreachable when it starts
@@ -82,7 +82,7 @@ def _lost_links(incident: Incident, departure: Departure) -> list[Event]:
 
 
 def _missing_tokens(incident: Incident, departure: Departure) -> list[Event]:
-    """Return the lines on the missing token since the last membership: of each node its last warning and what followed."""
+    """Return the lines about the lost token since the last membership: each node's last warning and timeout."""
     waiting: dict[str | None, list[Event]] = {}
     for event in _before_loss(incident, departure, "token-lost", "membership"):
         if event.kind == "membership":

@@ -1,4 +1,4 @@
-"""How a unit of systemd is set up on a node, and which file says so.
+"""Looks up the settings of a systemd unit on a node, and the file that sets each.
 
 Sources: systemd.unit(5) on the order of drop-ins; systemd.syntax(7) on assignments that reset a list.
 """
@@ -40,12 +40,14 @@ class Unit(NamedTuple):
     name: str
     properties: Mapping[str, Sequence[SystemSetting]]
     lines: tuple[UnitSetting, ...] = ()  # of its files, in the order in which systemd reads them
-    is_whole: bool = False  # its own file is among them
+    is_whole: bool = False  # the unit file itself is among them, not only drop-ins
 
     @property
     def own_folders(self) -> list[str]:
         """The directories that systemd creates for it."""
-        return [f"{OWN_FOLDERS[each.name]}/{name}" for each in self.all(*OWN_FOLDERS) for name in each.value.split()]
+        return [
+            f"{OWN_FOLDERS[listed.name]}/{name}" for listed in self.all(*OWN_FOLDERS) for name in listed.value.split()
+        ]
 
     def shown(self, name: str) -> SystemSetting | None:
         """Return a property of `systemctl show`."""
@@ -56,11 +58,11 @@ class Unit(NamedTuple):
         return [word.strip('"') for name in names if (row := self.shown(name)) for word in row.value.split()]
 
     def all(self, *names: str) -> list[UnitSetting]:
-        """Return the assignments that are in force of settings that add up."""
+        """Return all effective assignments of the list settings `names`."""
         return [setting for name in names for setting in self._all(name)]
 
     def get(self, *names: str) -> UnitSetting | None:
-        """Return the assignment that is in force of the first of some settings that the unit has."""
+        """Return the effective assignment of the first of `names` that is set."""
         return next((found[-1] for name in names if (found := self._all(name))), None)
 
     def _all(self, name: str) -> list[UnitSetting]:
@@ -92,16 +94,16 @@ def unit_name(agent: str | None) -> str | None:
 
 @per_incident
 def unit_on(incident: Incident, node: str, name: str) -> Unit:
-    """Return what the files of a node have on a unit."""
+    """Return the settings of a unit on a node."""
     unit = Unit(name, _properties(incident, node).get(name, {}))
     files = _files(incident, node)
-    own, drop_ins = unit.words("FragmentPath"), unit.words("DropInPaths")
-    if not own:  # systemd unloads a unit that is stopped, and sos then has only its files
-        own = [path for folder in _UNIT_FOLDERS if (path := f"{folder}/systemd/system/{name}") in files][:1]
+    unit_files, drop_ins = unit.words("FragmentPath"), unit.words("DropInPaths")
+    if not unit_files:  # systemd unloads a unit that is stopped, and sos then has only its files
+        unit_files = [path for folder in _UNIT_FOLDERS if (path := f"{folder}/systemd/system/{name}") in files][:1]
         drop_ins = sorted((path for path in files if f"/{name}.d/" in path), key=posixpath.basename)
-    own = [path if path in files else f"/usr{path}" for path in own]  # /lib is a link
-    lines = tuple(line for path in (*own, *drop_ins) for line in files.get(path, ()))
-    return unit._replace(lines=lines, is_whole=any(path in files for path in own))
+    unit_files = [path if path in files else f"/usr{path}" for path in unit_files]  # /lib is a link
+    lines = tuple(line for path in (*unit_files, *drop_ins) for line in files.get(path, ()))
+    return unit._replace(lines=lines, is_whole=any(path in files for path in unit_files))
 
 
 @per_incident
@@ -120,7 +122,7 @@ def _files(incident: Incident, node: str) -> dict[str, list[UnitSetting]]:
 
 
 def with_unit_name(incident: Incident, node: str, message: str) -> str:
-    """Return a message of systemd on a job with the name of its unit: older versions log only the description."""
+    """Add the unit's name to systemd's message about a job: older versions log only the description."""
     job = _JOB.fullmatch(message)
     units = _units_by_description(incident, node).get(job["description"], ()) if job else ()
     if job is None or len(units) != 1:
@@ -146,7 +148,7 @@ def _last_gathered(rows: list[_Row]) -> list[_Row]:
 
 
 def paths_in(setting: UnitSetting, *, also_optional: bool = False) -> list[str]:
-    """Return the paths of a setting; of a command, its program.  systemd does without one that has a leading dash."""
+    """Return the paths in a setting; for a command, its program.  A leading dash marks a path as optional."""
     words = setting.value.split()[: 1 if setting.name.startswith("Exec") else None]
     needed = (word.strip("\"'") for word in words if also_optional or not word.startswith("-"))
     plain = (word.lstrip("-+!@:|") for word in needed)

@@ -77,27 +77,31 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
 
 def last_good_run(incident: Incident, resource: str, node: str | None, before_us: int | None) -> RunInterval | None:
     """Return the last run before `before_us` that did not fail soon after its start; `node` None means any node."""
-    stays = _good_runs(incident, resource, node)
-    index = bisect_left(stays, before_us or END_OF_TIME, key=lambda stay: stay.begin_us)
-    return stays[index - 1] if index else None
+    intervals = _good_runs(incident, resource, node)
+    index = bisect_left(intervals, before_us or END_OF_TIME, key=lambda interval: interval.begin_us)
+    return intervals[index - 1] if index else None
 
 
 def last_good_start(incident: Incident, resource: str, node: str | None, before_us: int | None) -> int | None:
     """Return when `last_good_run` began, if a line shows it."""
-    stay = last_good_run(incident, resource, node, before_us)
-    return stay.begin_us if stay and stay.first.is_exact else None
+    interval = last_good_run(incident, resource, node, before_us)
+    return interval.begin_us if interval and interval.first.is_exact else None
 
 
 @per_incident
 def _good_runs(incident: Incident, resource: str, node: str | None) -> list[RunInterval]:
     return [
-        stay for stay in run_intervals_of(incident, resource) if node in (None, stay.node) and not _failed_soon(stay)
+        interval
+        for interval in run_intervals_of(incident, resource)
+        if node in (None, interval.node) and not _failed_soon(interval)
     ]
 
 
-def _failed_soon(stay: RunInterval) -> bool:
-    is_short = stay.first.is_exact and stay.end_us is not None and stay.end_us - stay.begin_us < START_SETTLED
-    return is_short and stay.after is not None and stay.after.cause is PeriodCause.FAILURE
+def _failed_soon(interval: RunInterval) -> bool:
+    is_short = (
+        interval.first.is_exact and interval.end_us is not None and interval.end_us - interval.begin_us < START_SETTLED
+    )
+    return is_short and interval.after is not None and interval.after.cause is PeriodCause.FAILURE
 
 
 def baseline_period(trouble_us: int) -> TimeRange:
@@ -120,8 +124,8 @@ def _starts(incident: Incident, resource: str, node: str | None) -> list[int]:
 @per_incident
 def _good_starts(incident: Incident, resource: str) -> list[tuple[str | None, int]]:
     """Return for each node the first start after which the resource ran well."""
-    stays = reversed(_good_runs(incident, resource, None))
-    return [*{stay.node: stay.begin_us for stay in stays if stay.first.is_exact}.items()]
+    intervals = reversed(_good_runs(incident, resource, None))
+    return [*{interval.node: interval.begin_us for interval in intervals if interval.first.is_exact}.items()]
 
 
 @per_incident

@@ -25,7 +25,7 @@ _MAX_RESTARTS = 3  # more in a row are summarised in one step
 def steps(incident: Incident) -> list[FactStep]:
     """Return the steps of the incident in order of time, those without a time last.  Only neighbours share a sentence."""
     story: list[FactStep] = []
-    for (kind, is_end), run in groupby(boundaries(incident), lambda each: (each.fact.kind, each.is_end)):
+    for (kind, is_end), run in groupby(boundaries(incident), lambda item: (item.fact.kind, item.is_end)):
         facts = [boundary.fact for boundary in run]
         found = _restarts(incident, facts) if kind is FactKind.RESTARTED else _steps(incident, facts, is_end=is_end)
         story += sorted(found, key=lambda step: (step.time_us is None, step.time_us or 0))

@@ -65,7 +65,7 @@ def _is_ongoing(incident: Incident, failure: Failure) -> bool:
 
 @per_incident
 def _last_starts(incident: Incident, resource: str) -> dict[str | None, int]:
-    return {stay.node: stay.begin_us for stay in run_intervals_of(incident, resource)}
+    return {interval.node: interval.begin_us for interval in run_intervals_of(incident, resource)}
 
 
 def trouble_of_fencing(

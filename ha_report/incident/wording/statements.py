@@ -83,7 +83,7 @@ def began(incident: Incident, facts: Sequence[Fact], clock: TimeFormatter | None
     slots = _slots(facts, [told_time(fact) for fact in facts], clock)
     if facts[0].kind in _TRANSFERS:
         slots = slots._replace(
-            length=for_how_long(enclosing_bounds([each.length for each in downtimes])) if downtimes else ""
+            length=for_how_long(enclosing_bounds([outage.length for outage in downtimes])) if downtimes else ""
         )
     return statement_of(_BEGAN[facts[0].kind](slots) or Phrase(""), (*facts, *downtimes))
 
@@ -131,7 +131,7 @@ def total_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
 
 def service_interruption(incident: Incident, outages: Sequence[Fact]) -> Statement:
     """Describe for how long at least one of the resources was down."""
-    spans = [each.whole for each in interruptions(outages)]
+    spans = [interruption.whole for interruption in interruptions(outages)]
     if spans[-1].end and not _total_length(incident, spans):
         return statement_of(
             Phrase("Service became available {when|}", when=when(spans[-1].end, clock_of(incident))), outages
@@ -244,7 +244,7 @@ def _is_together(run: list[Fact], fact: Fact) -> bool:
 def _downtimes(incident: Incident, facts: Sequence[Fact]) -> list[Fact]:
     """Return the outage before each move or restart; empty unless all have one, as they share a sentence."""
     before = [fact_with_id(incident, fact.follows) for fact in facts if fact.kind in _TRANSFERS and fact.follows]
-    return before if len(before) == len(facts) and all(each.kind is FactKind.DOWN for each in before) else []
+    return before if len(before) == len(facts) and all(outage.kind is FactKind.DOWN for outage in before) else []
 
 
 def _worded(
