@@ -1,15 +1,12 @@
-"""What all tests share: where the outside data lies, and which suites this machine can run.
+"""What all tests share: fixtures, the order of the tests, and which suites this machine can run.
 
 A suite whose parts are missing is left out, and the last lines of a run say so.  With
 --complete (`make test COMPLETE=1`, as CI runs it) leaving out one test is a failure,
 unless all that it lacks is outside data.
-
-Of a test with the marker `sample`, only a share of the cases runs; with HA_REPORT_ALL_CASES=1, -k or its name, all do.
 """
 
 import gc
 import os
-import random
 import shutil
 import signal
 import socket
@@ -25,13 +22,11 @@ from typing import NamedTuple
 import hypothesis
 import pytest
 
-from tests.support.paths import ROOT, SHARED
+from tests.support.paths import ADMINS_PATH, ROOT, SHARED
 
 OCF_AGENT = Path("/usr/lib/ocf/resource.d/heartbeat/IPaddr2")
 CLUSTER_PROGRAMS = "pacemakerd crm_mon cibadmin corosync crm sshd rsyslogd ip ifconfig unshare nsenter".split()
 CLUSTER_PROGRAMS += ["systemctl", "dbus-daemon", "socat"]  # for the nodes with systemd
-ADMINS_PATH = os.pathsep.join([os.environ.get("PATH", os.defpath), "/usr/sbin", "/sbin"])
-ALL_CASES = bool(os.environ.get("HA_REPORT_ALL_CASES"))
 
 # The tests start the program hundreds of times: it is compiled once, as an installed one is.
 os.environ["COLUMNS"] = ""  # readline sets it for the workers, and the program obeys it in a pipe, too
@@ -237,27 +232,7 @@ def pytest_configure(config):
     config.addinivalue_line("markers", "shellcheck: runs shellcheck")
     config.addinivalue_line("markers", "promtool: runs promtool")
     config.addinivalue_line("markers", "xdist_group: tests that one process runs, where several share the work")
-    config.addinivalue_line("markers", "sample(complete=1, quick=1): the shares of the cases that such runs take")
     config.stash[LEFT_OUT] = Counter()
-
-
-def is_drawn(item, run):
-    """Say whether a case is in the sample of a run.  Each is drawn by itself, so a new case leaves the sample as it is."""
-    marker = item.get_closest_marker("sample")
-    if marker is None or not hasattr(item, "callspec"):
-        return True
-    return random.Random(item.callspec.id).random() < marker.kwargs.get(run, 1)  # noqa: S311 - no secret
-
-
-def keep_samples(config, items):
-    """Drop the cases that a complete run does not take, and mark as long those that a quick one does not."""
-    if ALL_CASES or config.option.keyword or any("::" in argument for argument in config.args):
-        return
-    config.hook.pytest_deselected(items=[item for item in items if not is_drawn(item, "complete")])
-    items[:] = [item for item in items if is_drawn(item, "complete")]
-    for item in items:
-        if not is_drawn(item, "quick"):
-            item.add_marker(pytest.mark.long)
 
 
 def case_name_of(item):
@@ -288,9 +263,8 @@ def turn_of(item):
     return case_name_of(item), cluster, not is_build(item), long, browser
 
 
-def pytest_collection_modifyitems(config, items):
+def pytest_collection_modifyitems(items):
     """Leave out what this machine cannot run, and begin with what takes long, so that no process ends alone."""
-    keep_samples(config, items)
     reasons = {suite.marker: reason for suite in SUITES if (reason := suite.missing())}
     remedies = {suite.marker: f"{suite.what}; {suite.remedy}" for suite in SUITES}
     for item in items:

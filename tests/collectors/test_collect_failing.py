@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.collectors.collecting import COLLECT, nodes_of
-from tests.collectors.conftest import ROOT
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.long
 FAILURES = {

@@ -15,7 +15,7 @@ import pytest
 
 from ha_report.files.compression import open_decompressed
 from tests.collectors.collecting import COLLECT, manifest_of, nodes_of
-from tests.collectors.conftest import ROOT
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.long
 

@@ -10,6 +10,7 @@ from ha_report.commands.rules import rules
 from ha_report.diagnosis.engine import rules as every
 from ha_report.knowledge.base import daemon_symptoms, symptoms
 from ha_report.knowledge.toml_files import rule_texts
+from tests.support.each_row import by_id, for_each
 from tests.support.paths import ROOT
 
 SYMPTOMS = [*symptoms(), *daemon_symptoms()]
@@ -32,8 +33,8 @@ def test_all_symptoms_are_listed_behind_the_rules():
     assert all(len(line.split()) > 3 for line in lines)
 
 
-@pytest.mark.parametrize("row", SYMPTOMS, ids=lambda row: row.id)
-@pytest.mark.sample(quick=0.1)
+@for_each(SYMPTOMS, by_id)
+@pytest.mark.long
 def test_a_symptom_is_explained_with_its_agents_versions_remedy_and_an_example(row):
     output = ran(row.id).output
     assert output.startswith(f"{row.id}\n")
@@ -42,7 +43,7 @@ def test_a_symptom_is_explained_with_its_agents_versions_remedy_and_an_example(r
     assert not re.search(r"\{[a-z]", output.partition("Pattern: ")[0])
 
 
-@pytest.mark.parametrize("rule", every(), ids=lambda rule: rule.id)
+@for_each(every(), by_id)
 def test_a_rule_is_explained_with_what_it_looks_at_and_an_example(rule):
     output = ran(rule.id).output
     assert output.startswith(f"{rule.id}\n")

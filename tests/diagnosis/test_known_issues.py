@@ -8,6 +8,7 @@ from ha_report.diagnosis.rules.setup.known_issues import SYMPTOMS, UNSPECIFIC
 from ha_report.fleet.report_page import known_bugs
 from ha_report.knowledge.affected_versions import best_release, is_package_version, issues_of, version_numbers
 from ha_report.knowledge.base import known_issues
+from tests.support.each_row import by_id, for_each
 from tests.support.incidents import DATA, copied, diagnosed, diagnosed_copy
 
 CASE = DATA / "known-issue" / "positive"
@@ -27,7 +28,7 @@ def known_in(program, version):
     return [finding for finding in found if finding.title.startswith(f"{program} ")]
 
 
-@pytest.mark.parametrize("issue", known_issues(), ids=lambda issue: issue.id)
+@for_each(known_issues(), by_id)
 def test_every_row_names_its_releases_in_order_and_links_to_upstream(issue):
     assert re.fullmatch(UPSTREAM, issue.reference)
     assert issue.cve is None or re.fullmatch(r"CVE-\d{4}-\d{4,}", issue.cve)

@@ -114,15 +114,13 @@ def test_the_package_jsonschema_judges_files_the_same():
             assert (is_valid(content), not any(schema_violations(content))) == (expected, expected)
 
 
-WITH_SPEED = pytest.param(True, marks=[pytest.mark.long, pytest.mark.sample(complete=0.4)])
-
-
-@pytest.mark.parametrize("speed", [False, WITH_SPEED])
-@pytest.mark.parametrize("name", symptom_files())
-def test_a_built_in_file_has_no_mistakes(name, speed):
-    found = check(SymptomFile(str(DATA / name), (DATA / name).read_bytes()), speed=speed)
-    assert [*map(str, found.mistakes)] == []
-    assert found.rows
+@pytest.mark.parametrize("speed", [False, pytest.param(True, marks=pytest.mark.long)])
+def test_the_built_in_files_have_no_mistakes(speed):
+    results = [
+        check(SymptomFile(str(DATA / name), (DATA / name).read_bytes()), speed=speed) for name in symptom_files()
+    ]
+    assert [str(mistake) for result in results for mistake in result.mistakes] == []
+    assert all(result.rows for result in results)
 
 
 def test_a_built_in_file_that_changed_needs_a_new_index():

@@ -1,6 +1,5 @@
 """What a row claims is held against the facts: contradict the fact, and the cause is no longer certain."""
 
-import os
 import random
 from datetime import datetime, timezone
 
@@ -9,11 +8,11 @@ import pytest
 from ha_report.incident.results.finding import Aspect
 from ha_report.knowledge.base import symptoms
 from parsers.logs.line_headers import LineReader
+from tests.support.each_row import by_id, for_each
 from tests.support.incidents import diagnosed, set_date
 
 FAILED_S = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())
 ROOT_MOUNT = "# ha-report: mounts\n/dev/vda1 / ext4 rw 0 0\n"
-SAMPLE = 8  # rows of each run; HA_REPORT_ALL_CASES=1 takes all
 
 
 def examined(folder, agent, said, files=(), more=""):
@@ -78,16 +77,7 @@ def facts(test, subject, chance):
     return {"disks.txt": df(100)}, {"disks.txt": df(chance.randrange(1, 85))}
 
 
-def sample():
-    """Return rows of agents whose title rests on a fact of the node: one for each test, and others by chance."""
-    rows = [row for row in symptoms() if row.test and "stonith" not in row.agents[0]]
-    if os.environ.get("HA_REPORT_ALL_CASES"):
-        return rows
-    random.Random(7).shuffle(rows)  # noqa: S311
-    return [*dict.fromkeys((*{row.test: row for row in rows}.values(), *rows))][:SAMPLE]
-
-
-@pytest.mark.parametrize("row", sample(), ids=lambda row: row.id)
+@for_each([row for row in symptoms() if row.test and "stonith" not in row.agents[0]], by_id)
 def test_a_certain_cause_is_no_longer_certain_if_its_fact_is_contradicted(row, tmp_path):
     match = row.search(LineReader().read(row.examples[0]).message)
     whole = {"no_space": "/srv/spool/queue: {}", "port_taken": "{}: Address already in use"}

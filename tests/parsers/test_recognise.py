@@ -19,7 +19,6 @@ from parsers.recognise import (
     text_format,
     xml_format,
 )
-from tests.conftest import ALL_CASES
 
 
 @pytest.mark.parametrize("row", TEXTS, ids=lambda row: row.format)
@@ -29,7 +28,7 @@ def test_a_text_is_known_by_its_example_and_no_earlier_row_claims_it(row):
 
 @pytest.mark.parametrize("row", [*TEXTS, *XML], ids=lambda row: row.format)
 @given(st.data())
-@settings(max_examples=40 if ALL_CASES else 10, deadline=None)
+@settings(max_examples=40, deadline=None)
 @pytest.mark.long
 def test_every_text_of_a_format_has_one_of_its_words(row, data):
     assert row.is_in(data.draw(st.from_regex(re.compile(row.regex, re.MULTILINE))))

@@ -148,16 +148,14 @@ def difference(found, expected):
     return (found - expected) + (expected - found)
 
 
+@pytest.mark.long
 def test_all_cases_are_compared(scheduler_cases):
     cases = cases_in(scheduler_cases)
     assert len(cases) == CASES
     assert sum(len(expected_scores(files[".scores"].decode())) for _, files in cases) > 30_000
 
 
-@pytest.mark.parametrize("number", range(CASES))
-@pytest.mark.sample(quick=0.1)
-def test_scores_moves_promotions_and_fencings_are_those_of_pacemaker(scheduler_cases, number):
-    name, files = cases_in(scheduler_cases)[number]
+def differences_from_pacemaker(name, files):
     moment, assigner = evaluate(xml_tree.parse(files[".xml"]).root, TIMES.get(name))
     blocks, scores = find_blocks(moment), files[".scores"].decode()
     actions = files[".summary"].decode().partition("Transition Summary:")[2].partition("\n\n")[0]
@@ -168,4 +166,10 @@ def test_scores_moves_promotions_and_fencings_are_those_of_pacemaker(scheduler_c
         "promotions": difference(found_promotions(moment, blocks), expected_promotions(actions)),
         "fencings": wrong_fencings(actions, moment),
     }
-    assert {subject for subject in wrong if wrong[subject]} == DIFFERENT.get(name, set()), (name, wrong)
+    return {subject: difference for subject, difference in wrong.items() if difference}
+
+
+@pytest.mark.long
+def test_scores_moves_promotions_and_fencings_are_those_of_pacemaker(scheduler_cases):
+    found = {name: differences_from_pacemaker(name, files) for name, files in cases_in(scheduler_cases)}
+    assert {name: wrong for name, wrong in found.items() if wrong.keys() != DIFFERENT.get(name, set())} == {}

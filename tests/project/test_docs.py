@@ -34,9 +34,8 @@ def test_every_command_has_help_that_ends_as_a_sentence(path):
     assert first.endswith((".", ":")), first
 
 
-@pytest.mark.parametrize(("path", "option"), OPTIONS, ids=lambda value: getattr(value, "name", value))
-def test_every_option_has_help(path, option):
-    assert option.help, path
+def test_every_option_has_help():
+    assert [(path, option.name) for path, option in OPTIONS if not option.help] == []
 
 
 def test_help_shows_no_marks_of_the_formatter():

@@ -50,7 +50,6 @@ def test_every_failure_of_the_lab_is_found_in_the_detail_log_and_none_invented(t
 @pytest.mark.parametrize("part", ["syslog", "crm_mon*", "cib.xml"])
 @pytest.mark.parametrize("folder", ["lab/captures", *ERAS])
 @pytest.mark.long
-@pytest.mark.sample(complete=0.4)
 def test_no_part_of_a_bundle_makes_a_false_alarm(tmp_path, folder, part):
     only = "*/messages" if (folder, part) == (ERAS[0], "syslog") else f"*/{part}"
     results = {case.name: compared(case, tmp_path, only) for case in cases(folder)}

@@ -44,7 +44,6 @@ def usual():
 
 
 @pytest.mark.parametrize("filler", FILLERS)
-@pytest.mark.sample(complete=0.6)
 def test_a_crafted_text_is_searched_as_fast_as_any(filler, usual):
     """A megabyte of the worst takes two or three seconds, which is the price of a secret in every sixth byte."""
     slow = {}

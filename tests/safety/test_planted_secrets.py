@@ -10,7 +10,6 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from tests.conftest import ALL_CASES
 from tests.support.long_cases import first_is_quick
 
 sys.path.insert(0, str(Path(__file__).parent))
@@ -123,7 +122,6 @@ CAPTURES = ["nic-missing", "fence-fail", "quorum-loss", "stop-block", "split-bra
 @pytest.mark.lab
 @pytest.mark.parametrize("name", CAPTURES)
 @pytest.mark.long
-@pytest.mark.sample(complete=0.5)
 def test_of_a_clean_bundle_nothing_is_masked_that_the_diagnosis_needs(lab_captures, tmp_path, name):
     run("redact", lab_captures / name, tmp_path / "clean")
     assert whole_report(lab_captures / name, tmp_path / "a") == whole_report(tmp_path / "clean", tmp_path / "b")
@@ -139,8 +137,7 @@ def without_places(rows):
 @pytest.mark.corpus
 @pytest.mark.long
 def test_of_strangers_bundles_nothing_is_masked_that_the_diagnosis_needs(corpus, tmp_path):
-    """Of each folder what it tells, before and after; every third one, unless all cases are asked for."""
-    for case in sorted(path for path in corpus.iterdir() if path.is_dir())[:: 1 if ALL_CASES else 3]:
+    for case in sorted(path for path in corpus.iterdir() if path.is_dir()):
         done = CliRunner().invoke(main, ["analyze", str(case), "-o", str(tmp_path / "a" / case.name), "-q"])
         if done.exit_code not in (0, 3):
             continue

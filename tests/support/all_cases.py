@@ -31,7 +31,7 @@ FOLDERS = FIELD | LAB | {HEALTHY: DATA / "quiet/healthy"}
 
 def each_case(names):
     """Parametrize a test with the fixture `case`."""
-    return pytest.mark.parametrize("case", list(names), indirect=True)
+    return pytest.mark.parametrize("case", list(names), ids=list(names), indirect=True)
 
 
 def label_of(name):

@@ -14,6 +14,7 @@ from collectors.redaction.detect import MASK
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 from ha_report.files.masked_values import without_numbers
+from tests.support.each_row import for_each
 
 HELD = re.compile(r"«(.*?)»", re.DOTALL)
 
@@ -28,7 +29,7 @@ def expected(example):
     return HELD.sub(lambda found: re.sub(r"\S(?:.*\S)?", MASK.decode(), found[1], flags=re.DOTALL), example)
 
 
-@pytest.mark.parametrize("row", SECRET_PATTERNS, ids=lambda row: f"{row.name} {row.triggers[0].decode()}")
+@for_each(SECRET_PATTERNS, lambda row: f"{row.name} {row.triggers[0].decode()}")
 def test_a_shape_masks_its_own_example(row):
     plain = row.example.replace("«", "").replace("»", "")
     masked = first_pass(plain)
@@ -37,7 +38,7 @@ def test_a_shape_masks_its_own_example(row):
     assert MASK.decode() in masked
 
 
-@pytest.mark.parametrize("row", SECRET_PATTERNS, ids=lambda row: f"{row.name} {row.triggers[0].decode()}")
+@for_each(SECRET_PATTERNS, lambda row: f"{row.name} {row.triggers[0].decode()}")
 def test_the_first_trigger_of_a_shape_begins_what_it_matches(row):
     plain = row.example.replace("«", "").replace("»", "").encode()
     assert any(
@@ -138,7 +139,7 @@ SECRETS = [
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize("example", SECRETS)
+@for_each(SECRETS)
 def test_a_secret_is_masked_and_what_is_beside_it_stays(example):
     assert first_pass(example.replace("«", "").replace("»", "")) == expected(example)
 
@@ -147,7 +148,7 @@ def test_a_secret_is_masked_and_what_is_beside_it_stays(example):
 PLACES = (Path(__file__).parent / "places.txt").read_text().splitlines()
 
 
-@pytest.mark.parametrize("line", PLACES)
+@for_each(PLACES)
 def test_a_secret_is_masked_where_other_programs_have_it(line):
     example = re.sub(r"\\(.)", lambda found: {"n": "\n", "t": "\t"}.get(found[1], found[1]), line)
     assert first_pass(example.replace("«", "").replace("»", "")) == expected(example)

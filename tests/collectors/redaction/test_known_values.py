@@ -15,6 +15,7 @@ import pytest
 
 from collectors.redaction.mask_file import BLOCK, OVERLAP_BYTES, Redactor
 from collectors.redaction.secret_names import SYSTEM_PATH
+from tests.support.each_row import for_each
 
 SECRETS = [
     "Kx7.pQ2z",
@@ -80,12 +81,9 @@ def spelled(secret):
 SPELLINGS = [(secret, how, text) for secret in SECRETS for how, text in spelled(secret)]
 
 
-@pytest.mark.parametrize(
-    ("secret", "text"),
-    [(secret, text) for secret, _, text in SPELLINGS],
-    ids=[f"{secret} {how}" for secret, how, _ in SPELLINGS],
-)
-def test_a_known_value_is_masked_however_it_is_spelled(secret, text):
+@for_each(SPELLINGS)
+def test_a_known_value_is_masked_however_it_is_spelled(spelling):
+    secret, _, text = spelling
     masked = second_pass(redactor(secret), b"Nov 23 02:01:35 node01 app[1]: got " + text + b" there\n")
     assert text not in masked
     assert masked.startswith(b"Nov 23 02:01:35 node01 app[1]: got")

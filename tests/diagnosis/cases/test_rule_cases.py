@@ -7,6 +7,7 @@ import pytest
 from ha_report.diagnosis.engine import findings_of, rules
 from ha_report.incident.history.service_state import service_state
 from reports.summary.headline import verdict_of
+from tests.support.each_row import by_id, for_each
 from tests.support.incidents import DATA, copied, diagnosed, diagnosed_copy, errors, incident_of, without_one_line
 
 pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
@@ -21,25 +22,24 @@ def name_of(case):
     return f"{case.parent.name}/{case.name}"
 
 
-@pytest.mark.parametrize("rule", rules(), ids=lambda rule: rule.id)
+@for_each(rules(), by_id)
 def test_every_rule_has_a_positive_case_and_a_near_miss(rule):
     assert list((DATA / rule.id).glob("positive*"))
     assert list((DATA / rule.id).glob("near-miss*"))
 
 
-@pytest.mark.parametrize("case", POSITIVE, ids=name_of)
+@for_each(POSITIVE, name_of)
 def test_what_a_rule_is_for_is_recognised(case):
     assert case.parent.name in {finding.rule for finding in diagnosed_copy(case)}
 
 
-@pytest.mark.parametrize("case", NEAR_MISSES, ids=name_of)
+@for_each(NEAR_MISSES, name_of)
 def test_what_only_looks_like_it_is_not(case):
     assert case.parent.name not in {finding.rule for finding in diagnosed_copy(case)}
 
 
-@pytest.mark.parametrize("case", POSITIVE, ids=name_of)
+@for_each(POSITIVE, name_of)
 @pytest.mark.long
-@pytest.mark.sample(complete=0.3)
 def test_no_single_line_that_is_lost_makes_a_wrong_cause(case):
     """Weaker or none is right: an error of another rule that claims to be sure is not."""
     whole = diagnosed_copy(case)

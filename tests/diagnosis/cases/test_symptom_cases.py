@@ -7,6 +7,7 @@ import pytest
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.knowledge.base import daemon_symptoms, symptoms
+from tests.support.each_row import by_id, for_each
 from tests.support.incidents import SYMPTOMS, copied, diagnosed, diagnosed_copy, without_one_line
 
 pytestmark = pytest.mark.xdist_group("cases")  # they share the findings on each case
@@ -48,15 +49,15 @@ def changed(folder, change):
         path.write_text("".join(f"{line}\n" for line in map(change, path.read_text().splitlines()) if line is not None))
 
 
-@pytest.mark.parametrize("row", [row for row in symptoms() if not (SYMPTOMS / row.id).is_dir()], ids=lambda row: row.id)
-@pytest.mark.sample(quick=0.1)
+@for_each([row for row in symptoms() if not (SYMPTOMS / row.id).is_dir()], by_id)
+@pytest.mark.long
 def test_a_symptom_without_a_case_is_found_in_the_line_of_its_example(row, tmp_path):
     """All that people paste is often this one line."""
     (tmp_path / "messages").write_text(f"{row.examples[0]}\n")
     assert row.id in symptoms_of(diagnosed(tmp_path))
 
 
-@pytest.mark.parametrize("row", symptoms(), ids=lambda row: row.id)
+@for_each(symptoms(), by_id)
 def test_a_title_holds_for_all_nodes_and_every_name_in_a_sentence_reads(row):
     """On which nodes it failed stands before the title."""
     assert "{node" not in row.title
@@ -165,7 +166,7 @@ def test_the_cases_are_those_of_the_symptoms():
     assert {folder.name for folder in SYMPTOMS.iterdir() if folder.is_dir()} <= {row.id for row in symptoms()}
 
 
-@pytest.mark.parametrize("case", POSITIVE, ids=name_of)
+@for_each(POSITIVE, name_of)
 def test_what_a_symptom_is_for_is_told_first_and_nothing_else_is_seen(case):
     findings = diagnosed_copy(case)
     first = next(finding.symptom for finding in findings if finding.symptom or finding.rule != "operation-timeout")
@@ -182,7 +183,7 @@ RESTATING = {row.id for row in symptoms() if row.restates}
 TOO = {"filesystem-read-failed/positive": {"filesystem-no-device"}}
 
 
-@pytest.mark.parametrize("case", FIRST, ids=name_of)
+@for_each(FIRST, name_of)
 def test_what_is_to_be_done_names_real_things(case):
     finding = diagnosed_copy(case)[0]
     assert finding.evidence
@@ -191,13 +192,13 @@ def test_what_is_to_be_done_names_real_things(case):
     assert any(line.startswith("$ ") for line in (*finding.remedy, *finding.verify))
 
 
-@pytest.mark.parametrize("case", NEAR_MISSES, ids=name_of)
+@for_each(NEAR_MISSES, name_of)
 def test_what_only_looks_like_it_is_not(case):
     assert case.parent.name not in symptoms_of(diagnosed_copy(case))
 
 
-@pytest.mark.parametrize("case", [case for case in FIRST if case.parent.name not in NO_OPERATION], ids=name_of)
-@pytest.mark.sample(quick=0.1)
+@for_each([case for case in FIRST if case.parent.name not in NO_OPERATION], name_of)
+@pytest.mark.long
 def test_the_same_words_of_an_operation_that_succeeded_are_none(case):
     def succeeded(line):
         for failed, well in FAILED:
@@ -209,10 +210,8 @@ def test_the_same_words_of_an_operation_that_succeeded_are_none(case):
         assert symptoms_of(diagnosed(folder)) == set()
 
 
-@pytest.mark.parametrize(
-    "case", [case for case in FIRST if case.parent.name not in NO_OPERATION | FENCING], ids=name_of
-)
-@pytest.mark.sample(quick=0.1)
+@for_each([case for case in FIRST if case.parent.name not in NO_OPERATION | FENCING], name_of)
+@pytest.mark.long
 def test_the_same_words_of_another_agent_are_none(case):
     """That is an agent with rows of its own: one of an unknown name may be a copy."""
     [row] = [row for row in symptoms() if row.id == case.parent.name]
@@ -228,9 +227,8 @@ def test_the_same_words_of_another_agent_are_none(case):
         assert symptoms_of(diagnosed(folder)) <= generic
 
 
-@pytest.mark.parametrize("case", FIRST, ids=name_of)
+@for_each(FIRST, name_of)
 @pytest.mark.long
-@pytest.mark.sample(complete=0.3)
 def test_no_single_line_that_is_lost_makes_a_wrong_cause(case):
     """Weaker or none is right: an error with another symptom is not."""
     whole = diagnosed_copy(case)

@@ -32,7 +32,6 @@ def risks(folder, *changes):
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.fault)
-@pytest.mark.sample(quick=0.25)
 def test_a_fault_is_found_with_its_proof_and_its_near_miss_is_not(case, tmp_path):
     check, kind = case.fault.split(".")
     with incident_with(tmp_path / "fault", *case.changes) as (incident, _):

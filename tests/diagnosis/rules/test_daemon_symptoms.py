@@ -5,6 +5,7 @@ import pytest
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
 from ha_report.knowledge.base import daemon_symptoms
 from parsers.logs.line_headers import LineReader
+from tests.support.each_row import by_id, for_each
 from tests.support.incidents import diagnosed
 
 ROWS = daemon_symptoms()
@@ -23,16 +24,16 @@ def problems(folder, *lines):
     return [finding for finding in findings(folder, *lines) if finding.rule == "daemon-error"]
 
 
-@pytest.mark.parametrize("row", ROWS, ids=lambda row: row.id)
-@pytest.mark.sample(quick=0.1)
+@for_each(ROWS, by_id)
+@pytest.mark.long
 def test_the_example_of_a_row_is_a_finding_of_that_row_alone(row, tmp_path):
     found = problems(tmp_path, *[row.examples[0]] * row.least)
     assert [finding.symptom for finding in found] == [row.id]
     assert "{" not in found[0].title + found[0].cause + " ".join((*found[0].remedy, *found[0].verify))
 
 
-@pytest.mark.parametrize("row", ROWS, ids=lambda row: row.id)
-@pytest.mark.sample(quick=0.1)
+@for_each(ROWS, by_id)
+@pytest.mark.long
 def test_the_message_is_enough_where_the_line_was_copied_without_its_header(row, tmp_path):
     line = LineReader().read(row.examples[0])
     message = f"{line.level}: {line.message}" if line.level else line.message

@@ -10,8 +10,7 @@ import pytest
 from ha_report.incident.history.last_state import is_down_now, is_node_up
 from ha_report.incident.model.core import base_name
 from ha_report.reading import read_incident
-from tests.conftest import ADMINS_PATH
-from tests.support.paths import ROOT
+from tests.support.paths import ADMINS_PATH, ROOT
 
 OWN_CIBS = sorted(
     path
@@ -61,6 +60,6 @@ def test_a_cib_of_our_own_gives_what_crm_mon_gives():
 @pytest.mark.commands
 def test_a_cib_of_pacemakers_tests_gives_what_crm_mon_gives(scheduler_cases, tmp_path):
     subprocess.run(["tar", "-xf", scheduler_cases, "-C", tmp_path, "xml"], check=True)
-    drawn = [cib for cib in sorted(tmp_path.rglob("*.xml"))[::5] if cib.stem not in DEPENDS_ON_VERSION]
-    assert len(drawn) > 100
-    assert [line for cib in drawn for line in differences(cib)] == []
+    cibs = [cib for cib in sorted(tmp_path.rglob("*.xml")) if cib.stem not in DEPENDS_ON_VERSION]
+    assert len(cibs) > 100
+    assert [line for cib in cibs for line in differences(cib)] == []

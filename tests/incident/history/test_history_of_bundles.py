@@ -65,7 +65,6 @@ def turned_around(readings, whole, path):
 
 
 @pytest.mark.parametrize("case", BUNDLES)
-@pytest.mark.sample(complete=0.2, quick=0.1)
 def test_logs_statuses_and_outputs_of_a_bundle_agree(case):
     with readings_of(case) as readings:
         whole = built(readings)

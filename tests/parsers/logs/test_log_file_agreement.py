@@ -12,7 +12,6 @@ from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
 from parsers.recognise import is_binary
-from tests.conftest import ALL_CASES
 from tests.parsers.logs.slow_reader import Slow, read_slowly
 from tests.support.paths import ROOT
 
@@ -88,7 +87,7 @@ def test_of_the_rules_cases():
 
 
 @pytest.mark.lab
-@pytest.mark.parametrize("number", range(16 if ALL_CASES else 2))
+@pytest.mark.parametrize("number", range(16))
 @pytest.mark.long
 def test_of_the_labs_logs(lab_captures, lab_eras, number):
     for path in (logs_below(lab_captures) + logs_below(lab_eras))[number::16]:

@@ -1,14 +1,13 @@
 """Pattern rows prove themselves: each has a real example, matches it, and no other row does."""
 
-import pytest
-
 from ha_report.incident.model.core import Event
 from ha_report.knowledge.base import patterns
+from tests.support.each_row import for_each
 
 PATTERNS = patterns()
 BESIDE_EVENT = {"rc_text", "timeout", "timeout_ms", "exec", "exec_ms", "expected_rc", "failed_at", "epoch", "pid"}
 
-each_row = pytest.mark.parametrize("row", PATTERNS, ids=lambda row: f"{row.kind} {row.era}")
+each_row = for_each(PATTERNS, lambda row: f"{row.kind} {row.era}")
 
 
 @each_row

@@ -162,7 +162,7 @@ def same(record, label):
 
 @pytest.mark.lab
 @of_cases("lab")
-@pytest.mark.sample(quick=0.1)
+@pytest.mark.long
 def test_snapshots_of_the_lab_tell_no_failure_that_was_none(case):
     truth = truth_of(case)["failed_operations"]
     for path, snapshot in snapshots_below(case, *NAMES).items():
@@ -196,7 +196,7 @@ def test_the_last_crm_mon_of_a_capture_tells_every_failed_action_that_it_lists(c
 
 @pytest.mark.lab
 @of_cases("lab")
-@pytest.mark.sample(quick=0.1)
+@pytest.mark.long
 def test_text_xml_and_cib_of_one_moment_tell_the_same(case):
     """Three programs wrote them, and three readers read them."""
     for path, configured in snapshots_below(case, "cib.xml").items():

@@ -125,10 +125,9 @@ def is_sentence(node):
     )
 
 
-@pytest.mark.parametrize("path", RULES, ids=lambda path: path.stem)
-@pytest.mark.sample(quick=0.1)
-def test_all_that_a_rule_says_can_be_said_in_another_language(path):
-    assert list(unspoken(path)) == []
+def test_all_that_a_rule_says_can_be_said_in_another_language():
+    assert RULES
+    assert [place for path in RULES for place in unspoken(path)] == []
 
 
 def test_a_sentence_that_is_no_phrase_is_found(tmp_path):
