@@ -48,7 +48,9 @@ def id_of_absence(incident: Incident, node: str | None, time_us: int | None) -> 
 
 def _absent(absence: Absence) -> Fact:
     departure, end = absence.departure, absence.boots[0] if absence.boots else None
-    request = end.request if end else None
+    shutdown = None
+    if end and end.request:
+        shutdown = "reboot" if end.request.is_reboot else "power-off"
     return Fact(
         FactKind.ABSENT,
         absence.begin,
@@ -56,7 +58,7 @@ def _absent(absence: Absence) -> Fact:
         node=absence.node,
         others=absence.observers,
         how=absence.onset.value,
-        detail=("reboot" if request.is_reboot else "power-off") if request else None,
+        detail=shutdown,
         sources=lines(
             absence.periods[0].source, *(departure.proof[:1] if departure else ()), *(end.sources[-1:] if end else ())
         ),

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.configuration import VersionFacts
+from ha_report.incident.model.configuration import Interface, VersionFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, routes_to_others
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_log, is_volatile, rights_of, statuses_of
@@ -141,9 +141,15 @@ def _interfaces(incident: Incident, node: str) -> _Rows:
     network = network_at(incident, node, None)
     for interface in network.interfaces if network and network.is_whole else ():
         if not interface.name.startswith(_VIRTUAL_INTERFACES) and ":" not in interface.name:
-            state = "DOWN" if interface.up is False else "NO-CARRIER" if interface.carrier is False else "UP"
+            state = _link_state(interface)
             text = f"{state} mtu {interface.mtu}" if interface.mtu else state
             yield bare_name(interface.name), text, interface.source
+
+
+def _link_state(interface: Interface) -> str:
+    if interface.up is False:
+        return "DOWN"
+    return "NO-CARRIER" if interface.carrier is False else "UP"
 
 
 def _sysctls(incident: Incident, node: str) -> _Rows:

@@ -112,10 +112,15 @@ def failure_title(failures: list[Failure], why: str) -> Phrase:
 
 def where_attempted(failures: list[Failure]) -> str:
     """Return the place that follows `attempted`; after "could not", English joins the nodes with "or"."""
-    if not attempted(failures[0]).startswith("could not"):
+    if not _is_failed_attempt(failures[0]):
         return where(failures)
     nodes = alternatives(failure.node for failure in failures if failure.node)
     return Phrase(" on {nodes}", nodes=nodes) if nodes else ""
+
+
+def _is_failed_attempt(failure: Failure) -> bool:
+    """Say whether a probe or an action is known to have failed, which `attempted` words as a negation."""
+    return failure.has_result and failure.knows_operation and (failure.is_probe or failure.operation in _ATTEMPTED)
 
 
 def where(failures: list[Failure]) -> str:
