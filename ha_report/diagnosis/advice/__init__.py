@@ -1,8 +1,8 @@
 """All commands that a report prints, with the sentences that introduce them.
 
-Rules call these functions, or take a fixed command from a file such as `system` or `storage`. Symptoms, including a
-site's own, refer to both by name, so the exported names must not change. If the cluster's shell (crm or pcs) is not
-known, commands are given for both.
+Rules call these functions, or take a fixed command from a file such as `system` or `storage`. Symptoms refer to both by
+name; `ADVICE` in `ha_report/knowledge/symptom_file.py` lists the functions that a site may use. If the cluster's shell
+(crm or pcs) is not known, commands are given for both.
 """
 
 # Everything that is imported here is exported.
@@ -58,7 +58,7 @@ from ha_report.diagnosis.advice.nodes import (
     delete_attribute,
     grant_ticket,
     install_package,
-    look_for_node,
+    lost_node_steps,
     node_command,
     remove_node_entry,
     require_quorum,
@@ -88,13 +88,13 @@ from ha_report.diagnosis.advice.resources import (
     clear_bans,
     constraints_of,
     delete_parameter,
-    forget_failures,
     locate,
-    look_again,
     manage,
     remove_constraint,
+    reprobe_command,
     set_clone_meta,
     set_default,
+    set_failure_timeout,
     set_meta,
     set_parameter,
     show_resource,

@@ -42,7 +42,7 @@ _SIDE_EFFECT_PARAMETERS = (
 
 def validate(incident: Incident, resource: str) -> tuple[Command, ...]:
     """Return the command that has the agent validate its parameters, if this Pacemaker version supports it."""
-    if not (has_pacemaker(incident, 1, 1, 17) and is_run_by_hand(incident, resource)):
+    if not (has_pacemaker(incident, 1, 1, 17) and crm_resource_can_run(incident, resource)):
         return ()
     return (Command(f"crm_resource --resource {quote(resource)} --validate"),)
 
@@ -178,7 +178,7 @@ def nfs_exports(_incident: Incident, _resource: str, device: str) -> Command | N
     return Command(f"showmount --exports {quote(server)}") if colon and server else None
 
 
-def is_run_by_hand(incident: Incident, resource: str) -> bool:
+def crm_resource_can_run(incident: Incident, resource: str) -> bool:
     """Say whether crm_resource can run a resource's agent. It supports only OCF and LSB agents."""
     agent = agent_of(incident, resource)
     if agent is None and _LIKE_FENCING.search(resource):

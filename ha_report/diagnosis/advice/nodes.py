@@ -126,7 +126,7 @@ def stop_cluster(incident: Incident, node: str) -> Command:
     return Command("service heartbeat stop" if old else "systemctl stop pacemaker corosync", "interrupts", node)
 
 
-def look_for_node(incident: Incident, node: str, reporter: str | None, *, fenced: bool = False) -> Iterator[str]:
+def lost_node_steps(incident: Incident, node: str, reporter: str | None, *, fenced: bool = False) -> Iterator[str]:
     """Yield the steps to see from the node `reporter` whether a lost node answers, and what to do if not."""
     name = name_of(node)
     if name is None:

@@ -63,7 +63,12 @@ def _pcs_timeout(incident: Incident, resource: str, operation: str, interval_s: 
         return None
     if configured is not None and configured is not _first_of_role(incident, resource, configured):
         return None
-    options = _options(configured) if configured else {"interval": f"{interval_s}s"} if interval_s else {}
+    if configured:
+        options = _options(configured)
+    elif interval_s:
+        options = {"interval": f"{interval_s}s"}
+    else:
+        options = {}
     words = settings(options | {"timeout": f"{seconds}s"})
     return f"{pcs_for(incident, 'update', resource)} op {quote(operation)} {words}"
 

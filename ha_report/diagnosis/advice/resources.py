@@ -50,7 +50,7 @@ def cleanup(_incident: Incident, resource: str, node: str | None) -> Command:
     return Command(f"crm_resource --cleanup --resource {quote(resource)}{node_option}", "changes")
 
 
-def look_again(incident: Incident, resource: str, node: str | None = None) -> Command:
+def reprobe_command(incident: Incident, resource: str, node: str | None = None) -> Command:
     """Return the command that makes the cluster probe a resource again."""
     # Before 1.1.18, --refresh had another meaning, and a clean-up checked everything again.
     option = "refresh" if has_pacemaker(incident, 1, 1, 18) else "cleanup"
@@ -219,7 +219,7 @@ def manage(incident: Incident, resource: str) -> tuple[Command, ...]:
     return for_each_shell(incident, f"crm resource manage {quote(resource)}", f"pcs resource manage {quote(resource)}")
 
 
-def forget_failures(incident: Incident, resource: str | None = None) -> tuple[Command, ...]:
+def set_failure_timeout(incident: Incident, resource: str | None = None) -> tuple[Command, ...]:
     """Return the commands that set failure-timeout, for one resource or as the default.
 
     The time is in hours, and longer than any operation can take: otherwise a failure would expire while it continues.

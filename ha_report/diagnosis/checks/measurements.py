@@ -203,13 +203,12 @@ def _pauses_near_token(incident: Incident) -> Verdicts:
     has_log = any(name.startswith(_COROSYNC_LOGS) for name in logs) or any(
         (event.program or "").startswith(("corosync", "heartbeat")) for event in incident.event_rows
     )
-    yield (
-        MissingInput("corosync.conf")
-        if len(table) < len(_pauses(incident))
-        else PASSED
-        if has_log
-        else MissingInput("corosync.log")
-    )
+    if len(table) < len(_pauses(incident)):
+        yield MissingInput("corosync.conf")
+    elif has_log:
+        yield PASSED
+    else:
+        yield MissingInput("corosync.log")
     for worst, sources, count in _near_their_limit(table, "node"):
         node = worst["node"] if isinstance(worst["node"], str) else None
         steps = [system.UPTIME.on(node), cluster_daemons.KERNEL_MESSAGES.on(node)]

@@ -6,8 +6,8 @@ from ha_report.diagnosis.advice import (
     add_colocation,
     add_monitor,
     add_order,
-    forget_failures,
     move_monitor,
+    set_failure_timeout,
     set_meta,
     set_timeout,
     show_resource,
@@ -111,7 +111,12 @@ def _monitors_of_roles(incident: Incident) -> Verdicts:
     for resource in _complete_primitives(incident):
         promoted = {row.role in PROMOTED for row in _monitors_of(resource)}
         if promoted and is_promotable(incident, resource.id):
-            kind = "promoted" if True not in promoted else "unpromoted" if False not in promoted else None
+            if True not in promoted:
+                kind = "promoted"
+            elif False not in promoted:
+                kind = "unpromoted"
+            else:
+                kind = None
             sources, steps = [row.source for row in _monitors_of(resource)], [show_resource(incident, resource.id)]
             yield Violation(kind, sources, steps, resource=resource.id) if kind else PASSED
 
@@ -333,7 +338,7 @@ def _failures_expire(incident: Incident) -> Verdicts:
     first = with_threshold[0].id if with_threshold else None
     names = listed(resource.id for resource in with_threshold)
     owners: list[str | None] = [row.id for row in with_threshold]
-    steps = [step for name in owners or [None] for step in forget_failures(incident, name)]
+    steps = [step for name in owners or [None] for step in set_failure_timeout(incident, name)]
     yield Violation(
         "own" if with_threshold else "default", [source], steps, resource=first, value=value, resources=names
     )

@@ -254,7 +254,14 @@ def _diskless_timeout(incident: Incident) -> Verdicts:
         yield PASSED
         return
     margin_ms = milliseconds(value) - watchdog_s * 1000
-    kind = "unset" if not milliseconds(value) else "short" if margin_ms < 0 else "tight" if margin_ms else "equal"
+    if not milliseconds(value):
+        kind = "unset"
+    elif margin_ms < 0:
+        kind = "short"
+    elif margin_ms:
+        kind = "tight"
+    else:
+        kind = "equal"
     yield Violation(
         kind,
         [property_source(incident, name, "have-watchdog"), setting.source if setting else None],

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import pairwise
 
-from ha_report.diagnosis.advice import add_order, cluster_daemons, look_again, networking, system
+from ha_report.diagnosis.advice import add_order, cluster_daemons, networking, reprobe_command, system
 from ha_report.diagnosis.checks.cluster import (
     CheckedService,
     needs_configuration,
@@ -151,7 +151,7 @@ def _agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
     yield from faults
     if cib and not faults and (nodes := [node for node in service.spares if node in refused]):
         sources = [cib.source(refused[node]) for node in nodes]
-        steps = [look_again(incident, name, node) for node in nodes]
+        steps = [reprobe_command(incident, name, node) for node in nodes]
         level = failing_if(service.has_no_spare_but(nodes))
         yield Violation("refused", sources, steps, at_most=level, resource=name, nodes=listed(nodes))
 

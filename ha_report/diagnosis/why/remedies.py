@@ -14,9 +14,9 @@ from ha_report.diagnosis.advice import (
     fencing_history,
     for_this_cluster,
     grant_ticket,
-    look_again,
     manage,
     node_command,
+    reprobe_command,
     set_meta,
     set_property,
     show_configuration,
@@ -145,7 +145,7 @@ def _shutdown_lock(incident: Incident, reason: Reason) -> Iterable[str]:
     yield Phrase(
         "If {node} will not be back soon, release the lock. The cluster then uses another node:", node=_node(reason)
     )
-    yield look_again(incident, _resource(reason), reason.node)
+    yield reprobe_command(incident, _resource(reason), reason.node)
 
 
 def _allow_promotion(incident: Incident, reason: Reason) -> Iterable[str]:

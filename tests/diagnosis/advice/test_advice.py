@@ -72,7 +72,11 @@ def test_a_cluster_without_fence_device_gets_one_before_fencing_is_turned_on():
 def test_failures_expire_after_the_longest_operation():
     slow = replace(RESOURCES[0], operations=(replace(OPERATIONS[1], timeout_ms=4 * 3_600_000),))
     hours = [
-        int(re.search(r"(\d+)h$", advice.forget_failures(incident_with("2.1.5", "crmsh", (resource,)), "r_app")[0])[1])
+        int(
+            re.search(r"(\d+)h$", advice.set_failure_timeout(incident_with("2.1.5", "crmsh", (resource,)), "r_app")[0])[
+                1
+            ]
+        )
         for resource in (RESOURCES[0], slow)
     ]
     assert hours[0] >= 1

@@ -51,7 +51,7 @@ def test_two_nodes_are_told_to_require_quorum_only_where_corosync_counts_votes(t
 
 @pytest.mark.parametrize(("reporter", "place"), [("red", "red"), ("blue", "another node"), (None, "another node")])
 def test_a_lost_node_is_pinged_from_another_one(reporter, place):
-    ping = commands(advice.look_for_node(incident_with("2.1.5", "pcs"), "blue", reporter))[0]
+    ping = commands(advice.lost_node_steps(incident_with("2.1.5", "pcs"), "blue", reporter))[0]
     assert (ping, ping.node) == ("$ ping -c 3 blue", place)
 
 

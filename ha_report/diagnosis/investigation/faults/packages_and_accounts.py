@@ -4,7 +4,7 @@ import posixpath
 import re
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import install_package, look_again, repairs, system, units
+from ha_report.diagnosis.advice import install_package, repairs, reprobe_command, system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.permissions import OF_ACCOUNT
 from ha_report.incident.lines.named_things import Error, Message
@@ -82,7 +82,7 @@ def agent_fault(inquiry: Inquiry) -> Fault | None:
     words = {"agent": agent.name, "node": node}
     fact = inquiry.fact(Phrase("The agent {agent} is not installed on {node}.", **words), agent.source)
     step = Phrase("Install {agent} on {node}. Then have the cluster look there again:", **words)
-    fix = step, look_again(incident, inquiry.resource, node)
+    fix = step, reprobe_command(incident, inquiry.resource, node)
     return Fault(LIKELY, agent.name, "", (fact,), fix, kind="no-agent", rc=OcfRc.NOT_INSTALLED)
 
 

@@ -6,7 +6,7 @@ Sources: `run_send_arp()` and `run_send_ua()` of heartbeat/IPaddr2, resource-age
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import look_again, networking, set_parameter, watch
+from ha_report.diagnosis.advice import networking, reprobe_command, set_parameter, watch
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
@@ -229,7 +229,7 @@ def _disagreement(
         node=node,
         time=utc(snapshot.time_us),
         evidence=(*shown, *lines, *quotes(incident, [resource.parameter_sources["ip"]])),
-        remedy=(Phrase("Let the cluster check the resource again:"), look_again(incident, resource.id)),
+        remedy=(Phrase("Let the cluster check the resource again:"), reprobe_command(incident, resource.id)),
         verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.given(ip=address), watch(incident)),
     )
 

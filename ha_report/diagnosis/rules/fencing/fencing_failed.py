@@ -180,8 +180,14 @@ def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
     device, trouble, why = attempt.device, attempt.trouble, stated_reason(incident, attempt)
     is_for_tests = not has_device_error(incident, trouble) and test_only_agent_type(incident, device)
     after = tuple(_longer_timeout_steps(incident, attempt))
+    if why is None or device is None:
+        confidence = LIKELY
+    elif is_for_tests:
+        confidence = CERTAIN
+    else:
+        confidence = CAUSE_UNKNOWN
     draft = Finding(
-        confidence=LIKELY if why is None or device is None else CERTAIN if is_for_tests else CAUSE_UNKNOWN,
+        confidence=confidence,
         title=why or "",
         parts=tuple(_history_of_device(incident, attempt)),
         resource=device,

@@ -159,8 +159,21 @@ def _cannot_fence(
     shown_us = incident.snapshots[-1].time_us if is_unclean and incident.snapshots else None
     unusable = _unusable_devices(incident, node)[:_MAX_DEVICES]
     corrections = [step for device in unusable for step in device.remedy]
+    if has_no_devices:
+        confidence = CERTAIN
+    elif refused:
+        confidence = CAUSE_UNKNOWN
+    else:
+        confidence = LIKELY
+    time_us: int | None
+    if refused:
+        time_us = refused.begin_us
+    elif departure:
+        time_us = departure.time_us
+    else:
+        time_us = shown_us
     return Finding(
-        confidence=CERTAIN if has_no_devices else CAUSE_UNKNOWN if refused else LIKELY,
+        confidence=confidence,
         title=_title(node, has_no_devices=has_no_devices),
         claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(incident, node))),
         cause=Phrase.joined(_cause(ineligible, unusable)),
@@ -172,7 +185,7 @@ def _cannot_fence(
             else until_fenced(incident, node),
         ),
         node=node,
-        time=utc(refused.begin_us if refused else departure.time_us if departure else shown_us),
+        time=utc(time_us),
         evidence=merge_evidence(
             quotes(incident, [*(refused.results[:2] if refused else ()), *ineligible[:2]]),
             proof or (),
@@ -353,8 +366,14 @@ def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] 
         if failed
         else Phrase("GFS2, OCFS2 and shared volume groups hang: {why}", why=why)
     )
+    if is_implied:
+        confidence = CAUSE_UNKNOWN
+    elif refused and is_off:
+        confidence = CERTAIN
+    else:
+        confidence = LIKELY
     yield Finding(
-        confidence=CAUSE_UNKNOWN if is_implied else CERTAIN if refused and is_off else LIKELY,
+        confidence=confidence,
         title=title,
         cause=Phrase(
             "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"

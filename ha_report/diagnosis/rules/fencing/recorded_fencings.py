@@ -5,7 +5,7 @@ Sources: crm_mon(8), --fence-history; sbd(8), SBD_STARTMODE; servant_md() in src
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, look_for_node
+from ha_report.diagnosis.advice import boot_history, cluster_daemons, fence_devices, lost_node_steps
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import sbd_settings
@@ -70,7 +70,7 @@ def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
 
 def _remedy(incident: Incident, node: str, sender: str | None, *, refuses: bool | None) -> Iterator[str]:
     if refuses is False:
-        yield from look_for_node(incident, node, sender, fenced=True)
+        yield from lost_node_steps(incident, node, sender, fenced=True)
         return
     yield Phrase("Find out why {node} was fenced, and fix the cause:", node=node)
     yield boot_history(incident)

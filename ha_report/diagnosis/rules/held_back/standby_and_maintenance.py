@@ -98,9 +98,12 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     managed_off = properties_of(incident).get("is-managed-default", "true").lower() in FALSE
     if not nodes and not is_cluster_wide and not managed_off:
         return
-    setting = (
-        ("maintenance-mode", "false") if is_cluster_wide else ("is-managed-default", "true") if managed_off else None
-    )
+    if is_cluster_wide:
+        setting = ("maintenance-mode", "false")
+    elif managed_off:
+        setting = ("is-managed-default", "true")
+    else:
+        setting = None
     node_commands = (command for node in nodes for command in node_command(incident, "unmaintenance", node))
     end_commands = set_property(incident, *setting) if setting else tuple(node_commands)
     if dead := list(dead_services(incident)):
@@ -108,25 +111,27 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         return
     source = property_source(incident, "maintenance-mode", "is-managed-default")
     down = stopped if is_cluster_wide or managed_off else []
-    yield Finding(
-        severity="error" if down else "notice",
-        claim=Claim(resources=tuple(down)),
-        confidence=CERTAIN,
-        title=Phrase.counted(
+    if down:
+        title = Phrase.counted(
             "{resources} is down and is not being restarted: the whole cluster is in maintenance",
             "{resources} are down and are not being restarted: the whole cluster is in maintenance",
             len(down),
             resources=abbreviated_list(down),
         )
-        if down
-        else Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")
-        if is_cluster_wide or managed_off
-        else Phrase.counted(
+    elif is_cluster_wide or managed_off:
+        title = Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")
+    else:
+        title = Phrase.counted(
             "{nodes} is in maintenance: nothing is started, stopped or recovered there",
             "{nodes} are in maintenance: nothing is started, stopped or recovered there",
             len(nodes),
             nodes=listed(nodes),
-        ),
+        )
+    yield Finding(
+        severity="error" if down else "notice",
+        claim=Claim(resources=tuple(down)),
+        confidence=CERTAIN,
+        title=title,
         cause=Phrase(
             "In maintenance the cluster changes nothing, even if a resource fails. Nothing is monitored: the status"
             " shows the last known state."

@@ -228,6 +228,12 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
         *(fact for name in down for fact in of_resource(incident, name, FactKind.DOWN)),
     ]
     has_cause = separated.refused or separated.loopbacks
+    if not separated.mutual:
+        confidence = LIKELY
+    elif has_cause:
+        confidence = CERTAIN
+    else:
+        confidence = CAUSE_UNKNOWN
     return Finding(
         claim=Claim(
             resources=tuple(down),
@@ -235,7 +241,7 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
             includes_quorum=bool(down),
             facts=ids_of(*(fact for fact in states if fact.lasts)),
         ),
-        confidence=LIKELY if not separated.mutual else CERTAIN if has_cause else CAUSE_UNKNOWN,
+        confidence=confidence,
         title=title,
         cause=Phrase.joined(_separation(incident, separated)),
         parts=(

@@ -177,7 +177,12 @@ def _bug(incident: Incident, event: Event) -> Finding:
     impact = Phrase(
         "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
     )
-    function = frame.function if frame else pointer["function"] if pointer else None
+    if frame:
+        function = frame.function
+    elif pointer:
+        function = pointer["function"]
+    else:
+        function = None
     cause = [
         Phrase("This is a fault in the kernel or a driver, not in the cluster or the service."),
         Phrase("It happened in the function {function}.", function=function) if function else "",

@@ -7,7 +7,7 @@ heartbeat.c of Heartbeat.
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.diagnosis.advice import look_for_node, watch
+from ha_report.diagnosis.advice import lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
@@ -185,7 +185,7 @@ def _to_be_moved(incident: Incident, episode: Episode) -> tuple[str, ...]:
 def _find_node(incident: Incident, episode: Episode) -> Iterator[str]:
     if episode.fact.lasts and not (episode.boot_end or is_node_up(incident, episode.node)):
         observer = episode.departure.reports[0].writer
-        yield from look_for_node(incident, episode.node, observer, fenced=episode.fenced is not None)
+        yield from lost_node_steps(incident, episode.node, observer, fenced=episode.fenced is not None)
 
 
 def _find_cause(incident: Incident, episode: Episode) -> Iterator[str]:

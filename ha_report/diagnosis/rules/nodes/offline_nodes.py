@@ -108,18 +108,30 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
     if snapshots and not (stopped or lost) and node in unclean_nodes(incident):
         return _unclean(incident, node, snapshots[-1])
     unknown = Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=name)
+    if stopped:
+        time_us = stopped[0].time_us
+    elif snapshots and not lost:
+        time_us = snapshots[-1].time_us
+    else:
+        time_us = None
+    if stopped:
+        depth = Depth.CAUSE
+    elif unclean_leaves:
+        depth = Depth.FAILURE
+    else:
+        depth = Depth.STATE
     finding = Finding(
         severity="warning",
         confidence=LIKELY if lost else POSSIBLE,
         title=Phrase("{name} was lost", name=name) if lost else Phrase("{name} is offline", name=name),
         parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),),
         claim=Claim(
-            depth=Depth.CAUSE if stopped else Depth.FAILURE if unclean_leaves else Depth.STATE,
+            depth=depth,
             facts=ids_of(lasting_absence(incident, name)) if stopped or lost else (),
             stated=ids_of(lasting_absence(incident, name)),
         ),
         node=name,
-        time=utc(stopped[0].time_us if stopped else snapshots[-1].time_us if snapshots and not lost else None),
+        time=utc(time_us),
         evidence=quotes(incident, [*stopped, *unclean_leaves, *lost]) or _shown_offline(incident, name),
         remedy=(
             Phrase("Check the state of {name} itself, and collect its logs.", name=name),
@@ -146,13 +158,12 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
 def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding:
     """Return the finding that a status shows a node that must be fenced, and was not."""
     devices = failed_devices(incident)
-    fault = (
-        Phrase("the fence devices {devices} failed", devices=listed(devices))
-        if len(devices) > 1
-        else Phrase("the fence device {device} failed", device=devices[0])
-        if devices
-        else Phrase("the cluster does not know whether it is still running resources")
-    )
+    if len(devices) > 1:
+        fault = Phrase("the fence devices {devices} failed", devices=listed(devices))
+    elif devices:
+        fault = Phrase("the fence device {device} failed", device=devices[0])
+    else:
+        fault = Phrase("the cluster does not know whether it is still running resources")
     is_member = "online" in (node.state or "")
     return Finding(
         confidence=CERTAIN if devices and not is_member else CAUSE_UNKNOWN,

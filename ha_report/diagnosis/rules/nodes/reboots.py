@@ -150,9 +150,15 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
         if outside.is_known
         else Phrase("These files do not show whether it is enabled at boot.")
     )
+    if not outside.disabled:
+        confidence = CAUSE_UNKNOWN
+    elif boot:
+        confidence = CERTAIN
+    else:
+        confidence = LIKELY
     return Finding(
         severity="error" if outside.disabled and down_resources(incident) else "warning",
-        confidence=CAUSE_UNKNOWN if not outside.disabled else CERTAIN if boot else LIKELY,
+        confidence=confidence,
         title=Phrase("{node} is up but outside the cluster: {why}", node=node, why=why),
         parts=(
             *(_before_boot(incident, boot, request) if boot else ()),

@@ -336,8 +336,14 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
         fault = Phrase("{name}={value} is not valid", name=parameter[0], value=parameter[1])
     resource = resource_of(incident, first.resource)
     source = resource.parameter_sources.get(parameter[0] if parameter else "", resource.source) if resource else None
+    if is_unexplained_address:
+        confidence = POSSIBLE
+    elif parameter:
+        confidence = CERTAIN
+    else:
+        confidence = LIKELY
     return Finding(
-        confidence=POSSIBLE if is_unexplained_address else CERTAIN if parameter else LIKELY,
+        confidence=confidence,
         title=failure_title(failures, fault),
         cause=""
         if reason and not parameter

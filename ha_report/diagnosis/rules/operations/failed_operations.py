@@ -6,7 +6,7 @@ Sources: OCF resource agent API; `unpack_rsc_op_failure()` of the scheduler for 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
-from ha_report.diagnosis.advice import look_again, look_closer, watch
+from ha_report.diagnosis.advice import look_closer, reprobe_command, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.claims.subjects import explained_failures
 from ha_report.diagnosis.findings.from_failures import (
@@ -143,7 +143,7 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Finding:
             Phrase(
                 "Change roles only through the cluster. After work in maintenance mode, have the cluster check what is running before you leave that mode:"
             ),
-            look_again(incident, first.resource),
+            reprobe_command(incident, first.resource),
             *cleanup_steps(incident, failures),
         ),
         references=("OCF resource agent API: 8, running promoted",),
@@ -207,21 +207,24 @@ def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: 
     answer = None if reason or state else meaning_of(first)
     clause = reason or state or (answer and answer.title)
     is_unexplained = clause is None and is_last_resort
+    cause: str
+    if answer:
+        cause = answer.cause
+    elif is_unexplained:
+        cause = _no_evidence_sentence(incident, first)
+    else:
+        cause = _return_code_sentence(first, reason)
     return Finding(
         confidence=POSSIBLE
         if is_unexplained or (is_last_resort and not first.agent_type)
         else _confidence(first, reason),
         title=failure_title(failures, clause or _result(first)),
-        cause=answer.cause
-        if answer
-        else _no_evidence_sentence(incident, first)
-        if is_unexplained
-        else _return_code_sentence(first, reason),
+        cause=cause,
         parts=(*(simultaneous_failures(incident, first) if is_unexplained else ()),),
         claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, only_quotes=bool(reason)),
         remedy=(
             *(() if is_last_resort else still_running_warning(incident, failures)),
-            *(steps_of(incident, first, answer) if answer else _look_closer(incident, first)),
+            *(steps_of(incident, first, answer) if answer else _next_steps(incident, first)),
             *steps_for_data(incident, first),
             *cleanup_steps(incident, failures),
         ),
@@ -266,7 +269,7 @@ def _return_code_sentence(failure: Failure, reason: str | None) -> str:
     return Phrase("The agent returned {answer}.", answer=return_code_text(failure))
 
 
-def _look_closer(incident: Incident, failure: Failure) -> Iterator[str]:
+def _next_steps(incident: Incident, failure: Failure) -> Iterator[str]:
     yield from look_closer(incident, failure.resource, failure.node, failure.time_us)
     if failure.operation == "stop" and failure.rc in (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED):
         yield Phrase(

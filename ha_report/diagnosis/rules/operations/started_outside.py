@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import check, look_again, system, watch
+from ha_report.diagnosis.advice import check, reprobe_command, system, watch
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of, states_of
@@ -34,24 +34,32 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
     is_address = agent_type(agent) in ADDRESS_AGENTS
     nodes = listed(found.nodes)
     units = {node: unit for node in found.nodes if (unit := unit_of(incident, node, agent)) and unit.state == "enabled"}
+    if found.created is None:
+        confidence = LIKELY
+    elif found.on_several:
+        confidence = CAUSE_UNKNOWN
+    else:
+        confidence = CERTAIN
+    if is_address:
+        cause = Phrase(
+            "The address {address} is in the network configuration of {nodes} itself.",
+            address=address or found.resource,
+            nodes=nodes,
+        )
+    elif units:
+        cause = Phrase("Its unit is enabled on {nodes}, so systemd starts it at boot.", nodes=listed(units))
+    else:
+        cause = Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes)
     finding = Finding(
         severity="error" if found.twice is not None or found.on_several else "warning",
-        confidence=LIKELY if found.created is None else CAUSE_UNKNOWN if found.on_several else CERTAIN,
+        confidence=confidence,
         title=Phrase(
             "{resource} was up on {nodes} before the cluster started it{twice}",
             resource=found.resource,
             nodes=nodes,
             twice=Phrase(", so it was active on two nodes") if found.twice is not None else "",
         ),
-        cause=Phrase(
-            "The address {address} is in the network configuration of {nodes} itself.",
-            address=address or found.resource,
-            nodes=nodes,
-        )
-        if is_address
-        else Phrase("Its unit is enabled on {nodes}, so systemd starts it at boot.", nodes=listed(units))
-        if units
-        else Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes),
+        cause=cause,
         parts=tuple(_parts(found, is_address=is_address)),
         resource=found.resource,
         node=found.nodes[0],
@@ -91,7 +99,7 @@ def _left_running(incident: Incident, finding: Finding, resource: str, nodes: li
                 " Then have the cluster probe it again:",
                 node=finding.node,
             ),
-            look_again(incident, resource),
+            reprobe_command(incident, resource),
             *finding.remedy,
         ),
     )

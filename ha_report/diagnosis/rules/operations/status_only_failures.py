@@ -5,7 +5,7 @@ Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import CLEAN_UP, cleanup, forget_failures, look_closer, watch
+from ha_report.diagnosis.advice import CLEAN_UP, cleanup, look_closer, set_failure_timeout, watch
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import failure_timeout_of
@@ -128,7 +128,7 @@ def _remedy(incident: Incident, stale: StaleFailure) -> Iterator[str]:
     yield cleanup(incident, failure.resource, failure.node)
     if failure_timeout_of(incident, failure.resource) is None:
         yield Phrase("Let failures expire automatically:")
-        yield from forget_failures(incident, failure.resource)
+        yield from set_failure_timeout(incident, failure.resource)
 
 
 @rule("shown-failed", depth=Depth.STATE)

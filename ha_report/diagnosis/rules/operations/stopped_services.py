@@ -198,11 +198,29 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     request = request_to_end(incident, trouble)
     command = _stop_command(incident, trouble)
     how = _termination_clause(lines) or (_STOPPED_EXTERNALLY if request or command else None)
-    is_cause_unknown = how == _CRASHED or (
-        how in (_STOPPED_BY_SYSTEMD, _STOPPED_EXTERNALLY) and not command
-    )  # why it crashed, or who stopped it
+    was_stopped = how in (_STOPPED_BY_SYSTEMD, _STOPPED_EXTERNALLY)
+    is_cause_unknown = how == _CRASHED or (was_stopped and not command)  # why it crashed, or who stopped it
+    if how is None or not service_lines:
+        confidence = LIKELY
+    elif is_cause_unknown:
+        confidence = CAUSE_UNKNOWN
+    else:
+        confidence = CERTAIN
+    log_note: str
+    if lines:
+        log_note = Phrase("At that time the log says: {line}.", line=without_header(lines[0]))
+    elif request or command or leads_of(incident, trouble):
+        log_note = ""
+    else:
+        log_note = Phrase("The service's own log should show why it stopped.")
+    if command:
+        steps = _manual_stop_steps(incident, failures)
+    elif was_stopped:
+        steps = _find_requester_steps(incident, failures)
+    else:
+        steps = _find_cause_steps(incident, failures)
     return Finding(
-        confidence=LIKELY if how is None or not service_lines else CAUSE_UNKNOWN if is_cause_unknown else CERTAIN,
+        confidence=confidence,
         title=Phrase(
             "{resource} failed its monitor{where}: it was no longer running",
             resource=first.resource,
@@ -212,24 +230,14 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         cause=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it."),
-                Phrase("At that time the log says: {line}.", line=without_header(lines[0]))
-                if lines
-                else ""
-                if request or command or leads_of(incident, trouble)
-                else Phrase("The service's own log should show why it stopped."),
+                log_note,
                 *(_ended_by_itself(first) if not lines else ()),
             ]
         ),
         parts=(quotation(incident, trouble, request),) if request else (),
         evidence=(*quotes(incident, [last]), *lines),
         remedy=(
-            *(
-                _manual_stop_steps
-                if command
-                else _find_requester_steps
-                if how in (_STOPPED_BY_SYSTEMD, _STOPPED_EXTERNALLY)
-                else _find_cause_steps
-            )(incident, failures),
+            *(steps)(incident, failures),
             *steps_for_data(incident, first),
             *cleanup_steps(incident, failures),
         ),
