@@ -237,7 +237,7 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         parts=(quotation(incident, trouble, request),) if request else (),
         evidence=(*quotes(incident, [last]), *lines),
         remedy=(
-            *(steps)(incident, failures),
+            *steps,
             *steps_for_data(incident, first),
             *cleanup_steps(incident, failures),
         ),
