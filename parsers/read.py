@@ -223,7 +223,7 @@ def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, events: list
     readings.programs |= log.programs
     file.input.gaps_us = dated_log.gaps(events)
     file.input.first_time_us, file.input.last_time_us = dated_log.span()
-    if log.places.passed and log.first is not None and not file.has_snapshot:
+    if log.places.checkpoints and log.first is not None and not file.has_snapshot:
         readings.counters[file.found.name] = _line_counter(file.found.path, log, dated_log.calendar).lines_before
 
 
@@ -250,7 +250,7 @@ def _is_unrelated_log(file: BundleFile, log: ParsedLog) -> bool:
 
 def _line_counter(path: Path, log: ParsedLog, calendar: LogCalendar) -> LineCounter:
     end = log.section.end if log.section is not None else log.input.bytes
-    return LineCounter(path, (*log.places.passed, (end, log.input.lines)), calendar.instant)
+    return LineCounter(path, (*log.places.checkpoints, (end, log.input.lines)), calendar.instant)
 
 
 def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:

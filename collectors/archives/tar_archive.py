@@ -201,7 +201,9 @@ def _extended_name(kind: bytes, extension: bytes) -> bytes | None:
     if b" size=" in extension or b" GNU.sparse" in extension or extension.count(b" path=") > 1:
         return None
     path = _PAX_PATH.search(extension)
-    return b"" if path is None else path[2] if int(path[1][:6]) == len(path[0]) else None
+    if path is None:
+        return b""
+    return path[2] if int(path[1][:6]) == len(path[0]) else None
 
 
 def _padded_size(size: int) -> int:

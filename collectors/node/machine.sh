@@ -7,10 +7,10 @@
 
 : "${from:=0}" "${to:=0}" "${at:=0}" "${work=}" "${box=}"
 
-most_boots=10     # whose last lines are printed
-most_jobs=3000
-most_denials=1000
-most_sar_days=7
+max_boots=10     # whose last lines are printed
+max_jobs=3000
+max_denials=1000
+max_sar_days=7
 
 # ---- boots
 
@@ -50,7 +50,7 @@ boots_that_ended() {
 boot_ends() {
     # shellcheck disable=SC2046  # IDs
     set -- $(boots_that_ended)
-    [ $# -le $most_boots ] || shift $(($# - most_boots))
+    [ $# -le $max_boots ] || shift $(($# - max_boots))
     for ends_id; do
         echo "\$ journalctl -b $ends_id -n 100"
         journalctl -q --no-pager -b "$ends_id" -n 100 -o short-iso-precise 2>/dev/null ||
@@ -118,7 +118,7 @@ denials() {
     ! hidden "${denials_log:=/var/log/audit/audit.log}" || echo 'only root may read the log of auditd' >&2
     printf '%s\n' "$denials_log" | log_facts | sort -n -k 2 | while read -r _ denials_changed _ denials_path; do
         [ "$denials_changed" -lt "$from" ] || read_file "$denials_path" tail -c 16777216 </dev/null
-    done | matching 'avc: *denied\|apparmor="DENIED"\|apparmor="ALLOWED"' | denials_in_window | tail -n $most_denials
+    done | matching 'avc: *denied\|apparmor="DENIED"\|apparmor="ALLOWED"' | denials_in_window | tail -n $max_denials
 }
 
 # Keeps only the denials in the window; other audit records contain command lines and keystrokes.
@@ -138,7 +138,7 @@ denials_in_window() {
 # The first sample is not printed, so sar begins a quarter of an hour earlier.
 sar_reports() {
     sar_time=$((from - 900))
-    [ $sar_time -ge $((to - most_sar_days * 86400)) ] || sar_time=$((to - most_sar_days * 86400))
+    [ $sar_time -ge $((to - max_sar_days * 86400)) ] || sar_time=$((to - max_sar_days * 86400))
     sar_last=$(date -d "@$to" '+%Y%m%d %H:%M:%S')
     while [ $sar_time -le "$to" ]; do
         # shellcheck disable=SC2046  # day and time
@@ -176,14 +176,14 @@ jobs_that_ran() {
         set +f
     fi
     if [ -r /var/log/cron ] || [ -r /var/log/cron.log ]; then
-        recent_lines ' CMD (\|run-parts.* starting \|Job .* started' $most_jobs "$(one_per_line /var/log/cron /var/log/cron.log)" |
+        recent_lines ' CMD (\|run-parts.* starting \|Job .* started' $max_jobs "$(one_per_line /var/log/cron /var/log/cron.log)" |
             without_arguments
     else
         set -- SYSLOG_IDENTIFIER=CRON SYSLOG_IDENTIFIER=CROND SYSLOG_IDENTIFIER=anacron ${1:++} "$@"
     fi
     [ $# = 0 ] || ! have journalctl ||
         journalctl -q --no-pager -r -o short-iso --since "@$from" --until "@$((to + 1))" "$@" 2>/dev/null |
-        head -n $most_jobs | tac | without_arguments
+        head -n $max_jobs | tac | without_arguments
 }
 
 # Keeps the lines that report a job run.  In a cron command, "..." replaces all but programs and paths.

@@ -12,7 +12,7 @@
 
 : "${work=}" "${agent_file=}" "${own_id=}"
 
-most_needs=600  # rows of one resource
+max_needs=600  # rows of one resource
 
 needs() {
     echo '# ha-report: needs'
@@ -45,7 +45,7 @@ add_need_rows() {
 # Prints the rows that may leave the node, each once, as "KIND<tab>RESOURCE<tab>WORD...".
 as_need_lines() {
     have awk || { tr ' ' '\t'; return; }
-    awk -v most=$most_needs '/^[a-z][a-z-]* [^ ]+ [^ ]/ && !seen[$0]++ {
+    awk -v most=$max_needs '/^[a-z][a-z-]* [^ ]+ [^ ]/ && !seen[$0]++ {
         if ($2 != "-" && $1 !~ /^(digest|syntax|distribution|process)$/ && ++count[$2] > most) { if (count[$2] == most + 1) print "cut\t" $2 "\t" most; next }
         sub(/ /, "\t"); sub(/ /, "\t"); print
     }'

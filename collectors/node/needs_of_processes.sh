@@ -63,7 +63,7 @@ NR == FNR { owner[$1] = $2; next }
     if (part[4] == "exe") use("program", $NF)
     else if (part[4] == "cwd") use("cwd", $NF)
     else {
-        if (++open[pid] > most_open[id]) most_open[id] = open[pid]
+        if (++open[pid] > max_open[id]) max_open[id] = open[pid]
         if ($NF ~ /^socket:/) socket[substr($NF, 9, length($NF) - 9)] = id
         else if ($NF ~ /^\//) use(/^l.w/ ? "writes" : "reads", $NF)
     }
@@ -76,7 +76,7 @@ part[5] == "Groups" { for (i = 2; i <= NF; i++) print "gid", id, $i }
 part[5] == "RssAnon" && $2 > memory[id] { memory[id] = $2 }
 part[4] == "stat" { sub(/.*\) /, ""); threads[id] += $18; if (!(id in ticks) || $20 < ticks[id]) ticks[id] = $20 }
 END {
-    for (id in ticks) printf "started %s %d\nmemory %s %d\ndescriptors %s %d\n", id, booted + ticks[id] / 100, id, memory[id], id, most_open[id]
+    for (id in ticks) printf "started %s %d\nmemory %s %d\ndescriptors %s %d\n", id, booted + ticks[id] / 100, id, memory[id], id, max_open[id]
     for (id in threads) print "threads", id, threads[id]
     for (inode in peers) if (!(local[inode] in listens) && !seen[socket[inode], peers[inode]]++ && ++count[socket[inode]] <= 20)
         print "peer", socket[inode], peers[inode]

@@ -10,8 +10,8 @@
 : "${checksum_key=}" "${work=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${account=}" "${agent_file=}"
 : "${item_timeout:=10}"
 
-most_paths=400
-most_seconds=8
+max_paths=400
+max_seconds=8
 largest_checked=262144  # bytes of a file that gets a checksum
 smallest_measured=128   # the size of a smaller file could be the length of a password
 
@@ -202,9 +202,9 @@ statuses() {
 out_of_time() {
     stamp
     status_tenths=$(((${stamp%.*} - status_began) * 10))
-    [ $status_tenths -ge $((most_seconds * item_timeout * pace)) ] || return 1
+    [ $status_tenths -ge $((max_seconds * item_timeout * pace)) ] || return 1
     measure_pace
-    [ $status_tenths -ge $((most_seconds * item_timeout * pace)) ] || return 1
+    [ $status_tenths -ge $((max_seconds * item_timeout * pace)) ] || return 1
     note_timeout 'not all paths were looked at'
 }
 
@@ -219,7 +219,7 @@ with_parents() {
         case $status_seen in *"
 $parent
 "*) break ;; esac
-        if [ $((status_count += 1)) -gt $most_paths ] || out_of_time; then
+        if [ $((status_count += 1)) -gt $max_paths ] || out_of_time; then
             echo '# there are more paths than are looked at'
             return 1
         fi

@@ -12,6 +12,7 @@ from collectors.node.collected_items import Folder
 from collectors.node.item import Item
 from collectors.node.machine_items import UNIT_SETTINGS
 from ha_report.files import sudo_arguments
+from ha_report.files.service_log_paths import SERVICE_LOG_PATHS
 
 HERE = Path(__file__).parent
 SCRIPTS = (
@@ -138,7 +139,8 @@ def assemble_program(
 ) -> str:
     """Return the program that runs the lines of `flow`, in which `phase NAME` takes the items of that phase."""
     files = shlex.quote(" ".join(row.file for rows in phases.values() for row in rows))
-    parts = ["#!/bin/sh", _settings(window, key), f"item_files={files}", *map(_script_text, SCRIPTS)]
+    parts = ["#!/bin/sh", _settings(window, key), f"item_files={files}", usual_logs_function()]
+    parts += map(_script_text, SCRIPTS)
     parts += [_script_text("fence_trial.sh")] if "trial" in phases else []
     number = 0
     for name, rows in phases.items():
@@ -154,6 +156,12 @@ def assemble_program(
             parts.append("\n".join([f"items_{name}() {{", *listed, "}"]))
     parts.append("\n".join(["phases() {", *(f"    {line}" for line in flow or [":"]), "}", "main"]))
     return "\n\n".join(parts) + "\n"
+
+
+def usual_logs_function() -> str:
+    """Return the shell function `usual_logs`, which prints the log globs for the service type $1."""
+    cases = [f"    {' | '.join(row.services)}) echo {shlex.quote(' '.join(row.globs))} ;;" for row in SERVICE_LOG_PATHS]
+    return "\n".join(["usual_logs() {", "    case $1 in", *cases, "    esac", "}"])
 
 
 def _settings(window: CollectionScope, key: str) -> str:

@@ -9,7 +9,7 @@
 
 : "${service_config:=failed}" "${work=}" "${agent_file=}" "${account=}" "${link=}" "${automatic_folders=}"
 
-most_configurations=100  # files
+max_configurations=100  # files
 deepest_include=5
 longest_setting=4096  # characters of a line; a shell takes quadratic time to cut one
 largest_configuration=65536  # bytes, without its comments
@@ -110,8 +110,8 @@ configuration_file() {
     case $config_seen in *"<$1>"*) return ;; esac
     [ -f "$1" ] || return 0
     config_seen="$config_seen<$1>"
-    if [ $((config_count += 1)) -gt $most_configurations ]; then
-        [ "$config_count" != $((most_configurations + 1)) ] || echo '==> (there are more files than are gathered)'
+    if [ $((config_count += 1)) -gt $max_configurations ]; then
+        [ "$config_count" != $((max_configurations + 1)) ] || echo '==> (there are more files than are gathered)'
         return
     fi
     config_text=$(read_configuration "$@" </dev/null) || { printf '%s\n\n' "${config_text:-==> $3 (not gathered: it may not be read)}"; return; }
@@ -153,7 +153,7 @@ configurations_at() {
     set -- "$@" $1
     IFS=$at_separators
     [ -e "$4" ] || return 1
-    while [ $# -gt 3 ] && [ "$config_count" -le $most_configurations ]; do
+    while [ $# -gt 3 ] && [ "$config_count" -le $max_configurations ]; do
         if [ -d "$4" ]; then configurations_in "$4" "$2" "$1" "$3"; else configuration_file "$4" "$2" "$1" "$3"; fi
         at_pattern=$1 at_account=$2 at_depth=$3
         shift 4

@@ -6,7 +6,7 @@
 
 : "${work=}" "${value=}" "${agent_file=}" "${link=}" "${automatic_folders=}"
 
-most_data_folders=10
+max_data_folders=10
 
 # Prints the names of the resources that have a failure in the CIB, or had one in the window and were cleaned up since.
 failed_resources() {
@@ -148,7 +148,7 @@ data_folders() {
     note_mounts
     printf '%s\n' "$services" | data_paths | sort -u | local_first | {
         folders_count=0
-        while IFS= read -r folders_path && [ $folders_count -lt $most_data_folders ]; do
+        while IFS= read -r folders_path && [ $folders_count -lt $max_data_folders ]; do
             case ${folders_path%/}/ in
             [!/]* | / | /var/ | /var/lib/ | /home/ | /root/ | /tmp/ | /run/ | /var/run/ | /usr/ | /etc/ | /proc/* | /sys/* | /dev/*) continue ;;
             esac

@@ -2,10 +2,12 @@
 # Prints the last log lines of the cluster's services, and the results of their configuration tests.  Part of the node
 # program; see node.sh.  It uses logs.sh and rights.sh.
 #
+# program.py generates the function usual_logs from ha_report/files/service_log_paths.py.
+#
 # Only read-only configuration tests are run: haproxy -c, named-checkconf, dhcpd -t, httpd -t.  nginx -t creates logs
 # and a PID file, postfix check creates directories, and squid -k parse opens its log.
 #
-# Sources: the parameters of heartbeat/* in resource-agents, and where Debian, Red Hat and SUSE have the logs;
+# Sources: the parameters of heartbeat/* in resource-agents;
 # management.txt of HAProxy, named-checkconf(8), dhcpd(8), httpd(8); src/core/ngx_cycle.c of nginx.
 # resource-agents has no agent for HAProxy; those of others name its file `conffile` or `config`.
 
@@ -16,26 +18,6 @@
 managed_services() {
     [ ! -s "$work/cib.xml" ] || set -- "$work/cib.xml"
     lines_with '<primitive \|<nvpair .*value="/' "$@"
-}
-
-# Prints where a service of the type $1 writes its log.
-usual_logs() {
-    case $1 in
-    nginx) echo '/var/log/nginx/error.log' ;;
-    apache | apache2 | httpd) echo '/var/log/apache2/error.log /var/log/httpd/error_log /var/log/apache2/error_log' ;;
-    pgsql | pgsqlms | postgresql*) echo '/var/log/postgresql/*.log /var/lib/pgsql/data/log/*.log /var/lib/pgsql/data/pg_log/*.log' ;;
-    mysql* | mariadb | galera) echo '/var/log/mysqld.log /var/log/mysql/*.log /var/log/mysql/*.err /var/log/mariadb/*.log' ;;
-    redis*) echo '/var/log/redis/*.log' ;;
-    [Ss]quid) echo '/var/log/squid/cache.log' ;;
-    tomcat*) echo '/var/log/tomcat*/catalina.out /var/lib/tomcat*/logs/catalina.out' ;;
-    haproxy) echo '/var/log/haproxy.log' ;;
-    rabbitmq*) echo '/var/log/rabbitmq/*.log' ;;
-    named | bind9) echo '/var/log/named/*.log /var/named/data/named.run' ;;
-    VirtualDomain) echo '/var/log/libvirt/qemu/*.log' ;;
-    CTDB) echo '/var/log/ctdb/log.ctdb /var/log/log.ctdb' ;;
-    SAPInstance) echo '/usr/sap/*/*/work/sapstart.log /usr/sap/*/*/work/sapstartsrv.log' ;;
-    SAPHana*) echo '/usr/sap/*/HDB*/*/trace/nameserver_alert_*.trc /usr/sap/*/HDB*/*/trace/daemon_*.trc' ;;
-    esac
 }
 
 # Tests the configuration of a service of the type $1 without changing anything.  $2 is the file that its resource

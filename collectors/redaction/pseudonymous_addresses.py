@@ -84,7 +84,7 @@ class Addresses:
         return written if written.startswith((b"255.", b"0.")) else self._ipv4(address)
 
     def _ipv4(self, address: ipaddress.IPv4Address) -> bytes:
-        kept = 16 if str(address).startswith("192.168.") else 12 if address in PRIVATE_172 else 8
+        kept = _kept_bits(address)
         bounds = sorted({position for position in self.boundaries if position > kept} | {kept, 32})
         bits = self._permute_segments(int(address), 32, bounds, kept)
         return str(ipaddress.IPv4Address(bits)).encode()
@@ -155,3 +155,10 @@ def _shuffled(seed: bytes, width: int) -> list[int] | None:
     order = list(range((1 << width) - 2))
     random.Random(seed).shuffle(order)  # noqa: S311 - the seed is the secret, and only a permutation is wanted
     return order
+
+
+def _kept_bits(address: ipaddress.IPv4Address) -> int:
+    """Return how many leading bits are unchanged, so that a private address stays private."""
+    if str(address).startswith("192.168."):
+        return 16
+    return 12 if address in PRIVATE_172 else 8

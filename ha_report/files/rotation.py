@@ -18,5 +18,10 @@ def file_order(path: str) -> str:
     """Return a key that sorts files by name, and the rotated files of one log oldest first."""
     folder, slash, name = path.rpartition("/")
     log, count = unrotated(name), _COUNT.search(name)
-    age = "2" if log == name else f"1{999 - int(count[1]):03}" if count else "0"
+    if log == name:  # the current file
+        age = "2"
+    elif count:
+        age = f"1{999 - int(count[1]):03}"
+    else:  # dated files sort by name
+        age = "0"
     return f"{folder}{slash}{log}\0{age}{name}"

@@ -42,7 +42,7 @@ def _alternatives(regex: str) -> list[str]:
     return found
 
 
-def needed(regex: str) -> tuple[str, ...]:
+def required_literals(regex: str) -> tuple[str, ...]:
     """Return literals of which every match of `regex` contains at least one; "" means that none is required.
 
     Searching for them takes a hundredth of the time needed to compile `regex`.

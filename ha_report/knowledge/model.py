@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
-from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile, needed
+from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile, required_literals
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates
 
@@ -66,7 +66,7 @@ class Pattern:
     @cached_property
     def required_literals(self) -> tuple[str, ...]:
         """Literals of which every match contains at least one: they rule out most rows that share an anchor."""
-        return needed(self.regex)
+        return required_literals(self.regex)
 
     def match(self, text: str) -> dict[str, str] | None:
         """Return the named groups of `text` that are not empty; None if this is another message."""

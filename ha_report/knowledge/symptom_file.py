@@ -6,7 +6,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ha_report.files.safe_regex import always_contains, anchor_leading_runs, lazy_compile, needed
+from ha_report.files.safe_regex import always_contains, anchor_leading_runs, lazy_compile, required_literals
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import INDEXED, Symptom, symptom_from
 from ha_report.knowledge.schema import Place, schema_violations, suggestion
@@ -157,7 +157,7 @@ def _without_code_fence(lines: list[str]) -> list[str]:
 
 
 def _anchors(row: Table) -> list[str]:
-    return row.get("anchors") or ([*needed(row["regex"])] if "regex" in row else [])
+    return row.get("anchors") or ([*required_literals(row["regex"])] if "regex" in row else [])
 
 
 def _key_mistakes(row: Table) -> Iterator[tuple[Place, str]]:

@@ -54,10 +54,10 @@ class Settings:
         self.sources: dict[str, Source] = {}
         self.by_rule: dict[str, tuple[str, ...]] = {}
 
-    def add(self, name: str, value: str, source: Source, *, ruled: bool = False) -> None:
-        """Add a value; `ruled` means that it depends on a rule."""
+    def add(self, name: str, value: str, source: Source, *, has_rule: bool = False) -> None:
+        """Add a value; `has_rule` means that it depends on a rule."""
         self.sources.setdefault(name, source)
-        if ruled:
+        if has_rule:
             self.by_rule[name] = (*self.by_rule.get(name, ()), value)
         elif name not in self.values:
             self.values[name] = value

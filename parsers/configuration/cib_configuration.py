@@ -57,12 +57,12 @@ def _settings(parent: XmlElement, tag: str, document: CibDocument) -> Settings:
 
 
 def _add_set(element: XmlElement, settings: Settings, document: CibDocument) -> None:
-    ruled = element.find("rule") is not None
+    has_rule = element.find("rule") is not None
     for entry in element.iter("nvpair"):
         pair = document.resolve(entry)
         name, value = entry.get("name") or pair.get("name"), pair.get("value")
         if name and value is not None:
-            settings.add(name, value, document.source(pair), ruled=ruled)
+            settings.add(name, value, document.source(pair), has_rule=has_rule)
 
 
 def _read_resource(element: XmlElement, document: CibDocument) -> None:

@@ -186,20 +186,20 @@ def _add_listed(parts: Sequence[CrmSection], draft: ResourceDraft, document: _Cr
         draft.operations.append(operation(part.words[0].text, settings.values, document.source(part.line)))
 
 
-def _add_pairs(settings: Settings, words: Sequence[Word], document: _CrmDocument, *, ruled: bool = False) -> None:
+def _add_pairs(settings: Settings, words: Sequence[Word], document: _CrmDocument, *, has_rule: bool = False) -> None:
     """Add the settings in the words, and those to which they refer."""
     position = 0
     while position < len(words):
         word = words[position]
         position += 1
         if word.text.lower() == "rule":
-            position, ruled = rule_end(words, position), True
+            position, has_rule = rule_end(words, position), True
         elif word.text.startswith("@"):
-            _add_pair(settings, document.pairs.get(without_role(word.text[1:])), document, ruled=ruled)
+            _add_pair(settings, document.pairs.get(without_role(word.text[1:])), document, has_rule=has_rule)
         elif word.pair and word.pair[0] == "$id-ref":
             _add_referred_set(settings, document.sets.get(word.pair[1], []), document)
         elif word.pair and word.pair[0] not in ("$id", "description"):
-            _add_pair(settings, word, document, ruled=ruled)
+            _add_pair(settings, word, document, has_rule=has_rule)
 
 
 def _add_referred_set(settings: Settings, words: Sequence[Word], document: _CrmDocument) -> None:
@@ -207,13 +207,13 @@ def _add_referred_set(settings: Settings, words: Sequence[Word], document: _CrmD
     _add_pairs(settings, [word for word in words if not word.text.startswith(("@", "$id-ref"))], document)
 
 
-def _add_pair(settings: Settings, word: Word | None, document: _CrmDocument, *, ruled: bool) -> None:
+def _add_pair(settings: Settings, word: Word | None, document: _CrmDocument, *, has_rule: bool) -> None:
     pair = word.pair if word is not None else None
     if word is None or pair is None:
         return
     before, colon, after = pair[0].partition(":")
     name = after if colon and before.startswith("$") else pair[0]
-    settings.add(name, pair[1], document.source(word.line), ruled=ruled)
+    settings.add(name, pair[1], document.source(word.line), has_rule=has_rule)
 
 
 def _read_properties(words: Sequence[Word], document: _CrmDocument) -> None:

@@ -222,7 +222,7 @@ def _read_setting(line: PcsLine, reader: _PcsReader) -> bool:
         reader.open_set = OpenSet(reader.open_set.settings, line.indent)
         return True
     if line.text.startswith(("Rule", "Expression:", "Duration:", "Date Spec:")):
-        reader.open_set.ruled = True
+        reader.open_set.has_rule = True
         return True
     found = pair(line.text) or _older_pair(line.text)
     if found is not None and not line.text.endswith(" (default)"):

@@ -37,12 +37,12 @@ class OpenSet:
     settings: Settings
     indent: int  # of its heading
     pairs: list[tuple[str, str, Source]] = field(default_factory=list)
-    ruled: bool = False
+    has_rule: bool = False
 
     def close(self) -> None:
         """Add the pairs to the settings."""
         for name, value, source in self.pairs:
-            self.settings.add(name, value, source, ruled=self.ruled)
+            self.settings.add(name, value, source, has_rule=self.has_rule)
         self.pairs.clear()
 
 

@@ -25,12 +25,12 @@ class LineCounter(NamedTuple):
     """Counts the lines of a plain log, as long as the file exists."""
 
     path: Path
-    passed: Sequence[tuple[int, int]]  # checkpoints (byte offset, line count); the last is where reading ended
+    checkpoints: Sequence[tuple[int, int]]  # checkpoints (byte offset, line count); the last is where reading ended
     instant: Callable[[LineTime], int]  # returns microseconds since 1970 for the time of a line
 
     def lines_before(self, times_us: Sequence[int]) -> list[int]:
         """Return the number of lines before each of the sorted times; an empty list if the log is gone."""
-        begin, end = self.passed[0][0], self.passed[-1][0]
+        begin, end = self.checkpoints[0][0], self.checkpoints[-1][0]
         try:
             with self.path.open("rb") as file:
                 if end - begin > SMALL_LOG_BYTES:
@@ -39,14 +39,14 @@ class LineCounter(NamedTuple):
                 line_times = list(accumulate(self._times(file), max))
         except OSError:
             return []
-        first = self.passed[0][1]
+        first = self.checkpoints[0][1]
         return [first + lines for lines in counts_before(times_us, line_times)]
 
     def _times(self, file: BinaryIO) -> Iterator[int]:
         """Yield the time of each line, to the second; a line without a time has that of the line before it."""
         reader, clock = LineReader(), FileClock()
         time_us, same_second = 0, b""
-        for raw in islice(file, self.passed[-1][1] - self.passed[0][1]):
+        for raw in islice(file, self.checkpoints[-1][1] - self.checkpoints[0][1]):
             if same_second and raw.startswith(same_second):
                 yield time_us
                 continue
@@ -58,7 +58,7 @@ class LineCounter(NamedTuple):
 
     def _offsets(self, prober: Prober, times_us: Sequence[int]) -> list[float]:
         """Return the approximate byte offset of the first line at or after each time."""
-        begin, end = self.passed[0][0], self.passed[-1][0]
+        begin, end = self.checkpoints[0][0], self.checkpoints[-1][0]
         search = OffsetSearch(
             prober, list(prober.probes_every((end - begin) // _PROBES, begin, end)), end, self.instant
         )
@@ -67,9 +67,9 @@ class LineCounter(NamedTuple):
         first, last = ((search.around(edge, 1) or (begin, begin))[1] for edge in (times_us[0], times_us[-1]))
         for time_us in times_us[:: max(len(times_us) // _SEARCHED, 1)]:
             search.around(time_us, max((last - first) // _PRECISION, 1))
-        return interpolate(times_us, search.times, search.places, (begin, end))
+        return interpolate(times_us, search.times, search.offsets, (begin, end))
 
     def _lines_at(self, offsets: Sequence[float]) -> list[int]:
         """Estimate the number of lines before each byte offset, by interpolating between checkpoints."""
-        begins, lines = [begin for begin, _ in self.passed], [before for _, before in self.passed]
+        begins, lines = [begin for begin, _ in self.checkpoints], [before for _, before in self.checkpoints]
         return [round(line) for line in interpolate(offsets, begins, lines)]

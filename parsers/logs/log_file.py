@@ -56,12 +56,12 @@ def read_log(path: Path, log: ParsedLog, part: slice | None = None) -> None:
             probed = part is not None or size >= PROBED_SIZE
             read_blocks(blocks_of(file.readinto, size), log, probed=probed, first=first)
             if log.input.bytes != size:
-                log.places.passed = []
+                log.places.checkpoints = []
             return
         large = path.stat().st_size >= _LARGE
         with blocks_ahead(file.fill) if large else nullcontext(file.fill) as readinto:
             read_blocks(blocks_of(readinto), log, keep_context=True)
-    log.places.passed = []
+    log.places.checkpoints = []
 
 
 def read_blocks(
@@ -144,7 +144,7 @@ class _CandidateReader:
                         self.take(candidate)
         finally:
             entry.lines += scan.lines
-            self.log.places.passed = scan.passed
+            self.log.places.checkpoints = scan.checkpoints
 
     def _counted(self, blocks: Iterable[Buffer]) -> Iterator[Buffer]:
         for block in blocks:
@@ -242,7 +242,7 @@ class _CandidateReader:
             # The time of a scheduler's record is that of its line, unless the line gives the time of the failure.
             failed_at = ctime_stamp(groups["failed_at"]) if "failed_at" in groups else None
             when = FileClock().read(failed_at) if failed_at is not None else moment
-            log.records.append((index, log.placed(record, index, when and when.time_us), failed_at is not None))
+            log.records.append((index, log.located_record(record, index, when and when.time_us), failed_at is not None))
         return record is not None
 
 
@@ -254,7 +254,8 @@ def operation_key(groups: dict[str, str]) -> tuple[str, str, str]:
 def set_majority_format(log: ParsedLog) -> None:
     """Set a file's format to the most common format of its lines."""
     known = [name for name, _ in log.formats.most_common() if name not in ("unknown", "dated")]
-    log.input.format = known[0] if known else ("dated" if "dated" in log.formats else None)
+    fallback = "dated" if "dated" in log.formats else None
+    log.input.format = known[0] if known else fallback
 
 
 def _split_at_host(event: EventFields, host: str) -> EventFields:

@@ -43,7 +43,9 @@ def operation_of(groups: dict[str, str]) -> tuple[str | None, int | None]:
     name = groups.get("operation")
     if name in ("probe", "status"):
         return "monitor", 0
-    return name, int(groups["interval_ms"]) if "interval_ms" in groups else 0 if name in _NOT_RECURRING else None
+    if "interval_ms" in groups:
+        return name, int(groups["interval_ms"])
+    return name, 0 if name in _NOT_RECURRING else None
 
 
 def record_of(kind: str, groups: dict[str, str], expected_rc: int | None) -> OperationRecord | None:

@@ -125,7 +125,7 @@ def _read(task: _Task) -> ParsedLog:
     try:
         read_log(task.log.path, log, task.part)
         whole = task.whole if task.part else slice(0, log.input.bytes)
-        if whole and whole.stop - whole.start >= PROBED_SIZE and log.places.passed:  # it is plain
+        if whole and whole.stop - whole.start >= PROBED_SIZE and log.places.checkpoints:  # it is plain
             probe_log(task.log.path, log, whole.start, whole.stop)
     except DECOMPRESSION_ERRORS as problem:
         log.input.skipped = f"not read to its end: {problem}"
@@ -169,8 +169,8 @@ def join(whole: ParsedLog, part: ParsedLog) -> None:
     for name in ("hosts", "programs", "formats", "usual_gaps", "left_out"):
         getattr(whole, name).update(getattr(part, name))
     whole.first, whole.last = whole.first or part.first, part.last or whole.last
-    if whole.places.passed:
-        whole.places.passed += [(begin + size, before + lines) for begin, before in part.places.passed[1:]]
+    if whole.places.checkpoints:
+        whole.places.checkpoints += [(begin + size, before + lines) for begin, before in part.places.checkpoints[1:]]
     _join_inputs(whole.input, part.input)
 
 
@@ -178,7 +178,7 @@ def _place_section(whole: ParsedLog, path: Path, section: LogSection, jobs: int)
     """Shift the content of a section to its lines in the file; the lines after the section are not counted."""
     before = count_lines_before(path, section.begin, jobs)
     _shift(whole, 0, before, section.begin)
-    whole.places.passed = [(begin + section.begin, lines + before) for begin, lines in whole.places.passed]
+    whole.places.checkpoints = [(begin + section.begin, lines + before) for begin, lines in whole.places.checkpoints]
     whole.first, whole.last, whole.section = section.first, section.last, section
     whole.input.lines += before
     whole.input.bytes = path.stat().st_size
@@ -228,5 +228,5 @@ def _check_results(part: ParsedLog, expected: dict[tuple[str, str, str], int]) -
             continue
         records.pop(index, None)
         if record := message.record(expected[operation_key(message.groups)]):
-            records[index] = index, part.placed(record, index, part.times[index]), False
+            records[index] = index, part.located_record(record, index, part.times[index]), False
     part.records = [records[index] for index in sorted(records)]

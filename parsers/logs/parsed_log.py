@@ -86,7 +86,7 @@ class ParsedLog:
         if self.unrequested is not None:
             self.unrequested = [new_index[index] for index in self.unrequested if index in new_index]
 
-    def placed(self, record: OperationRecord, index: int, time_us: int | None) -> OperationRecord:
+    def located_record(self, record: OperationRecord, index: int, time_us: int | None) -> OperationRecord:
         """Return `record` with `time_us`, and with the node, resource and source line of the event at `index`."""
         event, source = self.event_fields[index], Source(self.input.path, self.lines[index])
         resource = event.resource or record.resource
@@ -105,7 +105,7 @@ class ParsedLog:
     def all_places(self) -> LineOffsets:
         """Return where lines begin, including those of the events."""
         self.places.total = self.input.lines
-        if self.places.passed:
+        if self.places.checkpoints:
             self.places.lines, self.places.begins = array("q", self.lines), self.begins
         return self.places
 

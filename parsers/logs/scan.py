@@ -24,14 +24,14 @@ class Scanner:
     def __init__(self, anchors: list[bytes], find: Finder | None = None) -> None:
         self._find = find or finder(anchors)
         self.lines = 0  # in the blocks that were scanned
-        self.passed: list[tuple[int, int]] = []  # checkpoints: byte offset, and the lines before it
+        self.checkpoints: list[tuple[int, int]] = []  # checkpoints: byte offset, and the lines before it
 
     def candidates(self, blocks: Iterable[Buffer], first: int = 0) -> Iterator[list[CandidateLine]]:
         """Yield the candidate lines of each block, in order; each block ends with a whole line.
 
         `first` is the byte of the file at which the blocks begin.
         """
-        self.lines, self.passed, size = 0, [(0, 0)], 0
+        self.lines, self.checkpoints, size = 0, [(0, 0)], 0
         for block in blocks:
             candidates = lines_with(block, self._find(block), self.lines + 1, size)
             self._count_lines(block, candidates, size, first)
@@ -53,8 +53,8 @@ class Scanner:
                 counted, lines = candidates[before - 1].begin - size, candidates[before - 1].number - 1
             lines += newlines(block, counted, end)
             counted = end
-            self.passed.append((size + end, lines))
-        self.passed.pop()  # the end of the block
+            self.checkpoints.append((size + end, lines))
+        self.checkpoints.pop()  # the end of the block
         self.lines = lines
 
 

@@ -24,7 +24,7 @@ _MAX_PROBES = 1 << 15  # per file; a log of many years has many long gaps
 class Probe(NamedTuple):
     """The time of a line."""
 
-    place: int  # byte at which the line begins
+    offset: int  # byte at which the line begins
     moment: LineTime  # in the year that fits those of the earlier probes
 
 
@@ -72,17 +72,17 @@ class Prober:
         """Yield probes between two offsets, `step` bytes apart."""
         for offset in range(begin, end, step):
             found = self.probe_after(offset)
-            if found is not None and found.place < end:
+            if found is not None and found.offset < end:
                 yield found
 
     def probes_between(self, low: Probe, high: Probe) -> Iterator[Probe]:
         """Bisect between two probes to locate long gaps in the log; yield the new probes in file order."""
         silence_us = abs(high.moment.time_us - low.moment.time_us)
-        if silence_us < LONG_SILENCE or high.place - low.place < _NEAR or self._probes_left <= 0:
+        if silence_us < LONG_SILENCE or high.offset - low.offset < _NEAR or self._probes_left <= 0:
             return
         self._probes_left -= 1
-        middle = self.probe_after((low.place + high.place) // 2)
-        if middle is None or not low.place < middle.place < high.place:
+        middle = self.probe_after((low.offset + high.offset) // 2)
+        if middle is None or not low.offset < middle.offset < high.offset:
             return  # from the middle on there is one long line, or no time
         yield from self.probes_between(low, middle)
         yield middle
@@ -94,7 +94,7 @@ class OffsetSearch:
 
     def __init__(self, prober: Prober, probes: Sequence[Probe], end: int, instant: Callable[[LineTime], int]) -> None:
         self._prober, self._end, self._instant = prober, end, instant
-        self.places = [probe.place for probe in probes]
+        self.offsets = [probe.offset for probe in probes]
         self.times = list(accumulate((instant(probe.moment) for probe in probes), max))
 
     def around(self, time_us: int, precision: int) -> tuple[int, int] | None:
@@ -106,26 +106,26 @@ class OffsetSearch:
         after = bisect_left(self.times, time_us)
         if after == 0:
             return None
-        older, found = self.places[after - 1], self.places[after] if after < len(self.places) else self._end
+        older, found = self.offsets[after - 1], self.offsets[after] if after < len(self.offsets) else self._end
         low, high = older - 1, found - 1
         while high - low > precision:
             middle = (low + high) // 2
             probe = self._prober.probe_after(middle)
-            if probe is None or probe.place >= found:
+            if probe is None or probe.offset >= found:
                 high = middle
-            elif self._add_probe(probe.place, self._instant(probe.moment)) < time_us:
-                older, low = probe.place, max(probe.place - 1, middle)
+            elif self._add_probe(probe.offset, self._instant(probe.moment)) < time_us:
+                older, low = probe.offset, max(probe.offset - 1, middle)
             else:
-                high, found = middle, probe.place
+                high, found = middle, probe.offset
         return older, found
 
     def _add_probe(self, offset: int, time_us: int) -> int:
         """Record and return a line's time, clamped to its neighbours' times, since lines may be slightly out of order."""
-        after = bisect_left(self.places, offset)
-        if after < len(self.places) and self.places[after] == offset:
+        after = bisect_left(self.offsets, offset)
+        if after < len(self.offsets) and self.offsets[after] == offset:
             return self.times[after]
         limited = max(time_us, self.times[after - 1]) if after else time_us
         limited = min(limited, self.times[after]) if after < len(self.times) else limited
-        self.places.insert(after, offset)
+        self.offsets.insert(after, offset)
         self.times.insert(after, limited)
         return limited

@@ -63,7 +63,7 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
         begin_us, end_us = _widened(window, probes[0].moment)
         begin = 0 if begin_us is None else (search.around(begin_us, _NEAR) or (0, 0))[0]
         end = size if end_us is None else (search.around(end_us + 1, _NEAR) or (0, 0))[1]
-    first_probe = next((probe for probe in reversed(probes) if probe.place <= begin), probes[0])
+    first_probe = next((probe for probe in reversed(probes) if probe.offset <= begin), probes[0])
     before = new_years_before(first_probe.moment)
     return LogSection(
         begin,

@@ -49,8 +49,7 @@ def year_in_first_lines(head: str) -> QuotedYear | None:
     for _, _, moment, message in timed_lines(head.split("\n")):
         if moment.dated:
             continue
-        audit = _AUDIT.search(message)
-        date_us = int(audit[1]) * SECOND if audit else latest_date(message) if message.count(":") > 1 else None
+        date_us = _quoted_date(message)
         if date_us and abs(in_nearest_year(moment.time_us, date_us) - date_us) <= DAY:
             return _year_of(moment.time_us, date_us)
     return None
@@ -83,3 +82,9 @@ def years_of(log: ParsedLog, quoted: QuotedYear | None, collected_us: int) -> in
         return quoted.years
     latest_us = latest_undated(log)
     return 0 if latest_us is None else years_to_add(latest_us, collected_us)
+
+
+def _quoted_date(message: str) -> int | None:
+    if audit := _AUDIT.search(message):
+        return int(audit[1]) * SECOND
+    return latest_date(message) if message.count(":") > 1 else None

@@ -53,7 +53,7 @@ def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
 def _with_volume(row: DrbdConnection, line: str, source: Source) -> DrbdConnection:
     """Add a volume line.  "Diskless" counts only with client:no, since an intentionally diskless client looks the same."""
     for name, value in _FIELD.findall(line):
-        state = None if value in ("Diskless", "yes") else "Diskless" if value == "no" else value
+        state = _disk_state(value)
         if name == "quorum" and value == "no":
             row = row._replace(has_quorum=False)
         elif _replaces(name, row.disk):
@@ -94,3 +94,10 @@ def _statements(lines: Sequence[str], file: str) -> Iterator[tuple[list[str], st
                 words = []
             elif not piece.startswith("#"):
                 words.append(piece.strip('"'))
+
+
+def _disk_state(value: str) -> str | None:
+    """Return the disk state that the value of a `disk:` or `client:` field proves, if any."""
+    if value in ("Diskless", "yes"):
+        return None
+    return "Diskless" if value == "no" else value

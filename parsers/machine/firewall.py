@@ -74,7 +74,12 @@ def _saved_rule(chain: str, columns: Sequence[str]) -> str:
 def _verdicts(rules: Sequence[str], file: str) -> Iterator[SystemSetting]:
     for number, text in enumerate(rules, start=1):
         if verdict := _VERDICT.search(text):
-            kind = "accept" if verdict[0].lower() == "accept" else "policy" if _POLICY.search(text) else "block"
+            if verdict[0].lower() == "accept":
+                kind = "accept"
+            elif _POLICY.search(text):
+                kind = "policy"
+            else:
+                kind = "block"
             yield SystemSetting(text, kind, Source(file, number))
 
 

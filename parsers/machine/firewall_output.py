@@ -36,7 +36,11 @@ def outgoing_blocks(rules: Sequence[str], lines: Sequence[str], file: str) -> It
             ports = tuple(
                 range(int(first), int(last or first) + 1) for first, last in _PORT_RANGE.findall(match["ports"] or "")
             )
-            protocol = "icmp" if match["icmp"] else "tcp" if match["ports"] else None
+            protocol = None
+            if match["icmp"]:
+                protocol = "icmp"
+            elif match["ports"]:
+                protocol = "tcp"
             if protocol or match["destination"]:
                 yield OutgoingBlock(text, protocol, ports or None, match["destination"], Source(file, number))
 

@@ -82,7 +82,9 @@ def read_cfgtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
 def _state(text: str) -> str:
     """Return a link's state as corosync 3.1 names it; 3.0 prints digits."""
     found = _RAW_STATE.match(text)
-    return text if found is None else "connected" if found["connected"] == "1" else "disconnected"
+    if found is None:
+        return text
+    return "connected" if found["connected"] == "1" else "disconnected"
 
 
 def _state_of_peer_link(text: str) -> str:

@@ -35,7 +35,9 @@ def _without_padding(line: StatusLine) -> list[StatusLine]:
     texts = _PADDING.split(line.bare, maxsplit=MAX_PARTS - 1)
     if len(texts) == 1:
         return [line]
-    return [line._replace(bare=text, indent=0 if index else line.indent, joint="") for index, text in enumerate(texts)]
+    return [
+        line._replace(bare=text, indent=0 if index else line.indent, separator="") for index, text in enumerate(texts)
+    ]
 
 
 def _most_complete(parts: Sequence[StatusLine]) -> FailedAction | None:
@@ -59,11 +61,13 @@ def _joined_texts(parts: Sequence[StatusLine]) -> Iterator[str]:
     """Yield the lines joined in every way, the most likely first."""
     orders = [_separators(part, after) for part, after in itertools.pairwise(parts)]
     for separators in itertools.product(*orders):
-        yield parts[0].bare + "".join(joint + part.bare for joint, part in zip(separators, parts[1:], strict=True))
+        yield parts[0].bare + "".join(
+            separator + part.bare for separator, part in zip(separators, parts[1:], strict=True)
+        )
 
 
 def _separators(part: StatusLine, after: StatusLine) -> tuple[str, str]:
-    return ("", " ") if part.joint == "" and not after.indent else (" ", "")
+    return ("", " ") if part.separator == "" and not after.indent else (" ", "")
 
 
 def _completeness(failure: FailedAction | None) -> int:

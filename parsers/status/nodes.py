@@ -59,7 +59,9 @@ class NodeFlags(NamedTuple):
     def state(self) -> str:
         """The state that crm_mon prints as text (lib/pengine/pe_output.c, node_text_status)."""
         if self.unclean:
-            return f"UNCLEAN ({'online' if self.online else 'pending' if self.pending else 'offline'})"
+            if self.online:
+                return "UNCLEAN (online)"
+            return "UNCLEAN (pending)" if self.pending else "UNCLEAN (offline)"
         if self.pending:
             return "pending"
         if self.standby_on_fail and self.online:

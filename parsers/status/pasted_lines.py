@@ -47,7 +47,7 @@ class StatusLine(NamedTuple):
     bullet: bool
     width: int  # of its last part
     begins: bool  # whether it begins like a line of crm_mon
-    joint: str | None = None  # text that a terminal removed when it broke the line: "" or a space; None: not broken
+    separator: str | None = None  # text that a terminal removed when it broke the line: "" or a space; None: not broken
 
     @property
     def blank(self) -> bool:
@@ -65,8 +65,8 @@ def restore_lines(lines: Sequence[str]) -> list[StatusLine]:
     raw = [_line(number, text) for number, text in enumerate(lines, start=1)]
     width = _terminal_width(raw)
     if width:
-        joints = {width: "", width - 1: " "}
-        raw = [line._replace(joint=joints.get(line.width)) for line in raw]
+        separators = {width: "", width - 1: " "}
+        raw = [line._replace(separator=separators.get(line.width)) for line in raw]
     return list(_joined(raw))
 
 
@@ -124,13 +124,15 @@ def _continues(line: StatusLine, following: StatusLine) -> bool:
     """Return whether `following` is the rest of `line`; parsers.status.failed_action_lines joins failed actions."""
     if line.blank or following.blank or following.begins or _ENTRY.match(line.bare) or not line.begins:
         return False
-    return _OPEN.search(line.bare) is not None or (line.joint is not None and following.indent <= 1)
+    return _OPEN.search(line.bare) is not None or (line.separator is not None and following.indent <= 1)
 
 
 def _join(line: StatusLine, following: StatusLine) -> StatusLine:
     """Join a line with its rest, and with the space that may have been lost between them."""
     inside_number = line.bare[-1].isdigit() and following.bare[0].isdigit()
-    joint = line.joint if line.joint is not None else "" if inside_number else " "
-    bare = line.bare + (" " if following.indent else joint) + following.bare
+    separator = line.separator
+    if separator is None:
+        separator = "" if inside_number else " "
+    bare = line.bare + (" " if following.indent else separator) + following.bare
     begins = _begins(bare, bullet=line.bullet)
     return following._replace(number=line.number, indent=line.indent, bare=bare, bullet=line.bullet, begins=begins)

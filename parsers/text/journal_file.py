@@ -55,4 +55,6 @@ def _run(command: list[str], text: Path) -> str | None:
         except subprocess.TimeoutExpired:
             return f"no end after {_TIMEOUT_S} s"
     lines = done.stderr.decode("utf-8", "replace").strip().splitlines()
-    return lines[-1].rstrip(".") if lines else f"exit status {done.returncode}" if done.returncode else None
+    if lines:
+        return lines[-1].rstrip(".")
+    return f"exit status {done.returncode}" if done.returncode else None

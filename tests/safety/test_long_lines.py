@@ -5,7 +5,7 @@ import re
 import pytest
 
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
-from ha_report.files.safe_regex import anchor_leading_runs, needed
+from ha_report.files.safe_regex import anchor_leading_runs, required_literals
 from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.base import patterns, symptoms
 from parsers.logs.message_matching import MAX_MESSAGE_LENGTH
@@ -146,7 +146,7 @@ def test_every_alternative_is_tried_from_the_start_of_its_run(regex, started):
     ],
 )
 def test_what_a_regex_needs_is_the_longest_text_of_each_alternative(regex, texts):
-    assert needed(regex) == texts
+    assert required_literals(regex) == texts
 
 
 AGENT_SAYS = (

@@ -73,7 +73,9 @@ class FileValues:
         opens, scalar = _OPENS.search(line), _BLOCK_SCALAR.search(line)
         if opens and (opens["quotes"] or opens["quote"]) and line.count(opens["quotes"] or opens["quote"]) % 2 == 0:
             opens = None
-        cut = scalar.start("sign") if scalar else opens.start(opens.lastindex or 0) if opens else len(line)
+        cut = opens.start(opens.lastindex or 0) if opens else len(line)
+        if scalar:
+            cut = scalar.start("sign")
         head = line[:cut].rstrip("<~-\"'") if opens and opens["label"] else line[:cut]
         values = LineValues(head, self.known, kind, self._named_secret, self._is_block)
         found = values.read_setting()

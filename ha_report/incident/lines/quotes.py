@@ -50,8 +50,8 @@ class LineOffsets:
     """Where lines of a file begin, so that a quote need not read the file from its beginning."""
 
     # Sorted checkpoints: a byte offset, and the number of lines before it.  Empty for a compressed file.
-    passed: list[tuple[int, int]] = field(default_factory=list)
-    # The line numbers of events, in order, and their byte offsets; only if `passed` is not empty.
+    checkpoints: list[tuple[int, int]] = field(default_factory=list)
+    # The line numbers of events, in order, and their byte offsets; only if `checkpoints` is not empty.
     lines: array[int] = field(default_factory=lambda: array("q"))
     begins: array[int] = field(default_factory=lambda: array("q"))
     # Of a compressed file, the lines of events and some around them: it can be read only from its beginning.
@@ -64,11 +64,11 @@ class LineOffsets:
 
     def before(self, line: int) -> tuple[int, int]:
         """Return the last known line start at or before `line`, as the numbers of bytes and lines before it."""
-        passed, event = (
-            bisect_right(self.passed, line - 1, key=lambda offset: offset[1]),
+        checkpoint, event = (
+            bisect_right(self.checkpoints, line - 1, key=lambda offset: offset[1]),
             bisect_right(self.lines, line),
         )
-        known = self.passed[passed - 1] if passed else (0, 0)
+        known = self.checkpoints[checkpoint - 1] if checkpoint else (0, 0)
         return max(known, (self.begins[event - 1], self.lines[event - 1] - 1)) if event else known
 
     def after(self, line: int) -> tuple[int, int] | None:
@@ -146,7 +146,7 @@ class Quotes:
     def _read_page(self, file: str, page: int) -> list[Evidence]:
         """Return the lines of a page; none if a long compressed file would have to be unpacked for it."""
         first, last, places = page * _PAGE + 1, (page + 1) * _PAGE, self._offsets[file]
-        if first > places.total or (not places.passed and first > _PAGE * _MAX_PAGES):
+        if first > places.total or (not places.checkpoints and first > _PAGE * _MAX_PAGES):
             return []
         return _numbered(file, self._read(file, first, last), first)
 
@@ -172,7 +172,7 @@ class Quotes:
 
     def is_compressed(self, file: str) -> bool:
         """Say whether a file has no known line offsets, so that it must be read from its beginning."""
-        return not self._offsets[file].passed
+        return not self._offsets[file].checkpoints
 
     def read_ahead(self, file: str, wanted: Iterable[tuple[int, int]]) -> None:
         """Prefetch the `wanted` ranges of a compressed file in one pass.
@@ -201,9 +201,9 @@ class Quotes:
             return ()
         try:
             # A file with known offsets is not compressed, so that need not be checked.
-            with path.open("rb") if places.passed else open_decompressed(path) as stream:
-                passed = self._checkpoints.setdefault(file, [(0, 0)])
-                begin, before = max(places.before(first), _last_before(passed, first))
+            with path.open("rb") if places.checkpoints else open_decompressed(path) as stream:
+                checkpoints = self._checkpoints.setdefault(file, [(0, 0)])
+                begin, before = max(places.before(first), _last_before(checkpoints, first))
                 after = places.after(first)
                 if after is not None and after[1] + 1 - first < min(first - 1 - before, _MAX_LINES_BACKWARDS):
                     begin, before = _offset_lines_back(stream, after[0], after[1] + 1 - first), first - 1
@@ -211,7 +211,7 @@ class Quotes:
                 block = _SMALL_BLOCK if before + 1 == first else _BLOCK
                 lines = _LineReader(stream, before + 1, block, begin)
                 found = lines.stretch(first, last)
-                passed.extend(offset for offset in lines.passed if offset > passed[-1])
+                checkpoints.extend(offset for offset in lines.checkpoints if offset > checkpoints[-1])
                 return found
         except DECOMPRESSION_ERRORS:
             return ()
@@ -230,8 +230,8 @@ def _pages(line: int, step: int) -> range:
     return range(line // _PAGE, max(line // _PAGE + step * _MAX_PAGES, -1), step)
 
 
-def _last_before(passed: list[tuple[int, int]], line: int) -> tuple[int, int]:
-    return passed[bisect_right(passed, line - 1, key=lambda offset: offset[1]) - 1]
+def _last_before(checkpoints: list[tuple[int, int]], line: int) -> tuple[int, int]:
+    return checkpoints[bisect_right(checkpoints, line - 1, key=lambda offset: offset[1]) - 1]
 
 
 def _offset_lines_back(stream: BinaryIO, begin: int, lines: int) -> int:
@@ -256,7 +256,7 @@ class _LineReader:
         self._offset = begin  # bytes of the file before what is read next
         self._last_begin = begin  # bytes before the last line that was begun
         self._last_size = 0  # bytes of that line in the block
-        self.passed: list[tuple[int, int]] = []  # where blocks began: bytes and lines of the file before them
+        self.checkpoints: list[tuple[int, int]] = []  # where blocks began: bytes and lines of the file before them
         self._number = number  # of the first line in the block
         self._block, self._newlines = b"", 0  # what was read, without the rest of very long lines
 
@@ -275,7 +275,7 @@ class _LineReader:
         if self._newlines:
             self._number += self._newlines
             self._block, self._newlines = self._block[self._block.rfind(b"\n") + 1 :], 0
-            self.passed.append((self._last_begin, self._number - 1))
+            self.checkpoints.append((self._last_begin, self._number - 1))
 
     def _read(self) -> bool:
         """Append the next block, truncating very long lines; return False at the end of the file."""

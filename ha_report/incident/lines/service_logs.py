@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.files.service_log_paths import SERVICE_LOG_PATHS, log_path_regex
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.incident import Incident, per_incident
@@ -23,40 +24,8 @@ COLLECTED = "service_logs.txt"
 _MAX_LINES = 5000  # read from the end of each file
 _BEFORE_S, _AFTER_S = 60, 10
 _ZONE_STEP_S, _WEST_S = 900, 10 * 3600  # zones are whole quarters of an hour; nearly all are from UTC-10 on
-# Where services write, by the last part of their agent's name or by their unit; Debian, Red Hat and SUSE.
-_POSTGRESQL = r"(?:postgresql|pgsql)/|/pg_log/|postgresql-[^/]*\.log"
-_MYSQL = r"mysqld?\.(?:log|err)|(?:mysql|mariadb)/[^/]*\.(?:log|err)"
-_HTTPD = r"(?:apache2|httpd)/[^/]*error"
-_PATHS = {
-    "nginx": r"nginx/[^/]*error",
-    "apache": _HTTPD,
-    "apache2": _HTTPD,
-    "httpd": _HTTPD,
-    "pgsql": _POSTGRESQL,
-    "pgsqlms": _POSTGRESQL,
-    "postgresql": _POSTGRESQL,
-    "mysql": _MYSQL,
-    "mysqld": _MYSQL,
-    "mariadb": _MYSQL,
-    "galera": _MYSQL,
-    "redis": r"redis/",
-    "redis-server": r"redis/",
-    "Squid": r"squid/cache",
-    "squid": r"squid/cache",
-    "tomcat": r"catalina",
-    "haproxy": r"haproxy",
-    "named": r"named",
-    "bind9": r"named",
-    "dhcpd": r"dhcpd",
-    "rabbitmq-cluster": r"rabbitmq/",
-    "VirtualDomain": r"libvirt/qemu/",
-    "CTDB": r"ctdb",
-    "SAPInstance": r"/work/sapstart",
-    "SAPHana": r"/trace/(?:nameserver|daemon)",
-    "SAPHanaController": r"/trace/(?:nameserver|daemon)",
-}
-_ANY_PATH = lazy_compile("|".join(dict.fromkeys(path for path in _PATHS.values() if "/" in path)))
-_ANY_NAME = lazy_compile("|".join(dict.fromkeys(path for path in _PATHS.values() if "/" not in path)))
+_ANY_PATH = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" in row.regex))
+_ANY_NAME = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" not in row.regex))
 # "==> /var/log/nginx/error.log" (ha-report, tail), "# /var/log/mysqld.log - Last 500 Lines" (supportconfig), and a
 # configuration test, "$ haproxy -c -f /etc/haproxy/haproxy.cfg".
 _HEADING = lazy_compile(r"^(?:==> |# )(?P<path>/\S+)(?: <==| - Last \d+ Lines)?$|^\$ (?P<test>\S.*)$")
@@ -129,8 +98,7 @@ def _service_name(trouble: Trouble) -> str:
 def _is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
     """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters or output."""
     service = _service_name(trouble)
-    usual = _PATHS.get("tomcat" if service.startswith("tomcat") else service)  # Debian has a unit for each version
-    named = usual or (service and rf"/log/{re.escape(service)}[/.]")
+    named = log_path_regex(service) or (service and rf"/log/{re.escape(service)}[/.]")
     configured = (
         value for value in dict(parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"
     )

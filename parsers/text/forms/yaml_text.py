@@ -52,7 +52,9 @@ def _separator(counts: list[list[int]]) -> str:
         return ""
     is_mapping, items = counts[-1]
     counts[-1][1] += 1
-    return ":" if is_mapping and items % 2 else "," if items else ""
+    if is_mapping and items % 2:
+        return ":"
+    return "," if items else ""
 
 
 def _entries(lines: Lines) -> Iterator[Entry]:

@@ -134,7 +134,7 @@ def test_a_link_of_an_account_shows_nothing_of_what_only_root_may_see(switcher, 
 
 def test_the_number_of_paths_is_limited_and_the_list_says_so(node):
     node.configure(files=" ".join(f"{node.root}/{number}" for number in range(50)))
-    lines = node.run("most_paths=10; service_paths").splitlines()
+    lines = node.run("max_paths=10; service_paths").splitlines()
     assert (len(lines), lines[-1]) == (11, "# there are more paths than are looked at")
 
 

@@ -126,7 +126,7 @@ def test_the_last_lines_of_the_logs_of_managed_services_come_with_the_tests_that
     for name in ("engine.log", "engine.key"):
         (tmp_path / name).write_text(f"of {name}\n")
     (tmp_path / "cib.xml").write_text(CIB.format(folder=tmp_path))
-    functions = (program.HERE / "service_logs.sh").read_text().replace("/var/log", str(tmp_path))
+    functions = program.usual_logs_function().replace("/var/log", str(tmp_path))
     programs = dict.fromkeys(["nginx", "haproxy", "systemctl"], RECORDS)
     output, calls = node(shell, f"{functions}\nservice_logs {tmp_path}/cib.xml", programs)
     assert f"==> {tmp_path}/nginx/error.log\nline 100\n" in output

@@ -10,7 +10,7 @@ from ha_report.incident.model.core import Source
 
 def places():
     """Return the places in a file with ten bytes a line: a block ended after line 20, and line 50 has an event."""
-    return LineOffsets(passed=[(0, 0), (200, 20)], lines=array("q", [50]), begins=array("q", [490]), total=60)
+    return LineOffsets(checkpoints=[(0, 0), (200, 20)], lines=array("q", [50]), begins=array("q", [490]), total=60)
 
 
 @pytest.mark.parametrize(("line", "distance"), [(1, 0), (20, 19), (21, 0), (49, 28), (50, 0), (53, 3)])
@@ -37,7 +37,7 @@ def test_a_log_that_was_emptied_since_it_was_read_gives_no_text(tmp_path):
 
 def quotes_of(folder, lines):
     (folder / "log").write_text("".join(f"{line}\n" for line in lines))
-    return Quotes({"log": folder / "log"}, {"log": LineOffsets(passed=[(0, 0)], total=len(lines))})
+    return Quotes({"log": folder / "log"}, {"log": LineOffsets(checkpoints=[(0, 0)], total=len(lines))})
 
 
 @pytest.mark.parametrize(("first", "last"), [(1, 101), (100, 200), (101, 300), (137, 350), (340, 350)])

@@ -38,7 +38,7 @@ def test_a_stretch_is_told_alike_from_whatever_place_is_known(tmp_path, monkeypa
     lines = [b"line %d" % number + b"." * (number % 3) + b"\n" for number in range(1, 61)]
     begins = array("q", (sum(map(len, lines[: number - 1])) for number in known))
     (tmp_path / "log").write_bytes(b"".join(lines))
-    places = LineOffsets(passed=[(0, 0)], lines=array("q", known), begins=begins, total=60)
+    places = LineOffsets(checkpoints=[(0, 0)], lines=array("q", known), begins=begins, total=60)
     quoting, plain = Quotes({"log": tmp_path / "log"}, {"log": places}), Quotes({"log": tmp_path / "log"})
     for line in (1, 2, 3, 4, 17, 39, 41, 58, 60):
         for before, after in ((0, 0), (3, 3), (30, 2)):

@@ -63,7 +63,7 @@ def test_events_and_the_lines_around_them_are_kept(tail, data):
 
 def test_of_overlong_lines_the_beginning_is_kept_and_nothing_that_begins_in_their_middle(monkeypatch):
     for module in ("ha_report.files.kept_lines", "parsers.logs.context_lines"):
-        monkeypatch.setattr(f"{module}.LONGEST", 4)
+        monkeypatch.setattr(f"{module}.MAX_KEPT_LINE_BYTES", 4)
     monkeypatch.setattr("parsers.logs.context_lines._TAIL", 8)
     kept = KeptLines()
     recorder = ContextRecorder(kept, 1000)

@@ -80,10 +80,10 @@ def test_lines_of_all_parts_can_be_quoted(tmp_path):
     make("detail", 3_000_000, path)
     places = reading_of(path, 3).places
     lines = path.read_bytes().splitlines()
-    for begin, before in places.passed:
+    for begin, before in places.checkpoints:
         assert path.read_bytes()[begin:].splitlines()[:1] == lines[before : before + 1]
-    assert len(places.passed) > 3
-    assert places.passed == reading_of(path, 1).places.passed
+    assert len(places.checkpoints) > 3
+    assert places.checkpoints == reading_of(path, 1).places.checkpoints
 
 
 @pytest.mark.parametrize("jobs", [1, 4])

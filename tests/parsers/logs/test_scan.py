@@ -160,4 +160,4 @@ def test_a_newline_at_the_very_beginning_is_found_without_stringzilla():
 def test_the_first_line_of_each_quarter_of_a_megabyte_is_remembered(first_length, place):
     scanner = Scanner(ANCHORS)
     list(scanner.candidates([b"x" * (first_length - 1) + b"\n" + (b"x" * 63 + b"\n") * 4100]))
-    assert scanner.passed == [(0, 0), place]
+    assert scanner.checkpoints == [(0, 0), place]

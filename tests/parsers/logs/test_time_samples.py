@@ -74,7 +74,7 @@ def test_a_small_file_is_sampled_but_a_part_is_not(tmp_path, part, times):
 
 def test_the_places_of_lines_count_from_the_beginning_of_the_file():
     log = log_of(lines_at(1)[1:] + lines_at(1) * 4100, probed=True)
-    assert log.places.passed == [(0, 0), (4097 * WIDTH - 1, 4097)]
+    assert log.places.checkpoints == [(0, 0), (4097 * WIDTH - 1, 4097)]
 
 
 def test_only_daemons_of_the_cluster_count_as_the_programs_of_a_log():
@@ -83,13 +83,13 @@ def test_only_daemons_of_the_cluster_count_as_the_programs_of_a_log():
 
 def test_an_empty_first_line_hides_no_time_from_a_probe(prober_of):
     probe = prober_of(b"\n" + lines_at(1, 2)).probe_after(0)
-    assert (probe.place, minute_of(probe.moment)) == (1, 1)
+    assert (probe.offset, minute_of(probe.moment)) == (1, 1)
 
 
 @pytest.mark.parametrize("filler", [NO_TIME * 20_000, b"x" * 500_000 + b"\n"], ids=["a stack trace", "a long line"])
 def test_a_probe_passes_what_has_no_time(prober_of, filler):
     probe = prober_of(lines_at(1) + filler + lines_at(2)).probe_after(1)
-    assert (probe.place, minute_of(probe.moment)) == (WIDTH + len(filler), 2)
+    assert (probe.offset, minute_of(probe.moment)) == (WIDTH + len(filler), 2)
 
 
 @pytest.mark.parametrize(("unknown", "minute"), [(10, 2), (100, None)])
@@ -105,8 +105,8 @@ def test_the_last_time_before_a_place_is_that_of_the_nearest_line_with_one(probe
 
 def test_probes_of_a_range_are_of_lines_that_begin_in_it(prober_of):
     prober = prober_of(lines_at(0, 1, 2, 3))
-    assert [probe.place // WIDTH for probe in prober.probes_every(WIDTH, 0, 3 * WIDTH)] == [0, 2]
-    assert [probe.place // WIDTH for probe in prober.probes_every(WIDTH, 0, 4 * WIDTH)] == [0, 2, 3]
+    assert [probe.offset // WIDTH for probe in prober.probes_every(WIDTH, 0, 3 * WIDTH)] == [0, 2]
+    assert [probe.offset // WIDTH for probe in prober.probes_every(WIDTH, 0, 4 * WIDTH)] == [0, 2, 3]
 
 
 @pytest.mark.parametrize(
@@ -120,4 +120,4 @@ def test_probes_of_a_range_are_of_lines_that_begin_in_it(prober_of):
 def test_between_two_probes_more_are_made_only_towards_a_long_silence(prober_of, data, lines):
     prober = prober_of(data)
     low, high = prober.probe_after(0), prober.probe_after(len(data) - WIDTH - 1)
-    assert [probe.place // WIDTH for probe in prober.probes_between(low, high)] == lines
+    assert [probe.offset // WIDTH for probe in prober.probes_between(low, high)] == lines
