@@ -20,7 +20,7 @@ from ha_report.incident.facts.model import Fact
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.model import ResourcePeriod
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.incident import Incident, with_original_lines
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model.core import FailedOperation, InputFile
@@ -100,7 +100,7 @@ class Loaded:
     @cached_property
     def placement(self) -> pd.DataFrame:
         """One row for each time that a resource ran on a node; `to` is NaT if it still ran there at the end."""
-        rows = [(run.resource, run.node, run.role, run.begin, run.end) for run in placement(self.incident)]
+        rows = [(run.resource, run.node, run.role, run.begin, run.end) for run in all_run_intervals(self.incident)]
         return _with_time_columns(pd.DataFrame(rows, columns=["resource", "node", "role", "from", "to"]), "from", "to")
 
     @cached_property

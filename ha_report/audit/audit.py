@@ -15,7 +15,7 @@ from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
-from ha_report.incident.results.audit import Audit, Problem, Trial
+from ha_report.incident.results.audit import Audit, FenceTrial, Problem
 from ha_report.incident.results.check_result import CheckLevel, CheckOutcome, CheckResult
 from ha_report.times import local_zone, utc
 from ha_report.translation import Phrase, words_in
@@ -55,7 +55,7 @@ def names_of_checks() -> set[str]:
     return {kind.value for kind in ProblemKind} | {check for subject in SUBJECTS for check in checks_in(subject)}
 
 
-def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: Sequence[Trial] = ()) -> Audit:
+def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: Sequence[FenceTrial] = ()) -> Audit:
     """Return the audit of a cluster."""
     rehearsal, results = rehearsal_of(incident, trials), checks_of(incident)
     faults = [result for result in results if result.outcome is CheckOutcome.FAILED]

@@ -9,7 +9,7 @@ from ha_report.diagnosis.checks.cluster import allowed_nodes, instances_of
 from ha_report.diagnosis.checks.fencing import devices_for, fencing_timeout_ms, plug_of
 from ha_report.incident.cluster_config.lookups import agent_type, resource_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.results.audit import FenceTrialResult, Trial
+from ha_report.incident.results.audit import FenceTrial, FenceTrialResult
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib_at_time import scheduled
@@ -47,7 +47,7 @@ def power_queries(incident: Incident) -> Iterator[PowerQuery]:
                     yield PowerQuery(device.id, agent, target.name, node.name, plug, names, timeout_s)
 
 
-def trial_obstacle(incident: Incident, trials: Sequence[Trial], *, is_listed: bool) -> FailoverObstacle | None:
+def trial_obstacle(incident: Incident, trials: Sequence[FenceTrial], *, is_listed: bool) -> FailoverObstacle | None:
     """Return the obstacle that one device's results for one target show; `is_listed` is true if it is set up for it."""
     wrong = [trial for trial in trials if trial.answer in (FenceTrialResult.OFF, FenceTrialResult.FAILED)]
     if not wrong:

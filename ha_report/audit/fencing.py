@@ -27,7 +27,7 @@ from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import listed_hosts
 from ha_report.incident.nodes.node_lookups import agent_on
-from ha_report.incident.results.audit import FenceTrialResult, Precondition, PreconditionState, Trial
+from ha_report.incident.results.audit import FenceTrial, FenceTrialResult, Precondition, PreconditionState
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.fail_counts import fail_count
@@ -56,7 +56,7 @@ class DeviceForTarget(NamedTuple):
 class FencingSetup:
     """The fence devices of a cluster."""
 
-    def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[Trial] = ()) -> None:
+    def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[FenceTrial] = ()) -> None:
         self._incident, self._baseline, self._file, self._trials = incident, baseline, file, trials
         parts = (part for top in baseline.cluster.resources for part in top.walk())
         self._devices = {configured_id(part): part for part in parts if part.is_fence_device and not part.removed}

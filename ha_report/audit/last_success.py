@@ -7,7 +7,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.nodes.fencing import worked
+from ha_report.incident.nodes.fencing import fencing_succeeded
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.run_periods import last_good_run
 from ha_report.incident.results.audit import ServiceImpact, ServiceOutcome
@@ -41,7 +41,7 @@ def _last_ran(incident: Incident, name: str, node: str) -> int | None:
 def last_success_of_device(incident: Incident, device: str) -> str:
     """Return when a fence device last fenced a node, and when it last passed its start or monitor."""
     results = (row for row in events_of(incident, "fencing-device-result") if row.value == device and row.time_us)
-    fencing_times = [row.time_us or 0 for row in results if row.rc == 0 or (row.rc is None and worked(row))]
+    fencing_times = [row.time_us or 0 for row in results if row.rc == 0 or (row.rc is None and fencing_succeeded(row))]
     words = {"device": device}
     fenced = (
         Phrase("{device} last fenced a node {when}.", when=_ago(incident, fencing_times[-1]), **words)

@@ -18,12 +18,12 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.results.audit import (
     AuditedService,
+    FenceTrial,
     PreconditionState,
     Rehearsal,
     Scenario,
     ServiceImpact,
     ServiceOutcome,
-    Trial,
 )
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement import what_if
@@ -37,7 +37,7 @@ _MOST_WORK = 300_000  # resources times nodes, over all failures of resources: s
 NO_CIB = Phrase("No failover was rehearsed: that needs the CIB as XML (cib.xml, or the output of `cibadmin --query`).")
 
 
-def rehearsal_of(incident: Incident, trials: Sequence[Trial] = (), *, with_resources: bool = True) -> Rehearsal:
+def rehearsal_of(incident: Incident, trials: Sequence[FenceTrial] = (), *, with_resources: bool = True) -> Rehearsal:
     """Simulate the loss of each node and, if `with_resources` is true, the failure of each resource."""
     state: EvaluatedCib | StateFile | None
     if state := latest(incident):
@@ -103,7 +103,7 @@ class _PlannedFailure(NamedTuple):
 class _Simulator:
     """Simulates the failures of one cluster."""
 
-    def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[Trial]) -> None:
+    def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[FenceTrial]) -> None:
         self._incident, self._baseline, self._file = incident, baseline, file
         self._fencing = FencingSetup(incident, baseline, file, trials)
         self._components, self.left_out = ResourceComponents(baseline), 0

@@ -17,7 +17,7 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.errors import CHECK_FAILED, DestinationExists, NotANode
 from ha_report.files.destination import refuse_links, temporary_folder, write_page
 from ha_report.incident.incident import Incident
-from ha_report.incident.results.audit import Audit, FenceTrialResult, Trial
+from ha_report.incident.results.audit import Audit, FenceTrial, FenceTrialResult
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.wording.phrases import shortened
 from ha_report.masking.mask import Mask
@@ -138,7 +138,9 @@ def _given_or_gathered(sources: Sequence[str], access: list[str]) -> Iterator[tu
         yield [str(folder / "cluster")], [*manifest.missing()]
 
 
-def _query_fence_devices(incident: Incident, user: str | None, ssh_config: str | None, *, sudo: bool) -> list[Trial]:
+def _query_fence_devices(
+    incident: Incident, user: str | None, ssh_config: str | None, *, sudo: bool
+) -> list[FenceTrial]:
     """Query the fence devices one at a time, since many allow only one login."""
     from collectors import fence_trial  # noqa: PLC0415 - only an audit on a node needs the collector
     from collectors.collect import this_node  # noqa: PLC0415
@@ -158,7 +160,9 @@ def _query_fence_devices(incident: Incident, user: str | None, ssh_config: str |
         answer = answers.get(status, FenceTrialResult.FAILED)
         detail = output if isinstance(output, Phrase) else shortened(output)
         trials.append(
-            Trial(device, target, node, answer, "" if answer in (FenceTrialResult.ON, FenceTrialResult.OFF) else detail)
+            FenceTrial(
+                device, target, node, answer, "" if answer in (FenceTrialResult.ON, FenceTrialResult.OFF) else detail
+            )
         )
     return trials
 

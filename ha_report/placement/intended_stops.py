@@ -6,7 +6,7 @@ Source: `pcmk_write_ticket_atomic()` of booth, which records the site that holds
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import TICKET
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of
-from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import is_down_now, promoted_nowhere
 from ha_report.incident.history.service_state import ServiceState, impaired_resources, service_state
@@ -73,8 +73,8 @@ def _is_intended(incident: Incident, name: str, reason: Reason) -> bool:
 
 def _was_interrupted(incident: Incident, name: str, reason: Reason) -> bool:
     """Return whether the last run of a resource ended through a failure, or after a change to the constraints of `reason`."""
-    runs = of_resource(incident, name, FactKind.RAN)
-    if any(down.lasts and down.how == "failure" for down in of_resource(incident, name, FactKind.DOWN)):
+    runs = facts_of_resource(incident, name, FactKind.RAN)
+    if any(down.lasts and down.how == "failure" for down in facts_of_resource(incident, name, FactKind.DOWN)):
         return True
     constraints = {link.element for link in links_of(reason)}
     edits = (change.time_us for change in changes_of(incident) if change.subject in constraints)
@@ -89,7 +89,7 @@ def _is_passive_site(incident: Incident, name: str, ticket: str) -> bool:
         return False
     if "owner" in recorded:
         return recorded["owner"] not in NO_OWNER and not _was_lost(incident, ticket)
-    return "last-granted" not in recorded and not of_resource(incident, name, FactKind.RAN)
+    return "last-granted" not in recorded and not facts_of_resource(incident, name, FactKind.RAN)
 
 
 def _was_lost(incident: Incident, ticket: str) -> bool:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import primitives_in
 from ha_report.incident.event_lookups import distinct_events, events_of
-from ha_report.incident.facts.all_facts import of_node
+from ha_report.incident.facts.all_facts import facts_of_node
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.run_intervals import moves as moves_of_history
 from ha_report.incident.incident import Incident
@@ -159,7 +159,7 @@ def _cause(incident: Incident, names: set[str], node: str | None, time_us: int) 
     """Return what happened to a resource or its node just before the scheduler's decision."""
     found = [
         fact
-        for fact in of_node(incident, node or "", FactKind.FAILED, *_NODE_UNAVAILABLE_KINDS)
+        for fact in facts_of_node(incident, node or "", FactKind.FAILED, *_NODE_UNAVAILABLE_KINDS)
         if fact.time_us is not None and 0 <= time_us - fact.time_us <= DECISION_AFTER_FENCING
         if fact.sources and (fact.kind in _NODE_UNAVAILABLE_KINDS or fact.resource in names)
     ]

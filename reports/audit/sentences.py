@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.incident.results.audit import (
     Audit,
     AuditedService,
+    FenceTrial,
     FenceTrialResult,
     PreconditionState,
     Problem,
@@ -12,7 +13,6 @@ from ha_report.incident.results.audit import (
     ServiceImpact,
     ServiceOutcome,
     StartPrediction,
-    Trial,
     worst,
 )
 from ha_report.incident.results.check_result import CheckLevel, CheckResult
@@ -153,7 +153,7 @@ def of_fencing(audit: Audit) -> list[str]:
     return list(dict.fromkeys(filter(None, (*map(_trial, audit.trials), *proofs))))
 
 
-def _trial(trial: Trial) -> str:
+def _trial(trial: FenceTrial) -> str:
     words = {"device": trial.device, "target": trial.target, "node": trial.node, "detail": trial.detail}
     if trial.answer is FenceTrialResult.NOT_ASKED:
         return Phrase("{device} was not asked: {detail}.", **words)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.limits import notes_on_limits
 from ha_report.incident.history.downtime import downtime
-from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model.core import NodeState, Source
 from ha_report.incident.nodes.node_differences import differences_of
@@ -56,7 +56,7 @@ def build_report(
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
     report.events, report.answers = table_of(incident), answers
     report.placement = tuple(
-        Placement(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in placement(incident)
+        Placement(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in all_run_intervals(incident)
     )
     report.downtime, report.facts = downtime(incident), all_facts(incident)
     report.settings, report.changes = settings_of(incident), changes_of(incident)

@@ -10,14 +10,14 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.story.model import FactStep
 from ha_report.incident.wording.statements import (
     Statement,
-    alike,
     began,
     describe_facts,
-    recurred,
+    describe_recurrence,
+    group_similar,
     service_interruption,
     statement_of,
 )
-from ha_report.incident.wording.times import clock_of
+from ha_report.incident.wording.times import time_formatter
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 from reports.content.excerpts import important_steps, story_step
@@ -111,10 +111,14 @@ def _first_trouble(subject: Subject) -> Statement | None:
     ]
     if not (troubles := unplanned or outages or subject.of_kind(FactKind.ABSENT)):
         return None
-    first, clock = troubles[0], clock_of(subject.incident)
+    first, clock = troubles[0], time_formatter(subject.incident)
     failure = FactKind.FAILED, first.resource, first.detail, first.how
     repeats = [fact for fact in troubles if (fact.kind, fact.resource, fact.detail, fact.how) == failure]
-    return recurred(repeats, clock) if len(repeats) > 1 else began(subject.incident, alike(troubles)[0], clock)
+    return (
+        describe_recurrence(repeats, clock)
+        if len(repeats) > 1
+        else began(subject.incident, group_similar(troubles)[0], clock)
+    )
 
 
 def _period(subject: Subject) -> Iterator[str]:
@@ -135,7 +139,7 @@ def _timeline(subject: Subject, steps: Sequence[FactStep]) -> Iterator[Postmorte
     """Yield the table of the main steps, and what its terms mean."""
     if not steps:
         return
-    clock = clock_of(subject.incident)
+    clock = time_formatter(subject.incident)
     shown = [steps[number] for number in sorted(important_steps([*map(story_step, steps)], MOST_LINES))]
     rows = ((clock(step.time_us or 0), step.statement.sentence) for step in shown)
     yield PostmortemBlock(

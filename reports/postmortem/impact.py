@@ -3,12 +3,12 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.cluster_config.lookups import is_user_service
-from ha_report.incident.facts.all_facts import during, facts_of
+from ha_report.incident.facts.all_facts import facts_during, facts_of
 from ha_report.incident.facts.effects import ON_PURPOSE, OUTAGES
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.grouping import grouped
 from ha_report.incident.wording.statements import Statement, describe_facts, total_downtime
-from ha_report.incident.wording.times import clock_of
+from ha_report.incident.wording.times import time_formatter
 from reports.postmortem.scope import Subject
 from reports.summary.healthy_headline import has_logs
 
@@ -26,7 +26,7 @@ def impact_statements(subject: Subject) -> Iterator[Statement]:
         for name, service_outages in by_service.items()
         if service_outages[-1].lasts and service_outages[-1].begin.earliest_us
     }
-    yield from describe_facts(subject.incident, ongoing.values(), clock_of(subject.incident))
+    yield from describe_facts(subject.incident, ongoing.values(), time_formatter(subject.incident))
     summed = filter(
         None,
         (service_outages[:-1] if name in ongoing else service_outages for name, service_outages in by_service.items()),
@@ -35,7 +35,7 @@ def impact_statements(subject: Subject) -> Iterator[Statement]:
         yield total_downtime(subject.incident, [fact for service_outages in group for fact in service_outages])
     doubts = {fact.resource: fact for fact in subject.of_kind(FactKind.UNSEEN) if fact.resource not in by_service}
     others = [*subject.of_kind(FactKind.NOT_PROMOTED, FactKind.RAN_TWICE), *doubts.values()]
-    yield from describe_facts(subject.incident, others, clock_of(subject.incident))
+    yield from describe_facts(subject.incident, others, time_formatter(subject.incident))
 
 
 def _downtime_key(subject: Subject, service_outages: Sequence[Fact]) -> str:
@@ -54,7 +54,7 @@ def is_uninterrupted(subject: Subject) -> bool:
     incident, state, finding = subject.incident, subject.report.state, subject.finding
     is_seen = state.has_status and running_services(subject) and not state.resources_unknown and has_logs(incident)
     kinds = (*OUTAGES, FactKind.FAILED, FactKind.SPLIT, FactKind.NO_QUORUM)
-    troubles = during(incident, (subject.onset_us or 0, subject.end_us), *kinds)
+    troubles = facts_during(incident, (subject.onset_us or 0, subject.end_us), *kinds)
     is_disturbed = any(is_user_service(incident, fact.resource or "") and fact.how != "disabled" for fact in troubles)
     is_faulty = (
         finding and finding.severity == "error" and finding.resource and is_user_service(incident, finding.resource)

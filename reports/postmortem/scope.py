@@ -6,7 +6,7 @@ from functools import cached_property
 
 from ha_report.incident.cluster_config.lookups import is_user_service, primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.facts.all_facts import during, fact_with_id, facts_of, of_resource
+from ha_report.incident.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
 from ha_report.incident.facts.effects import OUTAGES, with_effects
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.incident import Incident
@@ -85,7 +85,7 @@ class Subject:
         return [fact for fact in facts_of(self.incident, FactKind.CHANGED) if not lines.isdisjoint(fact.sources[:1])]
 
     def _failures_in(self, outage: Fact) -> Iterator[Fact]:
-        failures = of_resource(self.incident, outage.resource or "", FactKind.FAILED)
+        failures = facts_of_resource(self.incident, outage.resource or "", FactKind.FAILED)
         return (failure for failure in failures if order_of(failure) >= order_of(outage))
 
     def _explained(self) -> Iterator[Fact]:
@@ -94,7 +94,7 @@ class Subject:
             yield from (fact_with_id(self.incident, fact_id) for fact_id in finding.claim.facts)
             if finding.time and not finding.claim.facts:
                 time_us = microseconds(finding.time)
-                yield from during(self.incident, (time_us, time_us + NEW_MEMBERSHIP), *_TROUBLES)
+                yield from facts_during(self.incident, (time_us, time_us + NEW_MEMBERSHIP), *_TROUBLES)
         if self.finding is None:
             yield from facts_of(self.incident, FactKind.FAILED)
 
@@ -103,7 +103,7 @@ class Subject:
         for outage in self.report.state.outages:
             for name in primitives_in(self.incident, outage.name):
                 yield from (
-                    fact for fact in of_resource(self.incident, name, *OUTAGES, FactKind.RAN_TWICE) if fact.lasts
+                    fact for fact in facts_of_resource(self.incident, name, *OUTAGES, FactKind.RAN_TWICE) if fact.lasts
                 )
 
     def of_kind(self, *kinds: FactKind) -> list[Fact]:

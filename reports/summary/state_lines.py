@@ -20,7 +20,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.tolerances import APPROXIMATE_TIME, ONE_GATHERING
 from ha_report.incident.wording.of_resources import how_often
-from ha_report.incident.wording.times import clock_of, duration_text, for_how_long, since, since_all
+from ha_report.incident.wording.times import duration_text, for_how_long, since, since_all, time_formatter
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
 from reports.summary.summary_data import AnswerPart
@@ -127,7 +127,7 @@ def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, S
     """Return a line that lists the names in `facts` with their start times; a common time is given once."""
     begins = {name: begin for name, name_facts in facts.items() if (begin := _begin_of(incident, name_facts))}
     times = sorted(begin.latest_us or 0 for begin in begins.values())
-    names, clock = list_text(list(facts)), clock_of(incident)
+    names, clock = list_text(list(facts)), time_formatter(incident)
     if not begins:
         text = names
     elif len(begins) == len(facts) and times[-1] - times[0] <= APPROXIMATE_TIME:
@@ -272,7 +272,7 @@ def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruptio
         interruption for service_interruptions in by_name.values() for interruption in service_interruptions
     ]
     longest = max(all_interruptions, key=_likely_length).whole
-    time = clock_of(incident)(longest.time_us or 0)  # it was surely down then
+    time = time_formatter(incident)(longest.time_us or 0)  # it was surely down then
     words = {"names": list_text(list(by_name)), "length": for_how_long(longest.length), "time": time}
     if (
         len(

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.incident.facts.all_facts import facts_of, of_node, of_resource
+from ha_report.incident.facts.all_facts import facts_of, facts_of_node, facts_of_resource
 from ha_report.incident.facts.interruptions import interruptions
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.incident import Incident
@@ -37,9 +37,9 @@ def _of_lane(incident: Incident, lane: Lane, kinds: tuple[FactKind, ...]) -> lis
     if lane.kind == "partitions":
         return facts_of(incident, *kinds)
     if lane.kind == "node":
-        return of_node(incident, lane.name, *kinds)
+        return facts_of_node(incident, lane.name, *kinds)
     names = dict.fromkeys(member.instance_of or member.name for member in lane.members or [lane])
-    return [fact for name in names for fact in of_resource(incident, name, *kinds)]
+    return [fact for name in names for fact in facts_of_resource(incident, name, *kinds)]
 
 
 def _drawn_span(fact: Fact) -> tuple[int, int]:

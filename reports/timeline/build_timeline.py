@@ -14,7 +14,7 @@ from ha_report.incident.event_lookups import events_at
 from ha_report.incident.facts.of_cluster import reunion_us
 from ha_report.incident.history.model import Span
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.partitions import partitions
@@ -133,7 +133,7 @@ def _node_lanes(incident: Incident, spans: Mapping[str, Sequence[Span]], lines: 
 
 def _lines(incident: Incident, spans: Mapping[str, Sequence[Span]]) -> Lines:
     """Return the lines that report where resources ran and failed, and the states of the nodes."""
-    wanted: set[Source | None] = {stay.source for stay in placement(incident)}
+    wanted: set[Source | None] = {stay.source for stay in all_run_intervals(incident)}
     wanted |= {source for failed in incident.failed_operations for source in failed.sources}
     wanted |= {period.source for periods in history_of(incident).nodes.values() for period in periods}
     wanted |= {span.source for of_node in spans.values() for span in of_node}

@@ -15,12 +15,12 @@ from ha_report.incident.facts.effects import is_recovery
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.run_intervals import RunInterval, placement
+from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.incident.story.changes import change_steps
 from ha_report.incident.tolerances import PLAN_REPEATED
-from ha_report.incident.wording.statements import Statement, began, ended
+from ha_report.incident.wording.statements import Statement, began, describe_end
 from ha_report.times import instant, microseconds, utc
 from reports.content.report_data import Mark
 from reports.text.formatting import operation_text, result_text
@@ -120,7 +120,7 @@ def node_marks(incident: Incident) -> dict[str, list[Mark]]:
 
 def _quorum_marks(incident: Incident, loss: Fact, evidence: tuple[Evidence, ...]) -> Iterator[Mark]:
     yield _fact_mark(incident, loss, "quorum-lost", evidence[:1])
-    if loss.end and loss.end.latest_us and is_recovery(incident, loss) and (end := ended([loss], None)):
+    if loss.end and loss.end.latest_us and is_recovery(incident, loss) and (end := describe_end([loss], None)):
         yield Mark(instant(loss.end.latest_us), "quorum", (("sentence", end.text),), evidence[1:], facts=end.facts)
 
 
@@ -209,7 +209,7 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
     last: dict[str, tuple[object, int]] = {}
     first = _first_times(incident, failures)
     stays: dict[str, list[RunInterval]] = defaultdict(list)
-    for stay in placement(incident):
+    for stay in all_run_intervals(incident):
         stays[stay.resource].append(stay)
     running = {name: TimeIndex(intervals, _running) for name, intervals in stays.items()}
     for event in distinct_events(events_of(incident, "action-planned")):
@@ -237,6 +237,6 @@ def _running(stay: RunInterval) -> tuple[int, int]:
 def _first_times(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:
     """Return when each resource ran or failed first."""
     first = {name: microseconds(marks[0].time) for name, marks in failures.items()}
-    for stay in placement(incident):
+    for stay in all_run_intervals(incident):
         first[stay.resource] = min(stay.begin_us, first.get(stay.resource, stay.begin_us))
     return first

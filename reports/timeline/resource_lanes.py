@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from ha_report.incident.cluster_config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
 from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import RunInterval, concurrent_runs, doubtful_periods, placement
+from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals, concurrent_runs, doubtful_periods
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.times import instant
@@ -46,7 +46,7 @@ class Container(NamedTuple):
 def resource_lanes(incident: Incident, data: LaneData) -> list[Lane]:
     """Return a lane for each resource that ran or failed; members of a group or clone are folded into its lane."""
     runs: dict[str, list[RunInterval]] = defaultdict(list)
-    for run in placement(incident):
+    for run in all_run_intervals(incident):
         if run.begin_us <= data.end_us:
             runs[run.resource].append(run)
     members: dict[Container, list[str]] = defaultdict(list)

@@ -9,7 +9,7 @@ from ha_report.audit.audit import audit_of
 from ha_report.audit.fence_trial_plan import power_queries
 from ha_report.audit.last_success import last_success_of_device
 from ha_report.commands.main import main
-from ha_report.incident.results.audit import FenceTrialResult, PreconditionState, Trial
+from ha_report.incident.results.audit import FenceTrial, FenceTrialResult, PreconditionState
 from ha_report.reading import read_incident
 from reports.audit import page, sentences
 from tests.audit.clusters import ban, bundle, cib, corosync_conf, device, rehearsed, told
@@ -26,7 +26,7 @@ def reading(folder, text=LISTED, files=None):
 
 
 def audit_after(folder, answer=None, detail=""):
-    trials = [Trial("st", "node01", "node02", answer, detail)] if answer else []
+    trials = [FenceTrial("st", "node01", "node02", answer, detail)] if answer else []
     with reading(folder) as (incident, _):
         return audit_of(incident, trials=trials)
 

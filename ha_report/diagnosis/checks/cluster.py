@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from ha_report.diagnosis.advice.tools_and_versions import package_version
 from ha_report.diagnosis.checks.verdicts import NO_CIB, UnmetCondition
-from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES
+from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
 from ha_report.incident.cluster_config.lookups import (
     CLONES,
     agent_type,
@@ -190,7 +190,7 @@ def instances_of(incident: Incident) -> dict[str, list[Resource]]:
 
 def _allowed_with_colocations(incident: Incident, resource: Resource) -> list[str]:
     """Return the nodes allowed for a resource and for everything that it must be colocated with."""
-    allowed = allowed_nodes(incident, resource, LEFT_BY_MOVES)
+    allowed = allowed_nodes(incident, resource, MOVE_CONSTRAINT_PREFIXES)
     waiting, seen = [resource], {resource}
     while waiting:
         for holder in with_ancestors(waiting.pop()):
@@ -199,7 +199,7 @@ def _allowed_with_colocations(incident: Incident, resource: Resource) -> list[st
                 if colocation.score >= INFINITY and colocation.attribute == "#uname" and primary not in seen:
                     seen.add(primary)
                     waiting.append(primary)
-    others = {frozenset(allowed_nodes(incident, other, LEFT_BY_MOVES)) for other in seen}
+    others = {frozenset(allowed_nodes(incident, other, MOVE_CONSTRAINT_PREFIXES)) for other in seen}
     return [node for node in allowed if all(node in nodes for nodes in others)]
 
 

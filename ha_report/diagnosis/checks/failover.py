@@ -24,7 +24,7 @@ from ha_report.diagnosis.checks.cluster import (
     services,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, check, failing_if
-from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES, is_of_promotion
+from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, is_for_promoted_role
 from ha_report.incident.cluster_config.lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of as status_line
@@ -43,24 +43,24 @@ from ha_report.placement.model import Resource, ResourceKind
 def _leftover_constraints(incident: Incident) -> Verdicts:
     yield PASSED if is_configuration_complete(incident) else NO_CIB
     for constraint in configuration_of(incident).constraints:
-        if (constraint.id or "").startswith(LEFT_BY_MOVES) and constraint.resources:
+        if (constraint.id or "").startswith(MOVE_CONSTRAINT_PREFIXES) and constraint.resources:
             yield from _leftover(incident, constraint, constraint.resources[0])
 
 
 def _leftover(incident: Incident, constraint: Constraint, name: str) -> Verdicts:
     cib = scheduled(incident)
     resource = cib.cluster.resource(name) if cib else None
-    if resource and not any(row.scores for row in resource.locations if row.id.startswith(LEFT_BY_MOVES)):
+    if resource and not any(row.scores for row in resource.locations if row.id.startswith(MOVE_CONSTRAINT_PREFIXES)):
         return  # its lifetime has ended
     nodes = len(allowed_nodes(incident, resource)) if resource else None
     is_permanent = "date" not in constraint.text.split()  # one with a lifetime ends by itself
     if (constraint.id or "").startswith("cli-prefer-"):
         kind, is_proven = "preference", False
-    elif is_of_promotion(constraint):
+    elif is_for_promoted_role(constraint):
         kind, is_proven = "promotion", nodes == TWO_NODES
     else:
         is_proven = resource is not None and (nodes or 0) < TWO_NODES <= len(
-            allowed_nodes(incident, resource, LEFT_BY_MOVES)
+            allowed_nodes(incident, resource, MOVE_CONSTRAINT_PREFIXES)
         )
         kind = "last-node" if is_proven else "ban"
     yield Violation(

@@ -49,7 +49,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import base_name
 from ha_report.incident.nodes.fence_devices import (
-    BOARD_AGENTS,
+    BMC_AGENTS,
     STORAGE_AGENTS,
     failed_devices,
     fence_devices,
@@ -137,7 +137,7 @@ def _outlet(device: ConfiguredResource, node: str) -> tuple[str, ...] | None:
     fixed_plug = next((values[name] for name in _PLUGS if values.get(name, "dynamic") != "dynamic"), None)
     if device.by_rule or "port_as_ip" in values or agent_type(device.agent) in (*STORAGE_AGENTS, WATCHDOG):
         return None
-    if agent_type(device.agent) in BOARD_AGENTS:
+    if agent_type(device.agent) in BMC_AGENTS:
         return (address, "", *(values.get(name, "") for name in _ADDRESS_QUALIFIERS)) if address else None
     return (
         address,

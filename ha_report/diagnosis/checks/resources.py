@@ -30,7 +30,7 @@ from ha_report.diagnosis.checks.cluster import (
     timeout_ms,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, Words, check
-from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES, constraint_edges, is_tied
+from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraint_edges, is_tied
 from ha_report.incident.cluster_config.lookups import (
     CLONES,
     agent_of,
@@ -276,7 +276,11 @@ def _stickiness(incident: Incident) -> Verdicts:
     for constraint in configuration_of(incident).constraints:
         name, score = next(iter(constraint.resources), ""), score_of(constraint.score)
         is_preference = constraint.kind == "location" and constraint.node and score > 0
-        if not is_preference or (constraint.id or "").startswith(LEFT_BY_MOVES) or _is_everywhere(incident, name):
+        if (
+            not is_preference
+            or (constraint.id or "").startswith(MOVE_CONSTRAINT_PREFIXES)
+            or _is_everywhere(incident, name)
+        ):
             continue
         if is_promotable(incident, name):
             continue  # the agent's scores decide

@@ -3,7 +3,7 @@
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.origins import remote_node_of
 from ha_report.incident.cluster_config.lookups import stack_facts
-from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.later_recovery import cluster_recovered_after_finding
 from ha_report.incident.incident import Incident
@@ -43,7 +43,7 @@ def _is_repaired_probe(incident: Incident, finding: Finding) -> bool:
     failed = failures_of_resource(incident, name)
     if not failed or not all(failure.is_probe for failure in failed):
         return False
-    runs = of_resource(incident, name, FactKind.RAN)
+    runs = facts_of_resource(incident, name, FactKind.RAN)
     return bool(runs) and all((failure.time_us or 0) < runs[0].span[0] for failure in failed)
 
 
@@ -71,5 +71,5 @@ def _recovery_us(incident: Incident, problem: DaemonProblem) -> int | None:
         ]
     else:
         remote = remote_node_of(incident, problem)
-        facts = of_resource(incident, remote, FactKind.RAN) if remote else []
+        facts = facts_of_resource(incident, remote, FactKind.RAN) if remote else []
     return next((fact.begin.latest_us for fact in facts if fact.span[0] > problem.last_us), None)

@@ -12,7 +12,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.waiting_resources import waiting_for
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.nodes.departures import tells_loss_of_node
+from ha_report.incident.nodes.departures import quotes_node_loss
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
@@ -45,7 +45,7 @@ def affected_nodes(incident: Incident, finding: Finding) -> frozenset[str]:
 def involves_node_loss(incident: Incident, finding: Finding) -> bool:
     """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
     causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts] if fencings(incident) else []
-    return tells_loss_of_node(incident, finding) or any(
+    return quotes_node_loss(incident, finding) or any(
         fact.kind is FactKind.FENCED for fact in with_effects(incident, causes)
     )
 

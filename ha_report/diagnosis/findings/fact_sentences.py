@@ -8,7 +8,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import waiting_resources
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.wording.phrases import abbreviated_list
-from ha_report.incident.wording.statements import began, ended
+from ha_report.incident.wording.statements import began, describe_end
 from ha_report.translation import Phrase
 
 _LONGEST_WITH_TIME = 120  # characters; a headline has at most 140, and the engine may add that the trouble is over
@@ -36,7 +36,7 @@ def fact_parts(incident: Incident, facts: Iterable[Fact | None], aspect: Aspect 
 
 def end_parts(facts: Iterable[Fact]) -> list[Part]:
     """Return an impact statement for each fact that has ended."""
-    statements = filter(None, (ended([fact]) for fact in facts))
+    statements = filter(None, (describe_end([fact]) for fact in facts))
     return [Part(Aspect.IMPACT, statement.sentence, facts=statement.facts) for statement in statements]
 
 

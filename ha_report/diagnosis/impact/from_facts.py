@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.incident.cluster_config.lookups import is_user_service, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
-from ha_report.incident.facts.all_facts import fact_with_id, facts_of, of_resource
+from ha_report.incident.facts.all_facts import fact_with_id, facts_of, facts_of_resource
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, is_recovery, with_effects
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.grouping import grouped
@@ -15,8 +15,16 @@ from ha_report.incident.model.core import UNPROMOTED
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.tolerances import FLAPPING
 from ha_report.incident.wording.of_resources import UNPROMOTED_RUN
-from ha_report.incident.wording.statements import Statement, alike, began, describe_facts, ended, recurred, told_time
-from ha_report.incident.wording.times import clock_of
+from ha_report.incident.wording.statements import (
+    Statement,
+    began,
+    describe_end,
+    describe_facts,
+    describe_recurrence,
+    displayed_time,
+    group_similar,
+)
+from ha_report.incident.wording.times import time_formatter
 
 _MAX_QUOTED = 2  # lines for each sentence
 _KINDS_WITH_NOTABLE_END = (FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN)
@@ -52,8 +60,8 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
         for fact in with_effects(incident, causes)
         if fact.resource is None or fact.resource in subjects or is_user_service(incident, fact.resource)
     )
-    clock = clock_of(incident)
-    yield from (recurred(group, clock) for group in _repeated(causes))
+    clock = time_formatter(incident)
+    yield from (describe_recurrence(group, clock) for group in _repeated(causes))
     present = _current_facts(incident, causes, effects)
     ends = {fact.end for fact in effects if fact.kind in OUTAGES} - {
         fact.end for fact in effects if fact.kind in TRANSFERS
@@ -66,10 +74,14 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
 
 def _in_order_of_time(incident: Incident, begun: Iterable[Fact], over: Iterable[Fact]) -> Iterator[Statement]:
     """Yield chronological statements that the facts `begun` began and the facts `over` ended; undated ones come last."""
-    clock = clock_of(incident)
+    clock = time_formatter(incident)
     timed: list[tuple[int | None, Statement | None]] = [
-        *((told_time(group[0]).time_us, began(incident, group, clock)) for group in alike(begun)),
-        *((group[0].end.time_us, ended(group, clock)) for group in alike(over, by_end=True) if group[0].end),
+        *((displayed_time(group[0]).time_us, began(incident, group, clock)) for group in group_similar(begun)),
+        *(
+            (group[0].end.time_us, describe_end(group, clock))
+            for group in group_similar(over, by_end=True)
+            if group[0].end
+        ),
     ]
     timed.sort(key=lambda pair: pair[0] or END_OF_TIME)
     yield from (statement for _, statement in timed if statement)
@@ -109,7 +121,7 @@ def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
 
 def _latest(facts: Iterable[Fact]) -> list[Fact]:
     """Keep the latest fact for each subject: a move replaces the outage, and a fencing result replaces the request."""
-    ordered = sorted(facts, key=lambda fact: (fact.lasts, told_time(fact).time_us or 0, fact.kind in TRANSFERS))
+    ordered = sorted(facts, key=lambda fact: (fact.lasts, displayed_time(fact).time_us or 0, fact.kind in TRANSFERS))
     latest = {_subject_key(fact): fact for fact in ordered}
     return [fact for fact in ordered if latest[_subject_key(fact)] is fact]
 
@@ -160,7 +172,9 @@ def _state_of(incident: Incident, resource: str, effects: Sequence[Fact]) -> Ite
 @per_incident
 def _ongoing_facts(incident: Incident, resource: str) -> list[Fact]:
     return [
-        fact for fact in of_resource(incident, resource, FactKind.RAN, FactKind.PROMOTED, FactKind.HELD) if fact.lasts
+        fact
+        for fact in facts_of_resource(incident, resource, FactKind.RAN, FactKind.PROMOTED, FactKind.HELD)
+        if fact.lasts
     ]
 
 

@@ -8,7 +8,7 @@ from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.incident.event_lookups import logged_during, quotes
 from ha_report.incident.facts.episodes import Episode
-from ha_report.incident.facts.model import lines
+from ha_report.incident.facts.model import distinct_sources
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.incident.incident import Incident
@@ -48,7 +48,9 @@ def node_hypotheses(incident: Incident, trouble: Trouble, *, has_row: bool) -> l
 def _of_ending(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]:
     node, end, request, time_us = trouble.node or "", trouble.boot_end, trouble.request, trouble.time_us or 0
     if request and request.reason:
-        yield Hypothesis(Basis.FAULT, CERTAIN, request.reason, sources=lines(*request.sources), thing=request.reason)
+        yield Hypothesis(
+            Basis.FAULT, CERTAIN, request.reason, sources=distinct_sources(*request.sources), thing=request.reason
+        )
     elif panic := end.panic if end else panic_of(incident, node, time_us, time_us):
         yield _of_panic(node, panic)
     elif end and end.how is ShutdownKind.WATCHDOG:
@@ -77,7 +79,9 @@ def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iter
             Phrase("corosync exited while the machine was up"),
             tuple(previous_boot_steps(incident, node, noticed_us)),
         )
-        yield Hypothesis(Basis.FAULT, CAUSE_UNKNOWN, clause, sources=lines(report), fix=fix, thing="corosync")
+        yield Hypothesis(
+            Basis.FAULT, CAUSE_UNKNOWN, clause, sources=distinct_sources(report), fix=fix, thing="corosync"
+        )
 
 
 def _of_stall(incident: Incident, stall: Stall, clause: str, cause: str) -> Hypothesis:
@@ -87,7 +91,7 @@ def _of_stall(incident: Incident, stall: Stall, clause: str, cause: str) -> Hypo
         clause,
         cause,
         parts=deciding_timeout(incident, stall.node),
-        sources=lines(stall.event),
+        sources=distinct_sources(stall.event),
         fix=tuple(stall_steps(incident, stall.node, stall.seconds)),
         thing=f"stall of {stall.node}",
     )

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.event_lookups import SYSTEM_PROGRAMS
-from ha_report.incident.history.later_recovery import cluster_recovered_after, has_worked
+from ha_report.incident.history.later_recovery import cluster_has_worked, cluster_recovered_after
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity
 from ha_report.incident.lines.message_form import is_complaint, without_varying_numbers
@@ -138,7 +138,7 @@ def _in_periods(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedL
     """
     failed = [from_failures.trouble_of_failure(incident, failure) for failure in failures(incident)[-_MOST_FAILURES:]]
     speakers = frozenset(name for trouble in failed for name in trouble.speakers)
-    is_alive = has_worked(incident)
+    is_alive = cluster_has_worked(incident)
     of_cluster = (line.stamp for line in lines if line.is_made_by_daemon and (line.is_sure or not is_alive))
     stamps = chain(of_cluster, () if is_alive else _ends(incident), *(stamps_of(incident, each) for each in failed))
     minutes = {_minute_of(stamp) for stamp in stamps if stamp}

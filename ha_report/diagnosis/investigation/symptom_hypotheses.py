@@ -23,7 +23,7 @@ from ha_report.incident.lines.system_log import system_lines, without_header
 from ha_report.incident.model.configuration import OpenFile
 from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.boots import boots_by_node
-from ha_report.incident.nodes.path_users import named, path_users
+from ha_report.incident.nodes.path_users import describe_processes, path_users
 from ha_report.incident.operations.folded_failures import agent_message
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
@@ -181,7 +181,7 @@ def _names(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str
     names |= {**found.groups, **trouble.named}
     names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP names accounts so
     if users := _users(incident, trouble, row, names):
-        names["users"] = Phrase(" by {processes}", processes=named(users))
+        names["users"] = Phrase(" by {processes}", processes=describe_processes(users))
     subject = filled_in(row.subject, concrete_values(names))
     return {**names, "subject": subject} if subject else names
 

@@ -19,7 +19,7 @@ from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import without_varying_numbers
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.lines.timestamps import stamp_of
-from ha_report.incident.nodes.fence_devices import words_of_agent
+from ha_report.incident.nodes.fence_devices import fence_agent_text
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.troubles import from_failures
@@ -70,7 +70,7 @@ def _of_agent(trouble: Trouble) -> Iterator[FoundSymptom]:
     texts = [*trouble.reasons]
     errors = [event for event in trouble.reports if event.kind not in _LESS_RELIABLE]
     for events in (errors, *([event for event in trouble.reports if event.kind == kind] for kind in _LESS_RELIABLE)):
-        texts += [text for event in events for text in (words_of_agent(event), event.text)]
+        texts += [text for event in events for text in (fence_agent_text(event), event.text)]
         if trouble.kind is TroubleKind.FENCING:
             texts.sort(key=len, reverse=True)  # the fencer cuts what it passes on, and a longer text has more names
         if found := _about(trouble, trouble.agent, texts, trouble.operation, trouble.rc):

@@ -6,7 +6,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import COMMAND, FILE, SETTING, TICKET, Change
 from ha_report.incident.cluster_config.lookups import agent_of
 from ha_report.incident.cluster_config.service_names import programs_of
-from ha_report.incident.facts.all_facts import of_resource
+from ha_report.incident.facts.all_facts import facts_of_resource
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_changes_and_jobs import change_facts
 from ha_report.incident.incident import Incident
@@ -37,7 +37,7 @@ def last_change(incident: Incident, reason: Reason) -> Iterator[Reason]:
 
 def last_promotion_us(incident: Incident, name: str) -> int:
     """Return when an instance of a resource was last promoted; 0 if the files do not show it."""
-    return max((fact.span[0] for fact in of_resource(incident, name, FactKind.PROMOTED)), default=0)
+    return max((fact.span[0] for fact in facts_of_resource(incident, name, FactKind.PROMOTED)), default=0)
 
 
 def _concerns(incident: Incident, change: Change, reason: Reason) -> bool:

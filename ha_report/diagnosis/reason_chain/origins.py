@@ -12,7 +12,7 @@ from ha_report.diagnosis.reason_chain.for_all_nodes import merge_across_nodes
 from ha_report.diagnosis.why.remedies import is_after_failure, remedies
 from ha_report.incident.cluster_config.lookups import known_nodes, parameters_of, stack_facts
 from ha_report.incident.event_lookups import events_about, time_or_end
-from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import is_node_up, whereabouts
 from ha_report.incident.incident import Incident, per_incident
@@ -105,7 +105,7 @@ def _not_measured(incident: Incident, setter: str, reason: Reason, *, is_stopped
 def _promotion_score_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the agent's latest warning about the node since the last promotion, or else the latest logged there."""
     name, node = reason.resource or "", reason.node or ""
-    starts = (fact.span[0] for fact in of_resource(incident, name, FactKind.RAN) if fact.node == node)
+    starts = (fact.span[0] for fact in facts_of_resource(incident, name, FactKind.RAN) if fact.node == node)
     since_us = max([last_promotion_us(incident, name), *starts])
     warnings = events_about(incident, [name], "agent-warning", "agent-error")
     recent = [event for event in warnings if time_or_end(event) >= since_us]
@@ -205,7 +205,7 @@ def _connection_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield why a remote node's connection, or a guest node's container, is down."""
     name = reason.resource or ""
     causes = _why_stopped(incident, name)
-    since_us = max((fact.span[0] for fact in of_resource(incident, name, FactKind.RAN)), default=0)
+    since_us = max((fact.span[0] for fact in facts_of_resource(incident, name, FactKind.RAN)), default=0)
     problems = [problem for problem in daemon_problems(incident) if remote_node_of(incident, problem) == name]
     if not causes or any(map(is_after_failure, causes)):
         yield from (_report(incident, problem) for problem in problems if time_or_end(problem.events[-1]) >= since_us)

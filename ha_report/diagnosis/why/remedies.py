@@ -26,7 +26,7 @@ from ha_report.diagnosis.advice import (
     watch_attributes,
 )
 from ha_report.diagnosis.investigation.faults.spares.unmet_needs import start_obstacles
-from ha_report.incident.cluster_config.constraint_graph import BY_DRBD, LEFT_BY_MOVES
+from ha_report.incident.cluster_config.constraint_graph import DRBD_CONSTRAINT_PREFIX, MOVE_CONSTRAINT_PREFIXES
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import StackFacts
@@ -155,13 +155,13 @@ def _allow_promotion(incident: Incident, reason: Reason) -> Iterable[str]:
 
 def _promotion_ban(incident: Incident, reason: Reason) -> Iterable[str]:
     """Yield what to do about a ban of the promoted role; crm-fence-peer.sh of drbd-utils sets one to protect data."""
-    if (reason.element or "").startswith(BY_DRBD):
+    if (reason.element or "").startswith(DRBD_CONSTRAINT_PREFIX):
         yield Phrase(
             "Do not remove this constraint: the data on {node} may be outdated. Reconnect DRBD, which removes the"
             " constraint when the data is in sync.",
             node=_node(reason),
         )
-    elif (reason.element or "").startswith(LEFT_BY_MOVES):
+    elif (reason.element or "").startswith(MOVE_CONSTRAINT_PREFIXES):
         yield from _left_by_move(incident, reason)
     else:
         yield from _constraint(incident, reason)

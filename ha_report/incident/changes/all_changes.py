@@ -21,7 +21,7 @@ from ha_report.incident.changes.tickets_and_dates import passed_dates, ticket_ch
 from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.history.later_recovery import end_of_set_up
 from ha_report.incident.history.mode_switches import configuration_changes
-from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.tolerances import COMMAND_CHANGES_CIB, LONGEST_COMMAND, NAMED_COMMAND_CHANGES_CIB
 from ha_report.times import SECOND
@@ -52,7 +52,7 @@ def changes_of(incident: Incident) -> tuple[Change, ...]:
 
 def _begin_us(incident: Incident) -> int:
     """Return the earliest time that the input covers; older modification times of files are not reported."""
-    times = (incident.window_us[0], *(interval.begin_us for interval in placement(incident)[:1]))
+    times = (incident.window_us[0], *(interval.begin_us for interval in all_run_intervals(incident)[:1]))
     return min((time_us for time_us in times if time_us is not None), default=1 << 62)
 
 
@@ -60,7 +60,9 @@ def _end_of_set_up_us(incident: Incident, first_resources_us: int | None) -> int
     """Return when the first service of a new cluster started; 0 if the cluster is older than the files."""
     if first_resources_us is None:
         return end_of_set_up(incident) or 0
-    first = next((interval for interval in placement(incident) if is_user_service(incident, interval.resource)), None)
+    first = next(
+        (interval for interval in all_run_intervals(incident) if is_user_service(incident, interval.resource)), None
+    )
     if first is None:
         return first_resources_us
     return first.begin_us if first.begin_us >= first_resources_us - SECOND else 0

@@ -14,8 +14,8 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import base_name
 
-LEFT_BY_MOVES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # of the ids that crm_resource creates
-BY_DRBD = "drbd-fence-by-handler"  # of the ids that crm-fence-peer.sh of drbd-utils creates
+MOVE_CONSTRAINT_PREFIXES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # of the ids that crm_resource creates
+DRBD_CONSTRAINT_PREFIX = "drbd-fence-by-handler"  # of the ids that crm-fence-peer.sh of drbd-utils creates
 MINUS_INFINITY = ("-INFINITY", "-1000000")
 _OPTIONAL = ("Optional", "Serialize", "0")
 _STOPS_OR_UNORDERED = lazy_compile(r":(?:stop|demote)\b|\b(?:stop|demote) |(?:^| )[\[(] ")
@@ -47,7 +47,7 @@ def constraints_on(incident: Incident, name: str, kind: str | None = None) -> li
     return [row for row in constraints(incident, kind) if not names.isdisjoint(row.resources)]
 
 
-def is_of_promotion(constraint: Constraint) -> bool:
+def is_for_promoted_role(constraint: Constraint) -> bool:
     """Say whether a location constraint concerns only the promoted role."""
     return _PROMOTED_ROLE.search(constraint.text) is not None
 

@@ -65,12 +65,12 @@ def fact_with_id(incident: Incident, fact_id: str) -> Fact:
     return _by_id(incident, FactKind(fact_id.rpartition("-")[0]))[fact_id]
 
 
-def of_resource(incident: Incident, resource: str, *kinds: FactKind) -> list[Fact]:
+def facts_of_resource(incident: Incident, resource: str, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about a resource, in order of time."""
     return _by_field(incident, "resource", kinds).get(resource, [])
 
 
-def of_node(incident: Incident, node: str, *kinds: FactKind) -> list[Fact]:
+def facts_of_node(incident: Incident, node: str, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about a node, in order of time."""
     return _by_field(incident, "node", kinds).get(node, [])
 
@@ -80,7 +80,7 @@ def facts_following(incident: Incident, fact: Fact, *kinds: FactKind) -> list[Fa
     return _by_field(incident, "follows", kinds).get(fact.id, [])
 
 
-def during(incident: Incident, span: tuple[int, int], *kinds: FactKind) -> list[Fact]:
+def facts_during(incident: Incident, span: tuple[int, int], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` that may overlap `span`, in order of time."""
     return _by_time(incident, kinds).touching(*span)
 

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable
 
 from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.incident import Incident
 
@@ -16,7 +16,7 @@ def lasting(incident: Incident, *kinds: FactKind) -> list[Fact]:
 def facts_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about the named resources, or about their members if they are groups or clones."""
     members = (member for name in names for member in primitives_in(incident, name))
-    return [fact for member in members for fact in of_resource(incident, member, *kinds)]
+    return [fact for member in members for fact in facts_of_resource(incident, member, *kinds)]
 
 
 def lasting_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:

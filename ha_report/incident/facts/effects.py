@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 from ha_report.incident.cluster_config.constraint_graph import constraint_edges, linked_resources
 from ha_report.incident.event_lookups import TimeIndex
-from ha_report.incident.facts.all_facts import during, facts_following, facts_of, of_resource
+from ha_report.incident.facts.all_facts import facts_during, facts_following, facts_of, facts_of_resource
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_fencing import request_facts, result_facts
@@ -42,7 +42,7 @@ def is_recovery(incident: Incident, fact: Fact) -> bool:
         return True
     nodes = {fact.node, *fact.others, *(node for side in fact.sides for node in side)}
     span = (fact.end.earliest_us or fact.end.latest_us) - CLOCK_SKEW, fact.end.latest_us + CLOCK_SKEW
-    gone = during(incident, span, FactKind.ABSENT, FactKind.FENCED)
+    gone = facts_during(incident, span, FactKind.ABSENT, FactKind.FENCED)
     return not any(
         absence.node in nodes and (order_of(absence) >= span[0] or absence.span[1] > span[1] + NEW_MEMBERSHIP)
         for absence in gone
@@ -59,7 +59,7 @@ def _effects_of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
             yield outage
     if failure.time_us and (failure.detail == "stop" or failure.id in _blamed_for_fencing(incident)):
         span = failure.time_us, failure.span[1] + FENCING_DEVICE
-        fencings = during(incident, span, FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
+        fencings = facts_during(incident, span, FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
         yield from [fact for fact in fencings if fact.node == failure.node][:1]
 
 
@@ -77,7 +77,7 @@ def _effects_of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
 
 def _outages_of_dependents(incident: Incident, fact: Fact) -> Iterator[Fact]:
     for edge in waiting_for(incident, fact.resource or "") if fact.lasts else ():
-        last = of_resource(incident, edge.dependent, FactKind.DOWN)[-1:]
+        last = facts_of_resource(incident, edge.dependent, FactKind.DOWN)[-1:]
         yield from (outage for outage in last if outage.lasts and outage.how not in ON_PURPOSE)
 
 
@@ -118,8 +118,8 @@ def _effects_of_request(incident: Incident, request: Fact) -> Iterator[Fact]:
 
 def _effects_of_fencing(incident: Incident, result: Fact) -> Iterator[Fact]:
     """Yield the absence that a fencing began or prolonged, and the success that ended failed attempts."""
-    yield from (fact for fact in during(incident, result.span, FactKind.ABSENT) if fact.id == result.follows)
-    yield from (fact for fact in during(incident, result.span, *FENCING_RESULTS) if fact.node == result.node)
+    yield from (fact for fact in facts_during(incident, result.span, FactKind.ABSENT) if fact.id == result.follows)
+    yield from (fact for fact in facts_during(incident, result.span, *FENCING_RESULTS) if fact.node == result.node)
 
 
 def _effects_of_split(incident: Incident, split: Fact) -> Iterator[Fact]:
@@ -129,7 +129,7 @@ def _effects_of_split(incident: Incident, split: Fact) -> Iterator[Fact]:
 
 def _effects_of_link(incident: Incident, link: Fact) -> Iterator[Fact]:
     if link.time_us is not None:
-        yield from during(incident, (link.time_us, min(link.span[1], link.time_us + LINKS_FIRST)), FactKind.SPLIT)
+        yield from facts_during(incident, (link.time_us, min(link.span[1], link.time_us + LINKS_FIRST)), FactKind.SPLIT)
 
 
 def _effects_of_lost_quorum(incident: Incident, loss: Fact) -> Iterator[Fact]:
@@ -143,7 +143,7 @@ def _effects_of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:
 
 
 def _begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> Iterator[Fact]:
-    return (fact for fact in during(incident, cause.span, *kinds) if order_of(fact) >= cause.span[0] - CLOCK_SKEW)
+    return (fact for fact in facts_during(incident, cause.span, *kinds) if order_of(fact) >= cause.span[0] - CLOCK_SKEW)
 
 
 def _begun_within(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
@@ -164,7 +164,7 @@ def _outages_by_begin(incident: Incident) -> TimeIndex[Fact]:
 
 @per_incident
 def _outages_of(incident: Incident, resource: str) -> TimeIndex[Fact]:
-    return TimeIndex(of_resource(incident, resource, *OUTAGES), lambda fact: fact.span)
+    return TimeIndex(facts_of_resource(incident, resource, *OUTAGES), lambda fact: fact.span)
 
 
 @per_incident

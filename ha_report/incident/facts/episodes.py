@@ -3,13 +3,19 @@
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import TimeIndex, between, written_by
-from ha_report.incident.facts.all_facts import during, facts_of, of_node
+from ha_report.incident.facts.all_facts import facts_during, facts_of, facts_of_node
 from ha_report.incident.facts.effects import with_effects
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_fencing import request_facts, result_facts
 from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences
-from ha_report.incident.history.reboot_causes import BootEnd, Request, end_of, shutdown_between, with_requester
+from ha_report.incident.history.reboot_causes import (
+    BootEnd,
+    ShutdownRequest,
+    boot_end_of,
+    shutdown_between,
+    with_requester,
+)
 from ha_report.incident.history.time_bounds import at, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
@@ -63,7 +69,7 @@ def episodes(incident: Incident) -> dict[Departure, Episode]:
     for departure in departures(incident):
         absence = reported.get(departure) or absence_at(incident, departure.node, departure.time_us)
         fact = absent_facts(incident)[absence] if absence else _unlisted_fact(incident, departure)
-        found[departure] = Episode(departure, absence, fact, end_of(incident, departure))
+        found[departure] = Episode(departure, absence, fact, boot_end_of(incident, departure))
     return found
 
 
@@ -98,7 +104,7 @@ def reset_span(episode: Episode) -> tuple[int, int]:
 def quorum_lost_in(incident: Incident, episode: Episode) -> Fact | None:
     """Return the loss of quorum that a departure caused for the nodes that reported it."""
     noticed_us, observers = episode.departure.time_us, set(episode.fact.others)
-    for loss in during(incident, (noticed_us, noticed_us + NEW_MEMBERSHIP), FactKind.NO_QUORUM):
+    for loss in facts_during(incident, (noticed_us, noticed_us + NEW_MEMBERSHIP), FactKind.NO_QUORUM):
         if loss.begin.earliest_us is not None and (observers.intersection(loss.others) or not loss.others):
             return loss
     return None
@@ -121,7 +127,7 @@ def _effects_of_stops(incident: Incident) -> set[str]:
     return {fact.id for fact in with_effects(incident, stops)}
 
 
-def shutdown_of(incident: Incident, episode: Episode) -> Request | None:
+def shutdown_of(incident: Incident, episode: Episode) -> ShutdownRequest | None:
     """Return the shutdown of the machine, or else of its cluster, with who asked for it."""
     if episode.boot_end and episode.boot_end.request:
         return episode.boot_end.request
@@ -134,19 +140,19 @@ def shutdown_of(incident: Incident, episode: Episode) -> Request | None:
     if stop is None:
         return None
     return with_requester(
-        incident, episode.node, Request(stop.time_us or 0, is_reboot=False, sources=(stop,), of_machine=False)
+        incident, episode.node, ShutdownRequest(stop.time_us or 0, is_reboot=False, sources=(stop,), of_machine=False)
     )
 
 
 def lasting_absence(incident: Incident, node: str) -> Fact | None:
     """Return the node's absence that is ongoing at the end of the files."""
-    return next((fact for fact in of_node(incident, node, FactKind.ABSENT)[-1:] if fact.lasts), None)
+    return next((fact for fact in facts_of_node(incident, node, FactKind.ABSENT)[-1:] if fact.lasts), None)
 
 
 def fact_of_boot(incident: Incident, boot: Boot) -> Fact:
     """Return the fact of a boot."""
     return next(
-        fact for fact in during(incident, (boot.time_us, boot.time_us), FactKind.BOOTED) if fact.node == boot.node
+        fact for fact in facts_during(incident, (boot.time_us, boot.time_us), FactKind.BOOTED) if fact.node == boot.node
     )
 
 
@@ -165,7 +171,7 @@ def end_of_wait(incident: Incident, fencing: Fencing) -> int | None:
     failed = failure_of_fencing(incident, fencing)
     if failed is None or failed.end is None:
         return None
-    has_succeeded = any(fact.node == fencing.node for fact in during(incident, failed.span, FactKind.FENCED))
+    has_succeeded = any(fact.node == fencing.node for fact in facts_during(incident, failed.span, FactKind.FENCED))
     return failed.end.time_us if has_succeeded or not fencing.client else None
 
 

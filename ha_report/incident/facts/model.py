@@ -101,6 +101,6 @@ def order_of(fact: Fact) -> int:
     return fact.begin.latest_us or fact.begin.earliest_us or END_OF_TIME
 
 
-def lines(*shown: Source | Event | None) -> tuple[Source, ...]:
+def distinct_sources(*shown: Source | Event | None) -> tuple[Source, ...]:
     """Return the sources of the given lines and events, without duplicates."""
     return tuple(dict.fromkeys(Source(line.file, line.line) for line in shown if line is not None))

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import between, distinct_events, events_of
-from ha_report.incident.facts.all_facts import during
+from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.episodes import episodes, episodes_during
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.facts.of_cluster import split_facts
@@ -34,14 +34,14 @@ def fact_of_partition(incident: Incident, partition: Partition) -> Fact:
 
 def links_of_split(incident: Incident, partition: Partition) -> list[Fact]:
     """Return one fact for each link that was down when the cluster split."""
-    down = during(incident, (partition.begin_us, partition.begin_us), FactKind.LINK_DOWN)
+    down = facts_during(incident, (partition.begin_us, partition.begin_us), FactKind.LINK_DOWN)
     return [same[0] for same in grouped(down, lambda fact: fact.detail).values()]
 
 
 def is_part_of_departure(incident: Incident, link: Fact) -> bool:
     """Say whether a link went down as a node left or the cluster split, and had not come back when the others reported that."""
     went_down = link.span[0], link.time_us or 0
-    splits = during(incident, (went_down[0], went_down[1] + CLOCK_SKEW), FactKind.SPLIT)
+    splits = facts_during(incident, (went_down[0], went_down[1] + CLOCK_SKEW), FactKind.SPLIT)
     if any(link.span[1] >= (split.time_us or 0) for split in splits):
         return True
     ends = {link.node, *link.others}
@@ -63,7 +63,7 @@ def last_silences(incident: Incident) -> Iterator[Silence]:
         for report in _unanswered(node_reports):
             time_us = report.time_us
             if time_us is not None and not _is_explained(incident, report, time_us):
-                yield Silence(report, during(incident, (time_us, time_us + LONGEST_TOKEN), FactKind.FENCED))
+                yield Silence(report, facts_during(incident, (time_us, time_us + LONGEST_TOKEN), FactKind.FENCED))
 
 
 def _is_explained(incident: Incident, report: Event, time_us: int) -> bool:
@@ -89,14 +89,16 @@ def _unanswered(events: list[Event]) -> list[Event]:
 def links_of_node(incident: Incident, node: str | None, time_us: int) -> list[Fact]:
     """Return the links of a node that were down when it reported a lost network."""
     return [
-        fact for fact in during(incident, (time_us, time_us), FactKind.LINK_DOWN) if node in (fact.node, *fact.others)
+        fact
+        for fact in facts_during(incident, (time_us, time_us), FactKind.LINK_DOWN)
+        if node in (fact.node, *fact.others)
     ]
 
 
 def outages_from(incident: Incident, node: str | None, time_us: int) -> list[Fact]:
     """Return the outages that the scheduler began on a node that had reported a lost network."""
     first_us, last_us = time_us - ROUNDING, time_us + ATTRIBUTE_ACTS
-    outages = during(incident, (first_us, last_us), FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
+    outages = facts_during(incident, (first_us, last_us), FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
     return [fact for fact in outages if fact.node == node and fact.follows is None and first_us <= order_of(fact)]
 
 

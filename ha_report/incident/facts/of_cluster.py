@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.tickets_and_dates import ticket_changes
 from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
-from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
 from ha_report.incident.facts.of_nodes import absent
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absence_at, absences_of
 from ha_report.incident.history.final_status import last_status, members_of
-from ha_report.incident.history.mode_switches import SwitchObservation, of_change, seen, times_on
+from ha_report.incident.history.mode_switches import SwitchObservation, switch_in_change, switch_in_status, times_on
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import MEMBER, Event, Source
@@ -49,13 +49,13 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
             fact = Fact(
                 FactKind.LINK_DOWN, _noticed(incident, event), None, node=event.writer, others=peers, detail=link[1]
             )
-            down_links.setdefault(link, fact._replace(sources=lines(event)))
+            down_links.setdefault(link, fact._replace(sources=distinct_sources(event)))
         elif link in down_links and link and (event.kind == "link-joined" or (event.value or "").lower() in _UP):
             fact = down_links.pop(link)
             end = _noticed(incident, event)
             yield fact._replace(
                 end=within(last_of(end.earliest_us, fact.begin.earliest_us), end.latest_us),
-                sources=lines(*fact.sources, event),
+                sources=distinct_sources(*fact.sources, event),
             )
     yield from (_unless_peer_joined(incident, fact) for down_links in down.values() for fact in down_links.values())
 
@@ -119,7 +119,7 @@ def _merged(run: list[Fact]) -> Fact:
         if ends
         else None
     )
-    return run[0]._replace(end=end, sources=lines(*(source for fact in run for source in fact.sources)))
+    return run[0]._replace(end=end, sources=distinct_sources(*(source for fact in run for source in fact.sources)))
 
 
 @per_incident
@@ -131,7 +131,9 @@ def split_facts(incident: Incident) -> dict[Partition | None, Fact]:
     sides, status = members_of(incident).sides, last_status(incident)
     if sides and not any(fact.lasts for fact in by_partition.values()):
         begin = Bounds(None, status.time_us if status else None)
-        by_partition[None] = Fact(FactKind.SPLIT, begin, None, sides=sides, sources=lines(status and status.source))
+        by_partition[None] = Fact(
+            FactKind.SPLIT, begin, None, sides=sides, sources=distinct_sources(status and status.source)
+        )
     keys = sorted(by_partition, key=lambda key: by_partition[key].time_us or END_OF_TIME)
     return dict(zip(keys, numbered(by_partition[key] for key in keys), strict=True))
 
@@ -158,7 +160,7 @@ def _split(incident: Incident, partition: Partition) -> Fact:
         begin,
         end,
         sides=partition.sides,
-        sources=lines(*(departure.reports[0] for departure in partition.departures)),
+        sources=distinct_sources(*(departure.reports[0] for departure in partition.departures)),
     )
 
 
@@ -236,7 +238,7 @@ def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event])
     ]
     status = last_status(incident)
     if status and status.snapshot.cluster.quorum and status.node_states.get(node or "", "").startswith(MEMBER):
-        readings.append(seen(status.time_us and status.order_us, status.source, is_on=False))
+        readings.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=False))
     for period in times_on(readings):
         if period.end and node and _is_starting(incident, node, period.begin.time_us or 0):
             continue
@@ -277,12 +279,14 @@ def tickets(incident: Incident) -> list[Fact]:
     readings: dict[str, list[SwitchObservation]] = {}
     for change in ticket_changes(incident):
         if change.name == "granted":
-            readings.setdefault(change.subject, []).append(of_change(change, is_on=change.after == "true"))
+            readings.setdefault(change.subject, []).append(switch_in_change(change, is_on=change.after == "true"))
     last = next(
         (snapshot for snapshot in reversed(incident.snapshots) if snapshot.tickets and not snapshot.input_name), None
     )
     for ticket in last.tickets if last else ():
-        readings.setdefault(ticket.name, []).append(seen(incident.window_us[1], ticket.source, is_on=ticket.is_granted))
+        readings.setdefault(ticket.name, []).append(
+            switch_in_status(incident.window_us[1], ticket.source, is_on=ticket.is_granted)
+        )
     return numbered(
         Fact(FactKind.TICKET, period.begin, period.end, detail=name, sources=period.sources)
         for name, observations in readings.items()

@@ -5,11 +5,11 @@ from collections.abc import Iterator
 
 from ha_report.incident.cluster_config.lookups import migration_threshold_of, primitives_in, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
-from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absences_of
 from ha_report.incident.history.final_status import last_status
-from ha_report.incident.history.mode_switches import SwitchedOnPeriod, SwitchObservation, seen, times_on
+from ha_report.incident.history.mode_switches import SwitchedOnPeriod, SwitchObservation, switch_in_status, times_on
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.remaining_effects import is_cleaned_up
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, within
@@ -101,7 +101,7 @@ def clean_ups(incident: Incident) -> list[Fact]:
                     resource,
                     node or None,
                     follows=failure and failure.id,
-                    sources=lines(first),
+                    sources=distinct_sources(first),
                 )
             )
     return numbered(found)
@@ -223,7 +223,7 @@ def bans_by_failures(incident: Incident) -> Iterator[Fact]:
                 node or None,
                 how=ban.how,
                 follows=failure and failure.id,
-                sources=lines(_announcement(incident, (resource, node), ban), *ban.sources),
+                sources=distinct_sources(_announcement(incident, (resource, node), ban), *ban.sources),
             )
 
 
@@ -254,14 +254,14 @@ def _times_banned(incident: Incident, resource: str, node: str, counts: list[Fai
     )
     status, failed_on = last_status(incident), node or _fatal_node(incident, resource) or ""
     if status and any(_is_reached(count, limit) for count in counts):
-        readings.append(seen(status.time_us and status.order_us, status.source, is_on=True, how="failures"))
+        readings.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=True, how="failures"))
     if not any(reading.is_on for reading in readings):
         return []
     readings += _erasures(incident, resource, failed_on)
     readings += _later_starts(incident, resource, node)
     node_failures = failures_at(incident, resource, failed_on)
     if node_failures and all(is_cleaned_up(incident, failure) for failure in node_failures):
-        readings.append(seen(incident.window_us[1], None, is_on=False))
+        readings.append(switch_in_status(incident.window_us[1], None, is_on=False))
     return [run[0]._replace(end=run[-1].end) for run in in_runs(times_on(readings), _is_renewed_at_once)]
 
 
@@ -325,4 +325,6 @@ def _later_starts(incident: Incident, resource: str, node: str) -> Iterator[Swit
     by_node = history_of(incident).periods.get(resource, {})
     for periods in (by_node.get(node, ()),) if node else by_node.values():
         starts = (period for period in periods if period.operation == "start" and period.role)
-        yield from (seen(period.begin_us, period.source, is_on=False) for period in starts if period.begin_us)
+        yield from (
+            switch_in_status(period.begin_us, period.source, is_on=False) for period in starts if period.begin_us
+        )

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_about
-from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_nodes import absent_facts, id_of_absence
 from ha_report.incident.grouping import grouped, in_runs
@@ -17,10 +17,10 @@ from ha_report.incident.nodes.fencing import (
     Fencing,
     device_worked,
     fence_requests,
+    fencing_succeeded,
     fencings,
     follows_new_membership,
     is_unfencing,
-    worked,
 )
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
 from ha_report.incident.tolerances import FENCING_DEVICE, NEW_MEMBERSHIP, ROUNDING
@@ -54,7 +54,7 @@ def _requested(incident: Incident, request: FenceRequest) -> Fact:
         follows=failed_facts(incident)[failure].id
         if failure
         else id_of_absence(incident, request.node, request.time_us),
-        sources=lines(request.line, request.decision),
+        sources=distinct_sources(request.line, request.decision),
     )
 
 
@@ -82,7 +82,9 @@ def devices_tried(incident: Incident) -> list[Fact]:
                 detail=device,
                 occurrences=len(run),
             )
-            found.append(fact._replace(follows=id_of_absence(incident, node, first.time_us), sources=lines(first)))
+            found.append(
+                fact._replace(follows=id_of_absence(incident, node, first.time_us), sources=distinct_sources(first))
+            )
     return numbered(found)
 
 
@@ -128,20 +130,20 @@ def _how_it_failed(fencing: Fencing) -> str | None:
 
 
 def _results(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
-    failed = [event for event in fencing.results if not worked(event)]
+    failed = [event for event in fencing.results if not fencing_succeeded(event)]
     if failed and (not fencing.done or (failed[-1].time_us or 0) < fencing.end_us):
         how = _how_it_failed(fencing)
         fact = Fact(
             FactKind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(incident, fencing), node=fencing.node, how=how
         )
-        yield fact._replace(occurrences=fencing.failed_tries, sources=lines(failed[-1]))
+        yield fact._replace(occurrences=fencing.failed_tries, sources=distinct_sources(failed[-1]))
     if fencing.done:
         kind, by = (
             FactKind.FENCING_CONFIRMED if fencing.by_hand else FactKind.FENCED,
             (fencing.fenced_by,) if fencing.fenced_by else (),
         )
         time = _time_of_success(incident, fencing)
-        yield Fact(kind, time, time, node=fencing.node, others=by, sources=lines(fencing.results[0]))
+        yield Fact(kind, time, time, node=fencing.node, others=by, sources=distinct_sources(fencing.results[0]))
 
 
 def _time_of_success(incident: Incident, fencing: Fencing) -> Bounds:

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import ADDED, CONSTRAINT, DELETED
-from ha_report.incident.cluster_config.constraint_graph import MINUS_INFINITY, constraints, is_of_promotion
+from ha_report.incident.cluster_config.constraint_graph import MINUS_INFINITY, constraints, is_for_promoted_role
 from ha_report.incident.cluster_config.lookups import FALSE, configurations, primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of
-from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
 from ha_report.incident.facts.of_failures import bans_by_failures, failure_effects
 from ha_report.incident.facts.of_outages import outages
 from ha_report.incident.grouping import grouped
@@ -18,8 +18,8 @@ from ha_report.incident.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
     configuration_changes,
-    of_change,
-    seen,
+    switch_in_change,
+    switch_in_status,
     switched,
     times_on,
 )
@@ -43,11 +43,11 @@ def _by_constraints(incident: Incident) -> Iterator[Fact]:
         is_constraint_change = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
         if is_constraint_change and (ban := _BAN.fullmatch(change.after or change.before or "")):
             key: tuple[str | None, str, str] = change.subject, ban["resource"], ban["node"]
-            readings.setdefault(key, []).append(of_change(change, is_on=change.effect == ADDED))
+            readings.setdefault(key, []).append(switch_in_change(change, is_on=change.effect == ADDED))
     lasting: dict[tuple[str | None, str, str], Source] = {
         (row.id, name, row.node): row.source
         for row in constraints(incident, "location")
-        if row.node and row.score in MINUS_INFINITY and not is_of_promotion(row)
+        if row.node and row.score in MINUS_INFINITY and not is_for_promoted_role(row)
         for name in row.resources
     }
     has_constraints = any(
@@ -56,7 +56,7 @@ def _by_constraints(incident: Incident) -> Iterator[Fact]:
     for key in dict.fromkeys([*readings, *lasting]):
         observations = readings.get(key, [])
         if has_constraints and not (observations and observations[-1].is_on == (key in lasting)):
-            observations.append(seen(incident.window_us[1], lasting.get(key), is_on=key in lasting))
+            observations.append(switch_in_status(incident.window_us[1], lasting.get(key), is_on=key in lasting))
         for period in times_on(observations):
             yield Fact(
                 FactKind.BANNED,
@@ -89,7 +89,7 @@ def _disabled_or_removed(incident: Incident) -> Iterator[Fact]:
                 None if span.lasts else at(end_us),
                 name,
                 how=span.what,
-                sources=lines(span.source),
+                sources=distinct_sources(span.source),
             )
 
 
@@ -109,7 +109,7 @@ def _unmanaged(incident: Incident) -> Iterator[Fact]:
     for row in status.snapshot.resources if status and not is_maintained else ():
         if row.managed is False and not (row.failed or row.blocked or row.node in maintained):
             readings.setdefault(base_name(row.id), []).append(
-                seen(status and status.time_us, status and status.source, is_on=True)
+                switch_in_status(status and status.time_us, status and status.source, is_on=True)
             )
     for name, observations in readings.items():
         yield from (
@@ -173,7 +173,7 @@ def _without_quorum(incident: Incident) -> Iterator[Fact]:
                     name,
                     how="no quorum",
                     follows=outage.id,
-                    sources=lines(during[0]),
+                    sources=distinct_sources(during[0]),
                 )
 
 

@@ -4,13 +4,13 @@ from collections.abc import Iterator
 
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, logged_about
-from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
 from ha_report.incident.facts.of_failures import failure_effects
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
 from ha_report.incident.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
-    seen,
+    switch_in_status,
     switched,
     times_on,
 )
@@ -59,7 +59,7 @@ def _absent(absence: Absence) -> Fact:
         others=absence.observers,
         how=absence.onset.value,
         detail=shutdown,
-        sources=lines(
+        sources=distinct_sources(
             absence.periods[0].source, *(departure.proof[:1] if departure else ()), *(end.sources[-1:] if end else ())
         ),
     )
@@ -102,7 +102,11 @@ def _as_member(incident: Incident, node: str) -> Iterator[Fact]:
             back = away[before].end if before in away and before else None
             back = None if before in doubtful else back
             current = Fact(
-                FactKind.MEMBER, back or Bounds(None, period.begin_us), None, node=node, sources=lines(period.source)
+                FactKind.MEMBER,
+                back or Bounds(None, period.begin_us),
+                None,
+                node=node,
+                sources=distinct_sources(period.source),
             )
         elif current is not None and (period in away or period.state == Membership.UNKNOWN):
             end = away[period].begin if period in away else Bounds(current.begin.latest_us, None)
@@ -146,7 +150,7 @@ def dcs(incident: Incident) -> list[Fact]:
                     if end and (not absence or absence.onset in _MAY_KEEP_RUNNING)
                     else end
                 )
-            found.append(Fact(FactKind.DC, begin, end, node=node, sources=lines(span.source)))
+            found.append(Fact(FactKind.DC, begin, end, node=node, sources=distinct_sources(span.source)))
     return numbered(found)
 
 
@@ -197,7 +201,9 @@ def _in_mode(incident: Incident, kind: FactKind, mode: str) -> Iterator[Fact]:
     }
     shown = _shown_modes(incident)
     for node in dict.fromkeys([*known_nodes(incident), *changes]):
-        readings = [seen(time_us, source, is_on=what == mode) for time_us, what, source in shown.get(node, ())]
+        readings = [
+            switch_in_status(time_us, source, is_on=what == mode) for time_us, what, source in shown.get(node, ())
+        ]
         for period in times_on([*readings, *switched(changes.get(node, ()))]):
             yield Fact(kind, period.begin, period.end, node=node, how="request", sources=period.sources)
 

@@ -6,7 +6,7 @@ from itertools import accumulate, pairwise
 
 from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.incident.facts.model import Fact, FactKind, lines, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
 from ha_report.incident.facts.of_cluster import without_quorum
 from ha_report.incident.facts.of_failures import last_failure
 from ha_report.incident.facts.of_nodes import absent, id_of_absence
@@ -127,7 +127,7 @@ def _split_at_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:
     for start, time in starts.touching(fact.time_us or 0, fact.span[1]) if fact.kind is FactKind.DOWN else ():
         yield fact._replace(end=time)
         failure = last_failure(incident, start.resource, start.node, start.begin_us)
-        fact = fact._replace(begin=at(time.latest_us), node=start.node, sources=lines(start.source))
+        fact = fact._replace(begin=at(time.latest_us), node=start.node, sources=distinct_sources(start.source))
         fact = fact._replace(how=PeriodCause.FAILURE.value, follows=failure and failure.id)
     yield fact
 
@@ -191,7 +191,12 @@ def _fact_of_gap(incident: Incident, gap: Downtime, runs: _Runs, *, continues: b
     is_sure = is_known and begin.latest_us is not None and (begin.latest_us <= (gap.end_us or END_OF_TIME))
     how = gap.kind if gap.kind not in (DOWN, UNSURE) else gap.cause and gap.cause.value
     fact = Fact(
-        FactKind.DOWN if is_sure else FactKind.UNSEEN, begin, end, gap.resource, how=how, sources=lines(gap.ended_by)
+        FactKind.DOWN if is_sure else FactKind.UNSEEN,
+        begin,
+        end,
+        gap.resource,
+        how=how,
+        sources=distinct_sources(gap.ended_by),
     )
     if ended:
         return _with_cause(incident, fact, ended[0])
@@ -208,7 +213,7 @@ def _first_stopped_us(incident: Incident, gap: Downtime) -> int | None:
 def _with_cause(incident: Incident, fact: Fact, run: BoundedRun) -> Fact:
     """Return an outage with the node on which the resource last ran, and the failure or absence that it belongs to."""
     node, ended_by = run.first.node, run.ended_by
-    fact = fact._replace(node=node or None, sources=lines(run.after and run.after.source, *fact.sources))
+    fact = fact._replace(node=node or None, sources=distinct_sources(run.after and run.after.source, *fact.sources))
     if ended_by is None or fact.how in ("disabled", "removed"):
         return fact
     if ended_by.cause == PeriodCause.FAILURE:

@@ -14,7 +14,7 @@ from ha_report.incident.event_lookups import (
     results_of,
     time_or_end,
 )
-from ha_report.incident.facts.model import Fact, FactKind, lines, numbered, order_of
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import absence_at
 from ha_report.incident.history.mode_switches import cluster_maintenance
@@ -117,7 +117,7 @@ def _runs(
             first.resource,
             first.node or None,
             how=how,
-            sources=lines(first.source, after and after.source),
+            sources=distinct_sources(first.source, after and after.source),
         )
         yield BoundedRun(fact, first, next(iter(following), None), after, periods[last].confirmed_us, kill is not None)
 

@@ -15,9 +15,9 @@ from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.boots import boots_by_node
-from ha_report.incident.nodes.daemon_deaths import stops_under_pacemaker
+from ha_report.incident.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.incident.nodes.departures import Departure
-from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencings, worked
+from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencing_succeeded, fencings
 from ha_report.incident.nodes.membership_changes import times_as_member
 from ha_report.incident.nodes.partitions import Partition, departures_of_absent, partitions
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_check, remote_nodes
@@ -282,7 +282,7 @@ def _has_lost_corosync(incident: Incident, absence: Absence) -> bool:
     """Say whether corosync was stopped while Pacemaker ran, which is no clean shutdown."""
     if absence.periods[0].state != Membership.SHUT_DOWN or absence.departure is None:
         return False
-    return any(line in stops_under_pacemaker(incident) for line in absence.departure.proof)
+    return any(line in corosync_stops_under_pacemaker(incident) for line in absence.departure.proof)
 
 
 def _exited_on_late_fencing_notice(incident: Incident, absence: Absence, run: _AwayPeriods) -> bool:
@@ -294,7 +294,7 @@ def _exited_on_late_fencing_notice(incident: Incident, absence: Absence, run: _A
         return True
     has_just_joined = run.before is not None and time_us - (run.before.begin_us or 0) <= ONE_MOMENT
     results = logged_about(incident, absence.node, time_us - ONE_MOMENT, time_us, "fencing-result")
-    return has_just_joined and absence.periods[0].state == Membership.SHUT_DOWN and any(map(worked, results))
+    return has_just_joined and absence.periods[0].state == Membership.SHUT_DOWN and any(map(fencing_succeeded, results))
 
 
 def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departure) -> bool:

@@ -10,7 +10,7 @@ from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.history.model import PeriodCause, ResourcePeriod, Span, State
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import RunInterval, placement, run_intervals_of
+from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals, run_intervals_of
 from ha_report.incident.history.unobserved_runs import is_observed
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source, base_name
@@ -73,7 +73,7 @@ def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us
 @per_incident
 def _ends_and_begins(incident: Incident) -> tuple[TimeIndex[RunInterval], TimeIndex[Downtime]]:
     intervals = TimeIndex(
-        placement(incident), lambda interval: (interval.end_us or END_OF_TIME, interval.end_us or END_OF_TIME)
+        all_run_intervals(incident), lambda interval: (interval.end_us or END_OF_TIME, interval.end_us or END_OF_TIME)
     )
     return intervals, TimeIndex(downtime(incident), lambda gap: (gap.begin_us, gap.begin_us))
 

@@ -7,7 +7,7 @@ from ha_report.incident.event_lookups import cluster_events, events_of
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, OcfRc, Source, base_name
 from ha_report.incident.results.finding import Finding
@@ -36,7 +36,7 @@ def cluster_recovered_after(
     return time_us is not None and max(last.times_us.get(name, 0), last.healthy_us) > time_us
 
 
-def has_worked(incident: Incident) -> bool:
+def cluster_has_worked(incident: Incident) -> bool:
     """Say whether the files show the cluster at work: a start, a status in which nothing is down, or minutes of routine."""
     last = _recoveries(incident)
     first_us = next((event.time_us for event in cluster_events(incident)), None)
@@ -96,7 +96,9 @@ def end_of_set_up(incident: Incident) -> int | None:
     """Return when the first service started in a cluster that began without a configuration; None if there is no such start."""
     empty = [event.time_us for event in events_of(incident, "cib-empty") if event.time_us is not None]
     first = (
-        next((interval for interval in placement(incident) if is_user_service(incident, interval.resource)), None)
+        next(
+            (interval for interval in all_run_intervals(incident) if is_user_service(incident, interval.resource)), None
+        )
         if empty
         else None
     )

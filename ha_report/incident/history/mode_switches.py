@@ -34,12 +34,14 @@ class SwitchedOnPeriod(NamedTuple):
     how: str | None = None
 
 
-def seen(time_us: int | None, source: Source | None, *, is_on: bool, how: str | None = None) -> SwitchObservation:
+def switch_in_status(
+    time_us: int | None, source: Source | None, *, is_on: bool, how: str | None = None
+) -> SwitchObservation:
     """Return the observation of a setting in a status."""
     return SwitchObservation(is_on, Bounds(None, time_us), source, how=how)
 
 
-def of_change(change: Change, *, is_on: bool) -> SwitchObservation:
+def switch_in_change(change: Change, *, is_on: bool) -> SwitchObservation:
     """Return the observation of a setting in a change of the configuration."""
     time = at(change.time_us) if change.since_us is None else within(change.since_us, change.time_us)
     return SwitchObservation(is_on, time, next(iter(change.sources), None), is_change=True)
@@ -99,7 +101,7 @@ def switched(changes: Iterable[Change], on: Iterable[str] = TRUE) -> Iterator[Sw
         was_on, is_on = (
             (value or "").lower() in on for value in (change.before, None if change.effect == DELETED else change.after)
         )
-        yield of_change(change, is_on=is_on)._replace(is_change=was_on != is_on)
+        yield switch_in_change(change, is_on=is_on)._replace(is_change=was_on != is_on)
 
 
 @per_incident
@@ -110,7 +112,7 @@ def cluster_maintenance(incident: Incident) -> list[SwitchedOnPeriod]:
         is_on = properties.get("maintenance-mode", "").lower() in TRUE
         is_known = any(reading.is_on == is_on for reading in readings[-1:])
         source = property_source(incident, "maintenance-mode")
-        readings += [] if is_known else [seen(incident.window_us[1], source, is_on=is_on)]
+        readings += [] if is_known else [switch_in_status(incident.window_us[1], source, is_on=is_on)]
     return times_on(readings)
 
 

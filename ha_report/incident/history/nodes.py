@@ -27,9 +27,9 @@ from ha_report.incident.history.statuses import ClusterStatus, statuses
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import MEMBER, SCHEDULER_INPUT, Event, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, without_pacemaker_since
-from ha_report.incident.nodes.daemon_deaths import ends_of_corosync
+from ha_report.incident.nodes.daemon_deaths import corosync_deaths
 from ha_report.incident.nodes.fencing import fencings, fencings_while_away
-from ha_report.incident.nodes.membership_changes import GONE
+from ha_report.incident.nodes.membership_changes import LOST_STATES
 from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_of_absent, partitions
 from ha_report.incident.nodes.remote_nodes import remote_nodes
@@ -245,10 +245,10 @@ def _from_own_logs(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
 
 def _from_corosync_deaths(incident: Incident) -> Iterator[_Sighting]:
     """Yield a node as offline when its corosync died, if no other node reports the loss."""
-    for death in ends_of_corosync(incident):
+    for death in corosync_deaths(incident):
         time_us = death.time_us or 0
         states = logged_about(incident, death.writer, time_us - LOSS_REPORTED, time_us + LONGEST_TOKEN, "node-state")
-        if death.writer and not any(event.value in GONE for event in states):
+        if death.writer and not any(event.value in LOST_STATES for event in states):
             yield _sighting_from(death, death.writer, Membership.OFFLINE, _LOGGED, time_us)
 
 

@@ -89,7 +89,7 @@ class ShutdownKind(Enum):
     UNKNOWN = "unknown"  # no log has its last lines
 
 
-class Request(NamedTuple):
+class ShutdownRequest(NamedTuple):
     """A shutdown of a machine, or only of its cluster."""
 
     time_us: int
@@ -108,7 +108,7 @@ class BootEnd(NamedTuple):
     how: ShutdownKind
     departure: Departure | None  # the matching departure that the other nodes saw
     sources: tuple[Source | Event, ...] = ()
-    request: Request | None = None
+    request: ShutdownRequest | None = None
     panic: Panic | None = None
     lacked: tuple[str, ...] = ()  # what sbd missed: "disk", "quorum", "corosync", "Pacemaker"
     is_stated: bool = True  # False: it follows from the last lines, but none says so
@@ -139,7 +139,7 @@ def boot_after(incident: Incident, departure: Departure) -> Boot | None:
     return None if between(starts, departure.time_us, boot.time_us - CLOCK_SKEW) else boot
 
 
-def end_of(incident: Incident, departure: Departure) -> BootEnd | None:
+def boot_end_of(incident: Incident, departure: Departure) -> BootEnd | None:
     """Return how the machine of a node that left went down, if it has booted since."""
     boot = boot_after(incident, departure)
     return boot_ends(incident)[boot] if boot else None
@@ -246,26 +246,26 @@ def _has_shut_down(boot: Boot) -> Source | None:
     return next((Source(line.file, line.line) for line in boot.tail if _SHUT_DOWN.search(line.text)), None)
 
 
-def _request_before(incident: Incident, boot: Boot) -> Request | None:
+def _request_before(incident: Incident, boot: Boot) -> ShutdownRequest | None:
     since_us = max(boot.previous_us, (boot.last_us - LONGEST_SHUTDOWN) if boot.last_us else 0)
     request = shutdown_between(incident, boot.node, since_us, boot.time_us)
     line = _has_shut_down(boot)
     if request is None and line and boot.last_us:
         is_reboot = any("eboot" in line.text for line in boot.tail[-20:])
-        return with_requester(incident, boot.node, Request(boot.last_us, is_reboot, (line,)))
+        return with_requester(incident, boot.node, ShutdownRequest(boot.last_us, is_reboot, (line,)))
     return request
 
 
-def shutdown_between(incident: Incident, node: str, begin_us: int, end_us: int) -> Request | None:
+def shutdown_between(incident: Incident, node: str, begin_us: int, end_us: int) -> ShutdownRequest | None:
     """Return the last shutdown of a machine that began in a period, with who asked for it."""
     stops = between(written_by(incident, node, ("machine-stopping",)), begin_us, end_us)
     if not stops:
         return None
-    request = Request(stops[-1].time_us or 0, "reboot" in (stops[-1].value or ""), (stops[-1],))
+    request = ShutdownRequest(stops[-1].time_us or 0, "reboot" in (stops[-1].value or ""), (stops[-1],))
     return with_requester(incident, node, request)
 
 
-def with_requester(incident: Incident, node: str, request: Request) -> Request:
+def with_requester(incident: Incident, node: str, request: ShutdownRequest) -> ShutdownRequest:
     """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
     boots = boots_by_node(incident).get(node, ())
     booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=0)
@@ -281,7 +281,9 @@ def with_requester(incident: Incident, node: str, request: Request) -> Request:
     return _with_likely_requester(incident, request, lines)
 
 
-def _with_likely_requester(incident: Incident, request: Request, lines: list[tuple[int, Evidence]]) -> Request:
+def _with_likely_requester(
+    incident: Incident, request: ShutdownRequest, lines: list[tuple[int, Evidence]]
+) -> ShutdownRequest:
     """Return a shutdown with the program that announced it; else with the job that was running, or the last login."""
     for index, (time_us, line) in reversed([*enumerate(lines)]):
         fields, source = incident.fields_of(line.text), Source(line.file, line.line)
@@ -310,7 +312,7 @@ def _with_likely_requester(incident: Incident, request: Request, lines: list[tup
     return request
 
 
-def _lines_before(incident: Incident, request: Request, booted_us: int) -> Iterator[tuple[int, Evidence]]:
+def _lines_before(incident: Incident, request: ShutdownRequest, booted_us: int) -> Iterator[tuple[int, Evidence]]:
     """Yield the lines of the last minute before a shutdown with their times, routine ones such as those of cron included."""
     stop = request.sources[0]
     lines = incident.quotes.stretch(stop.file, max(stop.line - _LINES_BEFORE, 1), stop.line)

@@ -138,7 +138,7 @@ def rejoined_after_boot(incident: Incident, node: str | None, time_us: int | Non
     return next((begin_us for begin_us in begins if boot and boot.time_us < begin_us < left_us), None)
 
 
-class Outside(NamedTuple):
+class NodeOutsideCluster(NamedTuple):
     """A machine that is up, and has not started Pacemaker since it booted."""
 
     boot: Boot | None  # None: it is older than the logs
@@ -148,7 +148,7 @@ class Outside(NamedTuple):
 
 
 @per_incident
-def outside_cluster(incident: Incident, node: str) -> Outside | None:
+def outside_cluster(incident: Incident, node: str) -> NodeOutsideCluster | None:
     """Return why a node is outside the cluster at the end, if its machine is known to be up."""
     boot = next(reversed(boots_by_node(incident).get(node, ())), None)
     if is_node_up(incident, node) or not (boot or has_stopped_cluster(incident, node)):
@@ -161,7 +161,7 @@ def outside_cluster(incident: Incident, node: str) -> Outside | None:
     disabled = off if pacemaker in off else tuple(unit for unit in off if unit.state == "masked")
     if not (_is_seen_outside(incident, boot) if boot else disabled and len(absence_of(incident, node)) == 1):
         return None
-    return Outside(
+    return NodeOutsideCluster(
         boot, disabled, pacemaker is not None, bool(held_slots(incident).get(node) and sbd_refuses(incident, node))
     )
 

@@ -46,7 +46,7 @@ class RunInterval(NamedTuple):
 
 
 @per_incident
-def placement(incident: Incident) -> tuple[RunInterval, ...]:
+def all_run_intervals(incident: Incident) -> tuple[RunInterval, ...]:
     """Return where resources ran, in order of time."""
     intervals = (
         interval for resource_intervals in _intervals_by_resource(incident).values() for interval in resource_intervals

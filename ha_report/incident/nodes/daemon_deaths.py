@@ -28,7 +28,7 @@ _TERMINATION_SIGNALS = ("15", "2", "1")  # signals that ask a process to end
 
 
 @per_incident
-def deaths(incident: Incident) -> list[Event]:
+def daemon_deaths(incident: Incident) -> list[Event]:
     """Return each unexpected death of a daemon once, except those during or just after a partition.
 
     If the death itself is not logged, the line about the daemon's restart is used.
@@ -38,13 +38,13 @@ def deaths(incident: Incident) -> list[Event]:
     restarted = [event for event in respawned if not _has_death(event, died)]
     unexpected = [
         event
-        for event in (*died, *restarted, *ends_of_corosync(incident))
+        for event in (*died, *restarted, *corosync_deaths(incident))
         if event.reason not in _TERMINATION_SIGNALS and not _after_split(incident, event)
     ]
     return sorted(unexpected, key=time_or_end)
 
 
-def ends_of_corosync(incident: Incident) -> Iterator[Event]:
+def corosync_deaths(incident: Incident) -> Iterator[Event]:
     """Yield the first report each time that Pacemaker on a node lost corosync without a stop of the cluster there."""
     latest: dict[str | None, int] = {}
     stops = events_of(incident, "stack-stopping", "stack-stopped", "daemon-stopping")
@@ -59,7 +59,7 @@ def ends_of_corosync(incident: Incident) -> Iterator[Event]:
 
 
 @per_incident
-def stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event]]:
+def corosync_stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event]]:
     """Return each stop of corosync while Pacemaker was running, with Pacemaker's reports of the lost connection."""
     stops = events_of(incident, "stack-stopping", "daemon-stopping")
     losses = [event for event in events_of(incident, "connection-lost") if _CLUSTER_LAYER.search(event.value or "")]
@@ -106,7 +106,7 @@ def outage_of_daemon(death: Event) -> tuple[int, int]:
 
 def causing_death(incident: Incident, departure: Departure) -> Event | None:
     """Return the death of a daemon that caused the other nodes to lose its node."""
-    return next(_causes(deaths(incident), departure), None)
+    return next(_causes(daemon_deaths(incident), departure), None)
 
 
 def departures_caused_by(incident: Incident, died: list[Event]) -> Iterator[Departure]:

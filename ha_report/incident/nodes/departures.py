@@ -24,8 +24,8 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import next_boot, without_pacemaker_since
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.incident.nodes.membership_changes import (
-    GONE,
-    THERE,
+    LOST_STATES,
+    MEMBER_STATES,
     changes_in,
     changes_of_members,
     label_of,
@@ -83,7 +83,7 @@ def fencings_after(incident: Incident, departure: Departure) -> list[Fencing]:
     return [fencing for fencing in during if fencing.done and fencing.node == departure.node]
 
 
-def tells_loss_of_node(incident: Incident, finding: Finding) -> bool:
+def quotes_node_loss(incident: Incident, finding: Finding) -> bool:
     """Say whether a finding quotes that a node was fenced, or left without a shutdown."""
     lines = (*finding.evidence, *(line for part in finding.parts for line in part.proof))
     return not _lines_of_losses(incident).isdisjoint((line.file, line.line) for line in lines)
@@ -118,17 +118,17 @@ def _group_reports(incident: Incident, states: list[Event]) -> Iterator[_Departu
     since_us, is_away = 0, True
     for event in states:
         time_us = event.time_us or 0
-        if event.value in GONE and "previous=unknown" in event.text:
+        if event.value in LOST_STATES and "previous=unknown" in event.text:
             is_away = True  # it was fenced before it had joined
-        elif event.value in GONE and not _is_single_daemon_restart(incident, event, states):
+        elif event.value in LOST_STATES and not _is_single_daemon_restart(incident, event, states):
             if reports and _is_new_departure(incident, reports, event):
                 yield _DepartureReports(reports, since_us, None)
                 reports, since_us = [], (reports[-1].time_us or 0) + 1
             reports.append(event)
-        elif event.value in THERE and reports and _is_back(incident, reports, event):
+        elif event.value in MEMBER_STATES and reports and _is_back(incident, reports, event):
             yield _DepartureReports(reports, since_us, time_us)
             reports, since_us, is_away = [], time_us, False
-        elif event.value in THERE and is_away and not reports:
+        elif event.value in MEMBER_STATES and is_away and not reports:
             since_us, is_away = time_us, False
     if reports:
         yield _DepartureReports(reports, since_us, None)
@@ -147,7 +147,9 @@ def _is_back(incident: Incident, reports: list[Event], event: Event) -> bool:
     ]
     later = between(_reported_states(incident), time_us, time_us + ROUNDING)
     is_last = not any(
-        listed.node == event.node and listed.value in GONE and all(listed.writer != known.writer for known in reports)
+        listed.node == event.node
+        and listed.value in LOST_STATES
+        and all(listed.writer != known.writer for known in reports)
         for listed in later
     )
     return {"member", "lost"} in changes and is_last
@@ -167,8 +169,8 @@ def _is_single_daemon_restart(incident: Incident, report: Event, states: list[Ev
     if between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + ROUNDING):
         return False
     near = between(states, time_us - NEW_MEMBERSHIP, time_us + LOSS_REPORTED)
-    is_alone = all(event.program == report.program for event in near if event.value in GONE)
-    later = (event for event in between(near, time_us, END_OF_TIME) if event.value in THERE)
+    is_alone = all(event.program == report.program for event in near if event.value in LOST_STATES)
+    later = (event for event in between(near, time_us, END_OF_TIME) if event.value in MEMBER_STATES)
     return is_alone and any((event.writer, event.program) == (report.writer, report.program) for event in later)
 
 
@@ -229,7 +231,7 @@ def _down_unnoticed_us(incident: Incident, node: str, since_us: int, time_us: in
     if not logged_by(incident, node, restart_us - ROUNDING, time_us, "stack-started"):
         return None
     states = between(events_of(incident, "node-state"), max(last_us - ONE_MOMENT, since_us + ONE_MOMENT), time_us - 1)
-    states = [listed for listed in states if listed.value in GONE or (listed.time_us or 0) > last_us + ROUNDING]
+    states = [listed for listed in states if listed.value in LOST_STATES or (listed.time_us or 0) > last_us + ROUNDING]
     if time_us - last_us > LONGEST_TOKEN or any(listed.node == node != listed.writer for listed in states):
         return None
     signs = between(events_of(incident, "fencing-device-result", "link-lost"), last_us, restart_us - 1)
@@ -333,9 +335,9 @@ def _peer_losses(incident: Incident, node: str, others: set[str | None], time_us
         is_before = (event.time_us or 0) < time_us - ROUNDING
         if event.kind == "stack-started" and not is_before:
             break
-        if is_before and (event.kind == "stack-started" or not states.isdisjoint(THERE)):
+        if is_before and (event.kind == "stack-started" or not states.isdisjoint(MEMBER_STATES)):
             lost = []
-        elif not states.isdisjoint(GONE):
+        elif not states.isdisjoint(LOST_STATES):
             lost.append(event)
     return lost
 

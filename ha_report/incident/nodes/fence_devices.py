@@ -34,11 +34,11 @@ _NOISE = lazy_compile(
     r"|Deprecat|InsecureRequestWarning|warnings\.warn|Ignoring (?:unknown )?option|Delay \d+ second|\bsetlocale: "
 )
 # Agents that need a living target or a person (cluster-glue): they are meant for tests.
-FOR_TESTS = frozenset({"external/ssh", "ssh", "external/null", "null", "suicide", "meatware", "fence_dummy"})
+TEST_ONLY_AGENTS = frozenset({"external/ssh", "ssh", "external/null", "null", "suicide", "meatware", "fence_dummy"})
 # Agents that take a node's access to the disks away, and leave it running (agents/scsi and agents/mpath of fence-agents).
 STORAGE_AGENTS = ("fence_scsi", "fence_mpath")
 # Agents for management controllers (BMCs), which are part of the machine that they power off.
-BOARD_AGENTS = (
+BMC_AGENTS = (
     "fence_ipmilan", "fence_idrac", "fence_drac", "fence_drac5", "fence_ilo", "fence_ilo2", "fence_ilo3", "fence_ilo4", "fence_ilo5",
     "fence_ilo_mp", "fence_ilo_ssh", "fence_ilo3_ssh", "fence_ilo4_ssh", "fence_ilo5_ssh", "fence_imm", "fence_rsa", "fence_rsb",
     "fence_redfish", "fence_amt", "fence_amt_ws", "external/ipmi",
@@ -110,22 +110,22 @@ def has_worked(incident: Incident, device: str) -> bool:
 
 
 @per_incident
-def agent_statements(incident: Incident) -> list[Event]:
+def fence_agent_messages(incident: Incident) -> list[Event]:
     """Return what fence agents report, in order of time; each text once for each second."""
     found: dict[tuple[str, str | None, int | None], Event] = {}
     for event in sorted(
         events_of(incident, *_AGENT_MESSAGE_KINDS), key=lambda event: (file_rank(event.file), event.file, event.line)
     ):
-        text = words_of_agent(event)
-        if (event.kind != "agent-error" or is_plugin(event)) and text and not _NOISE.search(text):
+        text = fence_agent_text(event)
+        if (event.kind != "agent-error" or is_from_fence_agent(event)) and text and not _NOISE.search(text):
             second = None if event.time_us is None else event.time_us // CLOCK_SKEW
             found.setdefault((text, event.writer, second), event)
     return sorted(found.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line))
 
 
-def statements_before(incident: Incident, result: Event) -> list[Event]:
+def fence_agent_messages_before(incident: Incident, result: Event) -> list[Event]:
     """Return what fence agents reported during the run that a result ended, and their lines without a time."""
-    lines, end_us = agent_statements(incident), result.time_us
+    lines, end_us = fence_agent_messages(incident), result.time_us
     if end_us is None:
         return lines
     return [*between(lines, end_us - AGENT_BEFORE_RESULT, end_us), *between(lines, END_OF_TIME, END_OF_TIME)]
@@ -137,12 +137,12 @@ def results_after(incident: Incident, message: Event) -> list[Event]:
     return [] if message.time_us is None else between(results, message.time_us, message.time_us + FENCING_DEVICE)
 
 
-def words_of_agent(event: Event) -> str:
+def fence_agent_text(event: Event) -> str:
     """Return what a fence agent reports in a line, without what the log and the agent put around it."""
     return agent_message(event) if event.kind != "fencing-plugin-failed" else join_escaped_lines(event.text)
 
 
-def is_plugin(event: Event) -> bool:
+def is_from_fence_agent(event: Event) -> bool:
     """Say whether a line was logged by a fence agent or a stonith plugin."""
     return (event.program or "").startswith(_AGENT_PREFIXES)
 
@@ -152,9 +152,9 @@ def program_of(event: Event) -> str | None:
     return event.program if event.kind == "agent-error" else event.value
 
 
-def statements_of(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+def fence_agent_messages_of(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return what the agent of a fence device reports on a failed operation: the lines nearest to it in time."""
-    related = [event for event in agent_statements(incident) if _may_belong_to(event, failure)]
+    related = [event for event in fence_agent_messages(incident) if _may_belong_to(event, failure)]
     if (failure.agent_type or failure.resource).endswith(_SBD):
         events = events_of(incident, "unexplained", "daemon-warning")
         related += [event for event in events if event.program == _SBD and event.writer in (failure.node, None)]

@@ -21,7 +21,7 @@ from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import next_boot
-from ha_report.incident.nodes.fence_devices import agent_statements
+from ha_report.incident.nodes.fence_devices import fence_agent_messages
 from ha_report.incident.nodes.membership_changes import times_as_member
 from ha_report.incident.tolerances import (
     CLOCK_SKEW,
@@ -36,7 +36,7 @@ from ha_report.incident.tolerances import (
 _SUCCESS_WORDS = {"ok", "success", "succeeded", "passed", "reset", "assumed complete"}
 _BY_HAND = "a human"  # the fencer's name for whoever confirms: fenced_handle_manual_confirmation() in fenced_remote.c
 _UNFENCING = "on"
-LISTED = "crm_mon"  # the program of results that only snapshots list
+STATUS_ONLY_PROGRAM = "crm_mon"  # the program of results that only snapshots list
 # -ENODEV of 1.1 to 2.1, PCMK_EXEC_NO_FENCE_DEVICE of 2.1.3 and later: no device that could fence the node was found.
 _NO_DEVICE = lazy_compile(r"[Nn]o such device|No fence device")
 _TIMED_OUT = lazy_compile(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complete within")
@@ -80,10 +80,10 @@ class Fencing(NamedTuple):
     @property
     def only_listed(self) -> bool:
         """Whether it is known from snapshots only."""
-        return self.results[0].program == LISTED
+        return self.results[0].program == STATUS_ONLY_PROGRAM
 
 
-def worked(event: Event) -> bool:
+def fencing_succeeded(event: Event) -> bool:
     """Say whether a result of fencing is a success."""
     if (event.value or "").strip() == "not":  # "was not terminated"; other lines have the node that fenced there
         return False
@@ -155,7 +155,9 @@ def _request_times(incident: Incident, node: str) -> list[int]:
 
 def _requests(incident: Incident, node: str, lines: list[Event]) -> Iterator[FenceRequest]:
     results = (event for event in _results(incident) if event.node == node and event.time_us)
-    ends = sorted([*(event.time_us or 0 for event in results if worked(event)), *times_as_member(incident, node)])
+    ends = sorted(
+        [*(event.time_us or 0 for event in results if fencing_succeeded(event)), *times_as_member(incident, node)]
+    )
 
     def is_repeat(run: list[Event], line: Event) -> bool:
         last_us, time_us = run[-1].time_us or 0, line.time_us or 0
@@ -211,18 +213,18 @@ def _continues(incident: Incident, node: str, run: list[Event], event: Event) ->
     if not _has_worked(run):
         return not is_back
     requests = _request_times(incident, node)
-    is_new = any_between(requests, last_us + 1, time_us) if requests else not worked(event)
+    is_new = any_between(requests, last_us + 1, time_us) if requests else not fencing_succeeded(event)
     return not (is_new or is_back) or time_us - last_us <= ONE_MOMENT
 
 
 def _has_worked(run: list[Event]) -> bool:
     """Say whether the attempts ended in a success; another request can report its failure in the same moment."""
     end_us = run[-1].time_us or 0
-    return any(map(worked, between(run, end_us - ONE_MOMENT, end_us)))
+    return any(map(fencing_succeeded, between(run, end_us - ONE_MOMENT, end_us)))
 
 
 def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
-    successes = [event for event in run if worked(event)]
+    successes = [event for event in run if fencing_succeeded(event)]
     if successes:  # a failure after them only reports a request that the success had made needless
         run = between(run, 0, successes[-1].time_us or 0)
     begin, end = run[0].time_us or 0, run[-1].time_us or 0
@@ -231,12 +233,12 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
     near = between(events_of(incident, "fencing-device-result"), since_us, end + FENCING_RESULT)
     devices = [event for event in distinct_events(near) if event.node == node]
     device_failures = [event for event in devices if not device_worked(event)]
-    agent_messages = agent_statements(incident)
+    agent_messages = fence_agent_messages(incident)
     agent_lines = [
         *between(agent_messages, begin - FENCING_DEVICE, end + ROUNDING),
         *between(agent_messages, END_OF_TIME, END_OF_TIME),
     ]
-    failed = [event for event in run if not worked(event)]
+    failed = [event for event in run if not fencing_succeeded(event)]
     impossible = logged_about(incident, node, begin - FENCING_RESULT, end, "fencing-impossible")
     abandoned = logged_about(incident, node, since_us, end, "fencing-abandoned")
     clients = [found for event in run if (found := _CLIENT.search(event.text))]
@@ -249,7 +251,9 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
         end_us=done_us,
         done=bool(successes),
         failed_tries=_attempts(failed),
-        results=tuple(sorted(run, key=lambda event: (worked(event) != bool(successes), -(event.time_us or 0)))),
+        results=tuple(
+            sorted(run, key=lambda event: (fencing_succeeded(event) != bool(successes), -(event.time_us or 0)))
+        ),
         devices=tuple(dict.fromkeys(event.value for event in (device_failures or devices) if event.value)),
         device_lines=tuple(device_failures),
         agent_lines=tuple(sorted(agent_lines, key=lambda event: event.kind == "fencing-plugin-failed")),
@@ -309,7 +313,7 @@ def _attempts(failed: list[Event]) -> int:
 
 def device_worked(answer: Event) -> bool:
     """Say whether the answer of a fence device is a success."""
-    return worked(answer) if answer.rc is None else answer.rc == 0
+    return fencing_succeeded(answer) if answer.rc is None else answer.rc == 0
 
 
 def _fenced_by(successes: list[Event]) -> str | None:

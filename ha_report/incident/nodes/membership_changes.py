@@ -14,7 +14,7 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.tolerances import CLOCK_SKEW, LOSS_NAMED, MEMBERSHIP_COMPLETE, ROUNDING
 
-GONE, THERE = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
+LOST_STATES, MEMBER_STATES = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
 _LEFT = lazy_compile(r"\bleft: ([\d ]+)")
 _JOINED = lazy_compile(r"\bjoined: ([\d ]+)")
 _ID = lazy_compile(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
@@ -41,7 +41,7 @@ def times_as_member(incident: Incident, node: str) -> list[int]:
 @per_incident
 def _joins(incident: Incident) -> dict[str | None, list[Event]]:
     return grouped(
-        (event for event in events_of(incident, "node-state") if event.value in THERE), lambda event: event.node
+        (event for event in events_of(incident, "node-state") if event.value in MEMBER_STATES), lambda event: event.node
     )
 
 
@@ -64,7 +64,7 @@ def _is_reported(change: Event, reported: list[Event]) -> bool:
     """Say whether Pacemaker reports a change, too.  Without names in corosync.conf, it has none for a node that joins."""
     time_us = change.time_us or 0
     near = between(reported, time_us - ROUNDING, time_us + MEMBERSHIP_COMPLETE)
-    if change.value in THERE and name_of(change.node or ""):
+    if change.value in MEMBER_STATES and name_of(change.node or ""):
         return any(report.node != change.writer for report in near)
     return bool(near)
 
@@ -162,5 +162,10 @@ def second_losses(reports: list[Event]) -> Iterator[Event]:
     ).values():
         for first, back, second in zip(daemon_reports, daemon_reports[1:], daemon_reports[2:], strict=False):
             is_at_once = (second.time_us or 0) - (first.time_us or 0) <= CLOCK_SKEW
-            if is_at_once and first.value in GONE and back.value in THERE and second.value in GONE:
+            if (
+                is_at_once
+                and first.value in LOST_STATES
+                and back.value in MEMBER_STATES
+                and second.value in LOST_STATES
+            ):
                 yield second

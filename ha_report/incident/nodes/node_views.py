@@ -112,7 +112,7 @@ def _last_memberships(incident: Incident, shown: list[str]) -> tuple[MembershipV
     return tuple(views.values())
 
 
-def is_of_node(incident: Incident, host: str | None, node: str | None) -> bool:
+def may_be_same_node(incident: Incident, host: str | None, node: str | None) -> bool:
     """Say whether `host` can be `node`; it can if either is unknown."""
     return host is None or node is None or _cluster_name(host, [*known_nodes(incident), node]) == node
 

@@ -7,7 +7,7 @@ from ha_report.incident.cluster_config.lookups import configured_resources, mach
 from ha_report.incident.history.last_state import whereabouts
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import OpenFile
-from ha_report.incident.nodes.node_views import is_of_node
+from ha_report.incident.nodes.node_views import may_be_same_node
 from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
@@ -30,14 +30,14 @@ def path_users(incident: Incident, resource: str | None, node: str | None, path:
     found: dict[tuple[str, int | None], OpenFile] = {}
     for owner, facts in machine_facts(incident):
         for used in facts.open_files:
-            if is_of_node(incident, used.host or owner, node) and any(
+            if may_be_same_node(incident, used.host or owner, node) and any(
                 _is_in(used.path, directory) for directory in paths
             ):
                 found.setdefault((used.process, used.pid), used)
     return list(found.values())
 
 
-def named(users: list[OpenFile]) -> str:
+def describe_processes(users: list[OpenFile]) -> str:
     """Return the processes as a list: "bash (pid 6127) and java (pid 812)"."""
     names = [
         Phrase("{process} (pid {pid})", process=used.process, pid=used.pid) if used.pid else used.process

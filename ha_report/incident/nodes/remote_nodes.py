@@ -9,7 +9,7 @@ from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_about, results_of, written_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import CANCELLED, PENDING, Event, OcfRc
-from ha_report.incident.nodes.membership_changes import GONE
+from ha_report.incident.nodes.membership_changes import LOST_STATES
 from ha_report.incident.tolerances import LOSS_REPORTED, ROUNDING
 from ha_report.times import MILLISECOND
 
@@ -37,7 +37,7 @@ def states_of_remote(incident: Incident, node: str, reports: list[Event]) -> lis
     states = [
         report
         for report in controller_reports
-        if report.value not in GONE or _is_real_loss(incident, report, controller_reports)
+        if report.value not in LOST_STATES or _is_real_loss(incident, report, controller_reports)
     ]
     return sorted(
         [*states, *_states_from_connection(incident, node)], key=lambda item: (item.time_us or 0, item.file, item.line)
@@ -65,7 +65,9 @@ def _is_real_loss(incident: Incident, report: Event, reports: list[Event]) -> bo
     """Say whether a node was really lost: it is also called lost while it connects, and by a new controller."""
     time_us = report.time_us or 0
     recent = between(reports, time_us - LOSS_REPORTED, time_us)
-    joins = [listed.time_us or 0 for listed in recent if listed.writer == report.writer and listed.value not in GONE]
+    joins = [
+        listed.time_us or 0 for listed in recent if listed.writer == report.writer and listed.value not in LOST_STATES
+    ]
     if joins and time_us - joins[-1] <= ROUNDING:
         return False
     starts = between(written_by(incident, report.writer or "", ("stack-started",)), time_us - LOSS_REPORTED, time_us)

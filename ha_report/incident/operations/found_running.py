@@ -13,7 +13,7 @@ from ha_report.incident.event_lookups import between, events_of, file_rank, resu
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, OcfRc, base_name
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
-from ha_report.incident.nodes.daemon_deaths import deaths
+from ha_report.incident.nodes.daemon_deaths import daemon_deaths
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.tolerances import PROBE_AND_DECISION
 from ha_report.times import SECOND
@@ -39,7 +39,7 @@ class FoundRunning(NamedTuple):
 
 def found_running(incident: Incident) -> Iterator[FoundRunning]:
     """Yield such resources if they were new or ran on several nodes, unless a partition or a dead daemon explains it."""
-    if partitions(incident) or separated_nodes(incident) is not None or deaths(incident):
+    if partitions(incident) or separated_nodes(incident) is not None or daemon_deaths(incident):
         return
     names = dict.fromkeys(base_name(event.resource) for event in events_of(incident, "probe-found", "operation-result")
                           if event.resource and _is_probe_finding_it_active(event))  # fmt: skip

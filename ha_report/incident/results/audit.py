@@ -60,7 +60,7 @@ class FenceTrialResult(Enum):
     NOT_ASKED = "not asked"
 
 
-class Trial(NamedTuple):
+class FenceTrial(NamedTuple):
     """A test of a fence device: `node` asked it for the power state of `target`."""
 
     device: str
@@ -163,7 +163,7 @@ class Audit(NamedTuple):
     not_made: tuple[CheckResult, ...]
     margins: tuple[Margin, ...]
     notes: tuple[str, ...]
-    trials: tuple[Trial, ...] = ()
+    trials: tuple[FenceTrial, ...] = ()
     differences: tuple[str, ...] = ()  # files, packages and kernel settings that differ, but that no resource needs
     untested: tuple[str, ...] = ()  # resources whose requirements were not tested on every failover node
     cut_files: tuple[str, ...] = ()  # files whose collection timed out

@@ -14,8 +14,14 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.story.model import KINDS_OF_ENDS, FactStep, kind_of_begin
 from ha_report.incident.story.selection import FactBoundary, boundaries
 from ha_report.incident.tolerances import APPROXIMATE_TIME
-from ha_report.incident.wording.statements import alike, began, ended, recurred, told_time
-from ha_report.incident.wording.times import are_apart, clock_of
+from ha_report.incident.wording.statements import (
+    began,
+    describe_end,
+    describe_recurrence,
+    displayed_time,
+    group_similar,
+)
+from ha_report.incident.wording.times import are_apart, time_formatter
 
 _USAGE = lazy_compile(r"\s*-{1,2}\w")  # the usage of a command that the agent called with wrong options
 _MAX_RESTARTS = 3  # more in a row are summarised in one step
@@ -37,24 +43,29 @@ def _restarts(incident: Incident, facts: Sequence[Fact]) -> Iterator[FactStep]:
     by_resource_and_node = grouped(facts, lambda fact: (fact.resource, fact.node))
     for same in by_resource_and_node.values():
         if len(same) > _MAX_RESTARTS:
-            yield FactStep(told_time(same[0]).time_us, "restarted", tuple(same), recurred(same, clock_of(incident)))
+            yield FactStep(
+                displayed_time(same[0]).time_us,
+                "restarted",
+                tuple(same),
+                describe_recurrence(same, time_formatter(incident)),
+            )
     rare = [fact for fact in facts if len(by_resource_and_node[fact.resource, fact.node]) <= _MAX_RESTARTS]
     yield from _steps(incident, rare, is_end=False)
 
 
 def _steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterator[FactStep]:
     """Yield the steps for the starts or ends of `facts`.  Outputs show each step's time, so sentences omit exact ones."""
-    for same in alike(facts, by_end=is_end):
+    for same in group_similar(facts, by_end=is_end):
         times = [FactBoundary(fact, is_end).time for fact in same]
         first, time = same[0], times[0]
         is_exact = all(
             bounds.width_us is not None and bounds.width_us <= APPROXIMATE_TIME for bounds in times
         ) and not are_apart(times)
-        clock = None if is_exact and first.occurrences == 1 else clock_of(incident)
+        clock = None if is_exact and first.occurrences == 1 else time_formatter(incident)
         if not is_end:
             statement = began(incident, [_without_end(fact) for fact in same], clock)
             yield FactStep(time.time_us, kind_of_begin(first), tuple(same), statement, common_reason(incident, same))
-        elif end := ended(same, clock):
+        elif end := describe_end(same, clock):
             yield FactStep(time.time_us, KINDS_OF_ENDS[first.kind], tuple(same), end)
 
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, Change, describe_change
-from ha_report.incident.facts.all_facts import during
+from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_changes_and_jobs import change_facts
 from ha_report.incident.grouping import grouped, in_runs
@@ -65,7 +65,9 @@ def _facts(incident: Incident, change: Change) -> list[Fact]:
     if change in change_facts(incident):
         return [change_facts(incident)[change]]
     return [
-        boot for boot in during(incident, (change.time_us, change.time_us), FactKind.BOOTED) if boot.node == change.node
+        boot
+        for boot in facts_during(incident, (change.time_us, change.time_us), FactKind.BOOTED)
+        if boot.node == change.node
     ]
 
 

@@ -13,7 +13,7 @@ from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
 from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
-from ha_report.incident.wording.statements import told_time
+from ha_report.incident.wording.statements import displayed_time
 
 # Within one instant, causes come before their effects.
 _ORDER = (
@@ -38,7 +38,7 @@ class FactBoundary(NamedTuple):
     @property
     def time(self) -> Bounds:
         """When it was."""
-        return self.fact.end if self.is_end and self.fact.end else told_time(self.fact)
+        return self.fact.end if self.is_end and self.fact.end else displayed_time(self.fact)
 
 
 def boundaries(incident: Incident) -> list[FactBoundary]:

@@ -30,7 +30,7 @@ def trouble_of_failure(incident: Incident, failure: Failure) -> Trouble:
     agent = failure.agent or _agent_in(reports)
     reasons = tuple(filter(None, [failure.reason]))
     if failure.is_fence_device and failure.operation != "stop":
-        reports = fence_devices.statements_of(incident, failure)
+        reports = fence_devices.fence_agent_messages_of(incident, failure)
         agent = _fence_agent(incident, failure.resource, reports)
         reasons += tuple(filter(None, [failure.first.rc_text]))
     return Trouble(

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from ha_report.incident.facts.episodes import Episode, shutdown_of
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.reboot_causes import BootEnd, Request
+from ha_report.incident.history.reboot_causes import BootEnd, ShutdownRequest
 from ha_report.incident.incident import Incident
 from ha_report.incident.tolerances import LINK_PINGS, LOSS_NAMED
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
@@ -18,7 +18,7 @@ class NodeTrouble(Trouble):
 
     episode: Episode | None = None  # None: no other node saw it go
     boot_end: BootEnd | None = None
-    request: Request | None = None  # if it was shut down
+    request: ShutdownRequest | None = None  # if it was shut down
 
 
 def trouble_of_episode(incident: Incident, episode: Episode) -> NodeTrouble:

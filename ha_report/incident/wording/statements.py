@@ -16,10 +16,10 @@ from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.incident.wording.times import (
     TimeFormatter,
-    clock_of,
     enclosing_bounds,
     for_how_long,
     since_all,
+    time_formatter,
     when,
     when_all,
 )
@@ -80,7 +80,7 @@ def all_facts(incident: Incident) -> tuple[WordedFact, ...]:
 def began(incident: Incident, facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:
     """Describe in the past tense how similar facts began; without a `clock`, omit the time."""
     downtimes = _downtimes(incident, facts)
-    slots = _slots(facts, [told_time(fact) for fact in facts], clock)
+    slots = _slots(facts, [displayed_time(fact) for fact in facts], clock)
     if facts[0].kind in _TRANSFERS:
         slots = slots._replace(
             length=for_how_long(enclosing_bounds([outage.length for outage in downtimes])) if downtimes else ""
@@ -88,7 +88,7 @@ def began(incident: Incident, facts: Sequence[Fact], clock: TimeFormatter | None
     return statement_of(_BEGAN[facts[0].kind](slots) or Phrase(""), (*facts, *downtimes))
 
 
-def ended(facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement | None:
+def describe_end(facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement | None:
     """Describe how similar facts ended; None if they have not, or if their kind has no sentence for it."""
     ends = [fact.end for fact in facts if fact.end]
     statement = _worded(_ENDED, facts, ends, clock) if len(ends) == len(facts) else None
@@ -99,20 +99,20 @@ def ended(facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Stat
 def describe_state(facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement | None:
     """Describe in the present tense similar facts that are still true; None if any of them has ended."""
     return (
-        _worded(_HOLDS, facts, [told_time(fact) for fact in facts], clock)
+        _worded(_HOLDS, facts, [displayed_time(fact) for fact in facts], clock)
         if all(fact.lasts for fact in facts)
         else None
     )
 
 
-def recurred(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) -> Statement:
+def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) -> Statement:
     """Describe how often the same thing happened to one subject, with the first and the last time."""
     first, *_ = ordered = sorted(facts, key=order_of)
     slots = _slots([first._replace(occurrences=1)], [], None)._replace(length="", nodes=_nodes(ordered))
-    ends = (fact.end if fact.end and fact.kind in _COUNTED else told_time(fact) for fact in ordered)
+    ends = (fact.end if fact.end and fact.kind in _COUNTED else displayed_time(fact) for fact in ordered)
     times = slots._replace(
         fact=first._replace(occurrences=sum(fact.occurrences for fact in facts)),
-        when=when(told_time(first), clock),
+        when=when(displayed_time(first), clock),
         last=when(max(ends, key=lambda end: end.time_us or 0), clock),
     )
     return statement_of(of_resources.repeated(_BEGAN[first.kind](slots) or Phrase(""), times), ordered)
@@ -121,7 +121,7 @@ def recurred(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) -> Statemen
 def total_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
     """Describe the total downtime of resources, which must all have outages of the same lengths."""
     first_resource_outages = [fact for fact in outages if fact.resource == outages[0].resource]
-    slots = _slots(outages, [first_resource_outages[-1].begin], clock_of(incident))
+    slots = _slots(outages, [first_resource_outages[-1].begin], time_formatter(incident))
     total = first_resource_outages[-1]._replace(occurrences=len(first_resource_outages))
     return statement_of(
         of_resources.was_down(slots._replace(fact=total, length=_total_length(incident, first_resource_outages))),
@@ -134,7 +134,7 @@ def service_interruption(incident: Incident, outages: Sequence[Fact]) -> Stateme
     spans = [interruption.whole for interruption in interruptions(outages)]
     if spans[-1].end and not _total_length(incident, spans):
         return statement_of(
-            Phrase("Service became available {when|}", when=when(spans[-1].end, clock_of(incident))), outages
+            Phrase("Service became available {when|}", when=when(spans[-1].end, time_formatter(incident))), outages
         )
     if spans[-1].end:
         return statement_of(Phrase("Service was interrupted {length}", length=_total_length(incident, spans)), outages)
@@ -158,7 +158,7 @@ def describe_facts(
     compared = (
         _without_begin(fact) if fact.lasts and (clock is None or fact.kind in _TIMELESS) else fact for fact in facts
     )
-    return [describe_state(same, clock) or began(incident, same, clock) for same in alike(compared)]
+    return [describe_state(same, clock) or began(incident, same, clock) for same in group_similar(compared)]
 
 
 def _without_begin(fact: Fact) -> Fact:
@@ -168,7 +168,7 @@ def _without_begin(fact: Fact) -> Fact:
     return fact._replace(begin=Bounds(), follows=None, how=how, others=others)
 
 
-def alike(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[Fact]]:
+def group_similar(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[Fact]]:
     """Group facts that differ only in resource and node, and that began together (with `by_end`: ended together).
 
     The groups are in the order of their first members.
@@ -183,7 +183,7 @@ def alike(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[Fact]]:
     return [[listed[positions[fact.id]] for fact in same] for same in ordered]
 
 
-def told_time(fact: Fact) -> Bounds:
+def displayed_time(fact: Fact) -> Bounds:
     """Return the time to show for a fact; for the effect of an operation, the time of its result."""
     if fact.kind is FactKind.MOVED and fact.how == "found" and fact.end:
         return Bounds(fact.begin.earliest_us, fact.end.latest_us)
@@ -230,7 +230,7 @@ def _is_on_another_node(run: list[list[Fact]], facts: list[Fact]) -> bool:
 
 
 def _is_near(first: Fact, fact: Fact) -> bool:
-    return abs((told_time(fact).time_us or 0) - (told_time(first).time_us or 0)) <= APPROXIMATE_TIME
+    return abs((displayed_time(fact).time_us or 0) - (displayed_time(first).time_us or 0)) <= APPROXIMATE_TIME
 
 
 def _nodes(facts: Sequence[Fact]) -> tuple[str, ...]:

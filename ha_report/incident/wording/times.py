@@ -19,7 +19,7 @@ _CLOSE = 1.25  # bounds within this factor are shown as "about" their middle
 
 
 @per_incident
-def clock_of(incident: Incident) -> TimeFormatter:
+def time_formatter(incident: Incident) -> TimeFormatter:
     """Return a formatter that adds the date, unless the time and all cluster events are on the same day."""
     first_us = next((event.time_us for event in cluster_events(incident) if event.time_us), None)
     begin_us, end_us = incident.window_us

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 
-from ha_report.incident.cluster_config.constraint_graph import BY_DRBD, LEFT_BY_MOVES
+from ha_report.incident.cluster_config.constraint_graph import DRBD_CONSTRAINT_PREFIX, MOVE_CONSTRAINT_PREFIXES
 from ha_report.incident.model.core import base_name
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.assignment.promotion import promotion_score
@@ -49,7 +49,9 @@ def _banned(placement: SchedulerResult, resource: Resource, node: Node) -> Itera
                     node=node.name,
                 )
                 clause = Phrase("{id} forbids promotion on {node}", id=location.id, node=node.name)
-                is_generated = location.id.startswith(LEFT_BY_MOVES) or location.id.startswith(BY_DRBD)
+                is_generated = location.id.startswith(MOVE_CONSTRAINT_PREFIXES) or location.id.startswith(
+                    DRBD_CONSTRAINT_PREFIX
+                )
                 because = () if is_generated else rule_reasons(placement.cluster, location, node)
                 ban = Reason("promotion-ban", text, location.line, location.id, configured_id(ancestor), node.name)
                 yield ban._replace(because=because, clause=clause)

@@ -8,7 +8,7 @@ from ha_report.incident.cluster_config.constraint_graph import (
     MINUS_INFINITY,
     constraints,
     constraints_on,
-    is_of_promotion,
+    is_for_promoted_role,
     name_and_parent_names,
 )
 from ha_report.incident.cluster_config.lookups import TRUE, known_nodes, properties_of, property_source
@@ -76,7 +76,7 @@ def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:
     """Yield the location constraints that ban a resource, or its group or clone, from a node."""
     names = name_and_parent_names(incident, name)
     for ban in constraints_on(incident, name, "location"):
-        if ban.score in MINUS_INFINITY and not is_of_promotion(ban) and _applies(incident, ban, node):
+        if ban.score in MINUS_INFINITY and not is_for_promoted_role(ban) and _applies(incident, ban, node):
             ancestor = next(resource for resource in ban.resources if resource in names)
             conditions = condition_reasons(_rule_of(ban), _rule_input(incident, node), node)
             because = tuple(_with_shown_value(incident, condition) for condition in conditions if ban.node is None)

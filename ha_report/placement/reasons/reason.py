@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import Enum
 from typing import TYPE_CHECKING, NamedTuple
 
-from ha_report.incident.cluster_config.constraint_graph import LEFT_BY_MOVES
+from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES
 from ha_report.placement.cib.values import INFINITY
 from ha_report.translation import Phrase
 
@@ -93,7 +93,7 @@ def ban_reason(constraint: str | None, resource: str, node: str, line: int | Non
     words = {"id": constraint, "resource": resource, "node": node}
     if constraint is None:
         kind, text = "left-by-move", Phrase("A constraint bans {resource} from {node}", **words)
-    elif constraint.startswith(LEFT_BY_MOVES):
+    elif constraint.startswith(MOVE_CONSTRAINT_PREFIXES):
         kind = "left-by-move"
         text = Phrase("The constraint {id} bans {resource} from {node}. A manual move or ban left it behind", **words)
     else:

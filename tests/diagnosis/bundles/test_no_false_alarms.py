@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 
-from ha_report.incident.history.run_intervals import placement
+from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.story.build_story import steps
 from tests.support.incidents import DATA, copied, diagnosed_copy, errors, incident_of
 from tests.support.paths import SHARED
@@ -68,7 +68,10 @@ def test_the_only_address_of_an_interface_is_told():
 )
 def test_a_move_that_only_snapshots_show_is_told_with_what_is_known_of_its_time(case, begin, end):
     with copied(SEED / case) as folder, incident_of(folder) as incident:
-        assert [(stay.resource, stay.node) for stay in placement(incident)] == [("p_ip", "node01"), ("p_ip", "node02")]
+        assert [(stay.resource, stay.node) for stay in all_run_intervals(incident)] == [
+            ("p_ip", "node01"),
+            ("p_ip", "node02"),
+        ]
         [step] = [step for step in steps(incident) if step.facts[0].resource]
     assert step.sentence == f"p_ip moved from node01 to node02 between {begin} and {end}"
 

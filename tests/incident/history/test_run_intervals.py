@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.incident.build import build
 from ha_report.incident.history.downtime import downtime
-from ha_report.incident.history.run_intervals import concurrent_runs, moves, placement
+from ha_report.incident.history.run_intervals import all_run_intervals, concurrent_runs, moves
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
 from ha_report.incident.nodes.departures import departures
@@ -25,7 +25,9 @@ def places(stays):
 
 
 def test_a_resource_that_moved_was_on_one_node_and_then_on_the_other():
-    stays = [stay for stay in answer_of("address-removed-outside/positive", placement) if stay.resource == "r_ip"]
+    stays = [
+        stay for stay in answer_of("address-removed-outside/positive", all_run_intervals) if stay.resource == "r_ip"
+    ]
     assert places(stays) == [("r_ip", "node01", "Started", False), ("r_ip", "node02", "Started", True)]
 
 
@@ -52,7 +54,7 @@ def test_a_fence_device_is_missed_by_nobody():
 
 
 def test_a_promotion_is_a_stay_in_another_role():
-    roles = [stay.role for stay in answer_of("demote-failed/positive", placement) if stay.node == "node01"]
+    roles = [stay.role for stay in answer_of("demote-failed/positive", all_run_intervals) if stay.node == "node01"]
     assert roles[:2] == ["Started", "Promoted"]
 
 
@@ -69,7 +71,7 @@ def snapshot(hour, *nodes):
 
 def seen(*snapshots):
     incident = build([], Readings(snapshots=list(snapshots)))
-    return placement(incident), tuple(moves(incident, "p_ip"))
+    return all_run_intervals(incident), tuple(moves(incident, "p_ip"))
 
 
 def test_what_one_snapshot_shows_on_two_nodes_did_not_move():
@@ -84,7 +86,7 @@ def test_what_one_snapshot_shows_on_two_nodes_did_not_move():
 
 def test_a_clone_that_a_snapshot_names_runs_where_logs_have_its_members():
     """Pacemaker 1.0 shows the clone alone."""
-    names = {stay.resource for stay in answer_of("network-link-lost/positive-ping", placement)}
+    names = {stay.resource for stay in answer_of("network-link-lost/positive-ping", all_run_intervals)}
     assert {"r_ping1", "r_ping2"} <= names
     assert not names & {"cl_r_ping1", "cl_r_ping2"}
 

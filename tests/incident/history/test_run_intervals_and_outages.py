@@ -5,7 +5,7 @@ import pytest
 from ha_report.incident.build import build
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.last_state import has_outage, is_down_now, is_node_up, whereabouts
-from ha_report.incident.history.run_intervals import concurrent_runs, doubtful_periods, placement
+from ha_report.incident.history.run_intervals import all_run_intervals, concurrent_runs, doubtful_periods
 from ha_report.incident.history.service_state import impaired_resources, service_state
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
@@ -36,7 +36,7 @@ GROUP = f"{PRIMITIVES}group site ip web\n"
 
 
 def stays(log):
-    return [(stay.resource, stay.node, seconds(stay.begin_us), seconds(stay.end_us)) for stay in placement(log)]
+    return [(stay.resource, stay.node, seconds(stay.begin_us), seconds(stay.end_us)) for stay in all_run_intervals(log)]
 
 
 def troubles(log):

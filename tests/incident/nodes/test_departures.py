@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.incident.history.absences import Onset, absences_of
 from ha_report.incident.history.run_intervals import concurrent_runs_during
-from ha_report.incident.nodes.daemon_deaths import causing_death, deaths, departures_caused_by
+from ha_report.incident.nodes.daemon_deaths import causing_death, daemon_deaths, departures_caused_by
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.membership_changes import node_names, other_names
 from ha_report.incident.nodes.partitions import partitions, seen_only_by_cut_off
@@ -138,12 +138,15 @@ def test_each_partition_has_the_resources_that_began_to_run_twice_in_it(read):
 
 def test_deaths_and_restarts_of_daemons_are_in_order_of_time_without_requested_ends(read):
     restart = line(0, "blue", "pacemakerd", "notice: Respawning pacemaker-execd subdaemon after unexpected exit")
-    assert [seconds(death.time_us) for death in deaths(read(restart, died(100), died(200, signal=15)))] == [0, 100]
+    assert [seconds(death.time_us) for death in daemon_deaths(read(restart, died(100), died(200, signal=15)))] == [
+        0,
+        100,
+    ]
 
 
 @pytest.mark.parametrize(("second", "found"), [(610, []), (800, [800])])
 def test_a_daemon_that_ends_when_a_partition_heals_is_no_death(read, second, found):
-    assert [seconds(death.time_us) for death in deaths(read(split(0), rejoined(600), died(second)))] == found
+    assert [seconds(death.time_us) for death in daemon_deaths(read(split(0), rejoined(600), died(second)))] == found
 
 
 def test_a_death_just_before_the_decision_to_fence_is_the_cause_though_fencing_takes_long(read):
@@ -154,7 +157,7 @@ def test_a_death_just_before_the_decision_to_fence_is_the_cause_though_fencing_t
 @pytest.mark.parametrize(("second", "node", "caused"), [(95, "blue", True), (50, "blue", False), (95, "green", False)])
 def test_a_death_causes_the_loss_of_its_own_node_only_and_only_at_once(read, second, node, caused):
     log = read(died(second, node), lost(100, "blue"))
-    assert (departures(log)[0] in departures_caused_by(log, deaths(log)[:1])) is caused
+    assert (departures(log)[0] in departures_caused_by(log, daemon_deaths(log)[:1])) is caused
 
 
 def test_a_node_is_back_by_corosync_where_pacemaker_names_only_its_own_node(read):

@@ -2,7 +2,12 @@
 
 import pytest
 
-from ha_report.incident.nodes.fence_devices import agent_statements, has_worked, statements_of, words_of_agent
+from ha_report.incident.nodes.fence_devices import (
+    fence_agent_messages,
+    fence_agent_messages_of,
+    fence_agent_text,
+    has_worked,
+)
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.folded_failures import failures
 from tests.incident.excerpts import controller, fenced, line, result, seconds, status
@@ -53,16 +58,19 @@ def test_a_start_or_a_monitor_proves_that_a_device_worked_and_a_probe_does_not(r
 def test_statements_are_in_order_of_time_and_taken_from_the_detail_log(read):
     detail = complaint(10, "Unable to log in")
     log = read(files={"red/messages": complaint(0, "No route") + detail, "red/pacemaker.log": detail})
-    found = [(words_of_agent(event), event.file) for event in agent_statements(log)]
+    found = [(fence_agent_text(event), event.file) for event in fence_agent_messages(log)]
     assert found == [("No route", "red/messages"), ("Unable to log in", "red/pacemaker.log")]
 
 
 def test_a_failure_of_a_device_has_the_statements_on_its_own_node(read):
     log = read(complaint(0, "No route", "blue"), complaint(1, "Unable to log in"), result(2, "start", 1, "power"))
-    assert [words_of_agent(event) for event in statements_of(log, failures(log)[0])] == ["Unable to log in"]
+    assert [fence_agent_text(event) for event in fence_agent_messages_of(log, failures(log)[0])] == ["Unable to log in"]
 
 
 def test_a_failure_without_a_time_has_all_statements_of_its_agent(read):
     failed = "Failed actions:\n    power_start_0 (node=red, call=4, rc=1, status=complete): unknown error\n"
     log = read(complaint(0, "No route"), complaint(900, "Unable to log in"), files={"status.txt": failed})
-    assert [words_of_agent(event) for event in statements_of(log, failures(log)[0])] == ["No route", "Unable to log in"]
+    assert [fence_agent_text(event) for event in fence_agent_messages_of(log, failures(log)[0])] == [
+        "No route",
+        "Unable to log in",
+    ]

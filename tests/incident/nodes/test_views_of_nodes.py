@@ -6,7 +6,7 @@ from ha_report.incident.history.service_state import service_state
 from ha_report.incident.model.configuration import Address, MembersSeen, Route
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_network import NodeNetwork, canonical_form, last_networks
-from ha_report.incident.nodes.node_views import MembershipView, is_of_node, last_views, separate_memberships
+from ha_report.incident.nodes.node_views import MembershipView, last_views, may_be_same_node, separate_memberships
 from tests.incident.excerpts import row, start, status
 
 SOURCE = Source("ip.txt", 1)
@@ -64,7 +64,7 @@ def test_a_status_with_both_nodes_online_outweighs_separate_memberships(read, sh
 
 def test_the_host_in_a_prompt_is_the_node_with_that_name_and_a_domain(read):
     incident = read(files={"status.txt": status(nodes="Online: [ blue.example.com red.example.com ]", dc=None)})
-    assert [is_of_node(incident, host, "green.example.com") for host in ("green", "red")] == [True, False]
+    assert [may_be_same_node(incident, host, "green.example.com") for host in ("green", "red")] == [True, False]
 
 
 def network(*routes, addresses=()):

@@ -17,14 +17,14 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
-from ha_report.incident.facts.all_facts import during
+from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.episodes import episodes
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.remaining_effects import rejoined_after_boot
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, base_name
-from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths, departures_caused_by, outage_of_daemon
+from ha_report.incident.nodes.daemon_deaths import COROSYNC, daemon_deaths, departures_caused_by, outage_of_daemon
 from ha_report.incident.operations.folded_failures import result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
@@ -55,7 +55,7 @@ def daemon_died(incident: Incident) -> Iterator[Finding]:
     A daemon that died when a partition ended is part of the finding on the partition.
     """
     by_node_and_daemon: dict[tuple[str | None, str], list[Event]] = defaultdict(list)
-    for event in deaths(incident):
+    for event in daemon_deaths(incident):
         by_node_and_daemon[event.writer, (event.value or "a daemon").rsplit("/", 1)[-1]].append(event)
     for (node, daemon), events in by_node_and_daemon.items():
         if not _exited_with_known_error(incident, daemon, events):
@@ -178,7 +178,9 @@ def _not_executed(incident: Incident, daemon: str, death: Event) -> list[Failure
     if daemon not in _EXECUTORS or death.time_us is None:
         return []
     meanwhile = {
-        fact.id for fact in during(incident, outage_of_daemon(death), FactKind.FAILED) if fact.node == death.writer
+        fact.id
+        for fact in facts_during(incident, outage_of_daemon(death), FactKind.FAILED)
+        if fact.node == death.writer
     }
     failed = (failure for failure, fact in failed_facts(incident).items() if fact.id in meanwhile)
     return [failure for failure in failed if failure.first.status in _NOT_EXECUTED]

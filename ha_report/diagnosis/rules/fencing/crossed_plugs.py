@@ -12,7 +12,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
-from ha_report.incident.nodes.fencing import worked
+from ha_report.incident.nodes.fencing import fencing_succeeded
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
@@ -36,7 +36,9 @@ def _misdirected_fencings(incident: Incident, device: str, plugs: dict[str, str]
     writers = dict.fromkeys(event.writer for event in events_of(incident, *_RESULTS)) if plugs else {}
     for victim, episode in episodes(incident).items() if writers else ():
         results = (event for node in writers for event in logged_during(incident, node, reset_span(episode), *_RESULTS))
-        successes = [result for result in results if worked(result) or (result.rc == 0 and result.value == device)]
+        successes = [
+            result for result in results if fencing_succeeded(result) or (result.rc == 0 and result.value == device)
+        ]
         if victim.kind == "shutdown" or any(result.node == victim.node for result in successes):
             continue
         for result in successes:

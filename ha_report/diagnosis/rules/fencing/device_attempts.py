@@ -13,7 +13,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, logged_during, time_or
 from ha_report.incident.facts.episodes import failure_of_fencing
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.fence_devices import device_for, has_worked, program_of, statements_of
+from ha_report.incident.nodes.fence_devices import device_for, fence_agent_messages_of, has_worked, program_of
 from ha_report.incident.nodes.fencing import Fencing
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
@@ -76,7 +76,7 @@ def _attempt(
         answers = tuple(answer for answer in answers if answer.value == device)
         lines = tuple(line for line in lines if _device_of_line(incident, fencing, line) == device)
         timed_out = any(_TIMED_OUT.search(answer.text) for answer in answers)
-    lines = lines or tuple(event for failure in device_failures for event in statements_of(incident, failure))
+    lines = lines or tuple(event for failure in device_failures for event in fence_agent_messages_of(incident, failure))
     writer = next((event.writer for event in (*lines, *answers) if event.writer), fencing.fenced_by)
     reasons = [
         *(failure.reason for failure in device_failures),

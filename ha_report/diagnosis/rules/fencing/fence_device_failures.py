@@ -16,23 +16,23 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
-from ha_report.incident.facts.all_facts import during, of_node
+from ha_report.incident.facts.all_facts import facts_during, facts_of_node
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message
 from ha_report.incident.model.core import Event, OcfRc, Source
 from ha_report.incident.nodes.fence_devices import (
-    BOARD_AGENTS,
-    FOR_TESTS,
-    agent_statements,
+    BMC_AGENTS,
+    TEST_ONLY_AGENTS,
+    fence_agent_messages,
+    fence_agent_messages_before,
+    fence_agent_text,
     fence_devices,
     has_worked,
     program_of,
     results_after,
-    statements_before,
-    words_of_agent,
 )
-from ha_report.incident.nodes.fencing import fencings, worked
+from ha_report.incident.nodes.fencing import fencing_succeeded, fencings
 from ha_report.incident.operations.failure_wording import failure_title, return_code_text
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
@@ -97,7 +97,7 @@ def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Findi
 def _may_be_broken(incident: Incident, failures: list[Failure]) -> bool:
     """Say whether a device may still be broken: it has neither restarted where it failed, nor fenced a node since."""
     last_us = max(microseconds(time) if (time := failure.operations[-1].time) else END_OF_TIME for failure in failures)
-    later = during(incident, (last_us, END_OF_TIME), FactKind.DEVICE_TRIED)
+    later = facts_during(incident, (last_us, END_OF_TIME), FactKind.DEVICE_TRIED)
     has_fenced = any(tried.detail == failures[0].resource and tried.how == "succeeded" for tried in later)
     return not has_fenced and any(from_failures.trouble_of_failure(incident, failure).lasts for failure in failures)
 
@@ -125,7 +125,7 @@ def errors_without_failure(incident: Incident) -> Iterator[Finding]:
     if None in known:
         return
     groups: dict[tuple[str | None, str | None], list[Event]] = {}
-    for event in (_with_command(incident, event) for event in agent_statements(incident)):
+    for event in (_with_command(incident, event) for event in fence_agent_messages(incident)):
         if program_of(event) not in known and not _worked_later(incident, event):
             groups.setdefault((program_of(event), event.writer), []).append(event)
     for (program, node), lines in groups.items():
@@ -145,7 +145,7 @@ def _worked_later(incident: Incident, statement: Event) -> bool:
     """Say whether the device worked soon after an error, as after a retry."""
     names = (*fence_devices(incident), program_of(statement))
     return any(
-        worked(event)
+        fencing_succeeded(event)
         if event.kind == "fencing-result"
         else event.rc == OcfRc.OK and (event.node != event.writer or event.resource in names)
         for event in results_after(incident, statement)
@@ -203,7 +203,7 @@ def _without_result(incident: Incident, target: str | None) -> Iterator[Part]:
         sentence = Phrase("These files do not show which operation failed, or whether the device has worked since.")
         yield Part(Aspect.MEANING, sentence)
         return
-    yield from fact_parts(incident, of_node(incident, target, FactKind.FENCING_REQUESTED)[:1], Aspect.IMPACT)
+    yield from fact_parts(incident, facts_of_node(incident, target, FactKind.FENCING_REQUESTED)[:1], Aspect.IMPACT)
     yield Part(Aspect.MEANING, Phrase("These files do not show the result of the fencing."))
     yield until_fenced(incident, target)
 
@@ -228,7 +228,7 @@ def _device_of(incident: Incident, program: str | None) -> str | None:
 def not_unfenced(incident: Incident) -> Iterator[Finding]:
     """Report the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
     for event in distinct_events(events_of(incident, "unfencing-failed")):
-        reports = (line for line in statements_before(incident, event) if line.writer in (event.node, None))
+        reports = (line for line in fence_agent_messages_before(incident, event) if line.writer in (event.node, None))
         yield _unfencing_finding(incident, event, from_failures.trouble_of_fencing(incident, reports, None, event.node))
 
 
@@ -259,7 +259,7 @@ def device_error(trouble: Trouble) -> str | None:
     for event in trouble.reports:
         if event.kind == "fencing-plugin-failed" and event.pid is not None:
             return _PLUGIN_ANSWERS.get(event.rc or 0, Phrase("the plugin reports an internal error"))
-        text = _MESSAGE_PREFIX.sub("", words_of_agent(event)).rstrip(".")
+        text = _MESSAGE_PREFIX.sub("", fence_agent_text(event)).rstrip(".")
         if text and not text.isdigit():
             found.append(text if len(text) <= _MAX_MESSAGE_LENGTH else f"{text[:_MAX_MESSAGE_LENGTH]}...")
     return clearest_message(found)
@@ -299,7 +299,7 @@ def with_explanation(
 def test_only_agent_type(incident: Incident, device: str | None) -> str | None:
     """Return the type of the device, or of all devices, if it is only for tests and cannot fence a node that is down."""
     types = {agent_type(agent_of(incident, name)) for name in ([device] if device else fence_devices(incident))}
-    return next(iter(types), None) if types and types <= FOR_TESTS else None
+    return next(iter(types), None) if types and types <= TEST_ONLY_AGENTS else None
 
 
 def lost_power(incident: Incident, trouble: Trouble, target: str) -> Iterator[str]:
@@ -307,7 +307,7 @@ def lost_power(incident: Incident, trouble: Trouble, target: str) -> Iterator[st
     device, found = trouble.resource, row_for(incident, trouble)
     if device is None or found is None or found.symptom.id not in _UNREACHABLE or not has_worked(incident, device):
         return
-    if agent_type(agent_of(incident, device)) in BOARD_AGENTS:
+    if agent_type(agent_of(incident, device)) in BMC_AGENTS:
         yield Phrase(
             "{device} worked before, but has not answered since {node} was lost. It is a BMC inside that machine, and"
             " most likely lost power along with it. Add a second way to fence {node}.",

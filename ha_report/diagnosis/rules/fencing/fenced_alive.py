@@ -25,7 +25,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
-from ha_report.incident.nodes.fencing import Fencing, worked
+from ha_report.incident.nodes.fencing import Fencing, fencing_succeeded
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
@@ -146,7 +146,9 @@ def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Findi
         parts=tuple(_parts(fencing, storage, kept_running=activity is not None)),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=quotes(incident, [activity, event, next(filter(worked, fencing.results), None) if fencing else None]),
+        evidence=quotes(
+            incident, [activity, event, next(filter(fencing_succeeded, fencing.results), None) if fencing else None]
+        ),
         remedy=(*_remedy(incident, node, storage), *start) if activity else (*start, *_prevention_steps(incident)),
         verify=(*(uptime if activity else ()), watch(incident)),
     )

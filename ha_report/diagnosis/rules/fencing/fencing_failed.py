@@ -43,7 +43,7 @@ from ha_report.diagnosis.rules.fencing.fencing_by_others import (
 )
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, fencing_option
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.all_facts import during
+from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.episodes import (
     end_of_wait,
     episodes,
@@ -130,7 +130,7 @@ def _failure(incident: Incident, fencing: Fencing) -> Fact | None:
     for answer in fencing.device_lines:
         agents = {agent_type(agent_of(incident, answer.value or "")), *map(program_of, fencing.agent_lines)} - {None}
         if agents and agents.isdisjoint(_MAY_FAIL):
-            tried = during(incident, (answer.time_us or 0, answer.time_us or 0), FactKind.DEVICE_TRIED)
+            tried = facts_during(incident, (answer.time_us or 0, answer.time_us or 0), FactKind.DEVICE_TRIED)
             return next((fact for fact in tried if fact.node == fencing.node and fact.how == "failed"), None)
     return None
 

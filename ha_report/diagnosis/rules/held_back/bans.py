@@ -29,9 +29,9 @@ from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.diagnosis.why.remedies import is_after_failure
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import (
-    BY_DRBD,
-    LEFT_BY_MOVES,
+    DRBD_CONSTRAINT_PREFIX,
     MINUS_INFINITY,
+    MOVE_CONSTRAINT_PREFIXES,
     constraints,
     name_and_parent_names,
 )
@@ -135,7 +135,12 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
     holders = {holder for name in explained if name for holder in name_and_parent_names(incident, name)}
     leftovers: dict[str, list[Constraint]] = {}
     for row in constraints(incident, "location"):
-        if (row.id or "").startswith(LEFT_BY_MOVES) and row.node and row.resources and row.resources[0] not in holders:
+        if (
+            (row.id or "").startswith(MOVE_CONSTRAINT_PREFIXES)
+            and row.node
+            and row.resources
+            and row.resources[0] not in holders
+        ):
             leftovers.setdefault(row.resources[0], []).append(row)
     for name, rows in leftovers.items():
         banned_from = listed(row.node or "" for row in rows if row.score in MINUS_INFINITY)
@@ -217,7 +222,7 @@ def drbd_fence_constraints(incident: Incident, found: Sequence[Finding]) -> Iter
     quoted = {Source(line.file, line.line) for other in found for line in other.evidence}
     for constraint in constraints(incident, "location"):
         name = constraint.id or ""
-        if not name.startswith(BY_DRBD) or constraint.source in quoted:
+        if not name.startswith(DRBD_CONSTRAINT_PREFIX) or constraint.source in quoted:
             continue
         for clone in constraint.resources[:1]:
             yield Finding(

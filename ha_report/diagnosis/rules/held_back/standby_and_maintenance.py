@@ -10,7 +10,7 @@ from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
 from ha_report.incident.cluster_config.lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import events_of, quotes
-from ha_report.incident.facts.all_facts import of_node
+from ha_report.incident.facts.all_facts import facts_of_node
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of
@@ -34,7 +34,7 @@ def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
 
 
 def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
-    facts = [fact for fact in of_node(incident, node, FactKind.STANDBY) if fact.lasts]
+    facts = [fact for fact in facts_of_node(incident, node, FactKind.STANDBY) if fact.lasts]
     statement = describe_state(facts) if facts else None
     state = statement.text if statement else Phrase("{node} is in standby", node=node)
     return Finding(

@@ -12,12 +12,12 @@ from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obst
 from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import (
-    BY_DRBD,
+    DRBD_CONSTRAINT_PREFIX,
     MINUS_INFINITY,
     constraint_edges,
     constraints,
     constraints_on,
-    is_of_promotion,
+    is_for_promoted_role,
     name_and_parent_names,
 )
 from ha_report.incident.cluster_config.lookups import configurations, is_promotable, parents_of, primitives_in
@@ -119,7 +119,7 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         unrelated = stopped if not dependents and next(configurations(incident), None) is None else []
         where = listed(instance.node for instance in instances if instance.node)
         locations = constraints_on(incident, name, "location")
-        bans = [row for row in locations if row.score in MINUS_INFINITY and is_of_promotion(row)]
+        bans = [row for row in locations if row.score in MINUS_INFINITY and is_for_promoted_role(row)]
         colocations = [row for row in constraints(incident, "colocation") if holder in row.resources]
         title = Phrase(
             "No instance of {clone} is promoted, although it is running on {nodes}",
@@ -171,7 +171,7 @@ def _promotion_ban_sentence(bans: list[Constraint]) -> str:
         " {constraints} forbids it on some nodes.",
         constraints=listed(constraint.id or constraint.text for constraint in bans),
     )
-    if any((constraint.id or "").startswith(BY_DRBD) for constraint in bans):
+    if any((constraint.id or "").startswith(DRBD_CONSTRAINT_PREFIX) for constraint in bans):
         text += Phrase(
             " DRBD added that itself when it lost the other node, and removes it once the data is in sync again."
         )

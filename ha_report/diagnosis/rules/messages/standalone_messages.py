@@ -28,7 +28,7 @@ from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.ended_units import is_about_other_unit
-from ha_report.incident.nodes.fencing import worked
+from ha_report.incident.nodes.fencing import fencing_succeeded
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import TroubleKind
@@ -103,7 +103,7 @@ def _matches_symptom(row: Symptom, event: Event) -> bool:
         return False
     if row.of_itself and (event.node is None or event.node != event.writer or event.operation == "on"):
         return False
-    return row.succeeded is None or worked(event) == row.succeeded
+    return row.succeeded is None or fencing_succeeded(event) == row.succeeded
 
 
 def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:

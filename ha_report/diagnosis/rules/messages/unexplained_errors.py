@@ -15,7 +15,12 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes
-from ha_report.incident.history.later_recovery import cluster_recovered_after, end_of_set_up, has_worked, is_of_set_up
+from ha_report.incident.history.later_recovery import (
+    cluster_has_worked,
+    cluster_recovered_after,
+    end_of_set_up,
+    is_of_set_up,
+)
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
 from ha_report.incident.lines.message_form import bare_message, is_complaint
@@ -117,7 +122,7 @@ def _with_pasted(incident: Incident, error_groups: list[_ErrorGroup]) -> list[_E
     others = [line for line in lines if not (line.event and _is_error(line.event))]
     if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):
         return error_groups
-    if not (lines or incident.snapshots or has_worked(incident)):
+    if not (lines or incident.snapshots or cluster_has_worked(incident)):
         lines = sorted(filter(_is_warning, open_lines(incident)), key=lambda line: -clarity(line.message))
     return [_ErrorGroup(line._replace(message=bare_message(line.message)), 1) for line in lines]
 
@@ -259,7 +264,7 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
         evidence=quotes(incident, [group.first.source for group in error_groups[:_MAX_EVIDENCE]]),
         remedy=(
             Phrase("Read the lines around them in the same log. The first error usually causes the others.")
-            if first.line.file in incident.gathered or has_worked(incident)
+            if first.line.file in incident.gathered or cluster_has_worked(incident)
             else Phrase(
                 "Give ha-report the full cluster log for that time. It will show what failed because of this problem."
             ),

@@ -19,7 +19,7 @@ from ha_report.diagnosis.rules.network.cluster_links import links_down, planned_
 from ha_report.diagnosis.rules.network.split_brain import frozen_hosts, separate_clusters
 from ha_report.incident.cluster_config.lookups import is_user_service, property_source
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.facts.all_facts import of_resource
+from ha_report.incident.facts.all_facts import facts_of_resource
 from ha_report.incident.facts.episodes import episodes
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.network_episodes import (
@@ -173,7 +173,9 @@ def _lost_ping_findings(incident: Incident) -> Iterator[Finding]:
 def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others: list[str]) -> Finding:
     """Return the finding that a status output shows the ping attribute of `nodes` at 0."""
     stopped = [resource for resource in stopped_everywhere(incident) if is_user_service(incident, resource)]
-    outages = (fact for resource in stopped for fact in of_resource(incident, resource, FactKind.DOWN) if fact.lasts)
+    outages = (
+        fact for resource in stopped for fact in facts_of_resource(incident, resource, FactKind.DOWN) if fact.lasts
+    )
     return Finding(
         severity="error" if stopped else "warning",
         confidence=LIKELY,

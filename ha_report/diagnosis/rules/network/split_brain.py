@@ -33,7 +33,7 @@ from ha_report.incident.cluster_config.lookups import (
     property_source,
 )
 from ha_report.incident.event_lookups import distinct_events, quotes
-from ha_report.incident.facts.all_facts import facts_of, of_resource
+from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.network_episodes import fact_of_partition, links_of_split
 from ha_report.incident.facts.of_cluster import reunion_us
@@ -225,7 +225,7 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
     title = Phrase("{nodes} are running as separate clusters: {why}", nodes=nodes, why=_why_separate(separated))
     states = [
         *facts_of(incident, FactKind.NO_QUORUM),
-        *(fact for name in down for fact in of_resource(incident, name, FactKind.DOWN)),
+        *(fact for name in down for fact in facts_of_resource(incident, name, FactKind.DOWN)),
     ]
     has_cause = separated.refused or separated.loopbacks
     if not separated.mutual:

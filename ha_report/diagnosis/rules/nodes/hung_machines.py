@@ -14,7 +14,7 @@ from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import events_of, logged_during, quotes
-from ha_report.incident.facts.all_facts import during
+from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.incident import Incident
@@ -170,7 +170,7 @@ def _bug(incident: Incident, event: Event) -> Finding:
     frame = _frame(lines)
     node = event.writer or Phrase("the node")
     part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
-    earlier = during(incident, (0, event.time_us or 0), FactKind.FENCED)[
+    earlier = facts_during(incident, (0, event.time_us or 0), FactKind.FENCED)[
         -1:
     ]  # a shared file system then replays a journal
     fenced = [fact for fact in earlier if frame and (frame.module or "").startswith(_CLUSTER_MODULES)]

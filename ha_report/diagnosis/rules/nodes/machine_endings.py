@@ -9,7 +9,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.model import Fact
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind
-from ha_report.incident.history.remaining_effects import Outside, outside_cluster
+from ha_report.incident.history.remaining_effects import NodeOutsideCluster, outside_cluster
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
@@ -48,7 +48,7 @@ def loss_headline(incident: Incident, absent: Fact, why: str | None) -> Phrase:
     return headline(incident, absent, why)
 
 
-def not_enabled(outside: Outside) -> Phrase:
+def not_enabled(outside: NodeOutsideCluster) -> Phrase:
     """Return the clause about the units that keep the cluster from starting at boot."""
     names = [unit.name.removesuffix(".service") for unit in outside.disabled]
     if masked := [name for name, unit in zip(names, outside.disabled, strict=True) if unit.state == "masked"]:

@@ -12,7 +12,7 @@ from ha_report.incident.facts.episodes import Episode, episodes
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.daemon_deaths import stops_under_pacemaker
+from ha_report.incident.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
@@ -23,7 +23,7 @@ from ha_report.translation import Phrase
 @rule("node-shutdown", until_node_returns=True, repeats=True)
 def node_shutdown(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster was shut down cleanly on a node, or that corosync was stopped while Pacemaker ran."""
-    unclean = stops_under_pacemaker(incident)
+    unclean = corosync_stops_under_pacemaker(incident)
     yield from (_corosync_stopped_first(incident, stop, losses) for stop, losses in unclean.items())
     for departure, episode in episodes(incident).items():
         # Pacemaker also logs a shutdown when it exits after being notified of its own fencing.

@@ -12,7 +12,7 @@ from ha_report.incident.history.remaining_effects import outside_cluster
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
 from ha_report.incident.model.core import Evidence, NodeState, Snapshot
-from ha_report.incident.nodes.daemon_deaths import COROSYNC, deaths
+from ha_report.incident.nodes.daemon_deaths import COROSYNC, daemon_deaths
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.fence_devices import failed_devices
 from ha_report.incident.nodes.fencing import fencings
@@ -30,7 +30,9 @@ def offline_nodes(incident: Incident) -> Iterator[Finding]:
     """Report the offline nodes that no departure, fencing or problem of a daemon explains."""
     explained: set[str | None] = {departure.node for departure in departures(incident)}
     explained |= {fencing.node for fencing in fencings(incident)}
-    explained |= {death.writer for death in deaths(incident) if death.value == COROSYNC and not incident.snapshots}
+    explained |= {
+        death.writer for death in daemon_deaths(incident) if death.value == COROSYNC and not incident.snapshots
+    }
     explained |= {problem.node for problem in daemon_problems(incident) if problem.restarted is None}
     explained |= {node.name for node in incident.nodes if other_names(incident, node.name)}
     explained |= {node.name for node in incident.nodes if outside_cluster(incident, node.name)}

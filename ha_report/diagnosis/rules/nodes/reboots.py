@@ -18,15 +18,15 @@ from ha_report.diagnosis.rules.nodes.machine_endings import (
 )
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.all_facts import during
+from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.episodes import fact_of_boot
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.history.absences import absence_at
 from ha_report.incident.history.last_state import cluster_nodes, state_before
 from ha_report.incident.history.model import AWAY, Membership
-from ha_report.incident.history.reboot_causes import BootEnd, Request, ShutdownKind, boot_ends
-from ha_report.incident.history.remaining_effects import Outside, outside_cluster, rejoined_after_boot
+from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, ShutdownRequest, boot_ends
+from ha_report.incident.history.remaining_effects import NodeOutsideCluster, outside_cluster, rejoined_after_boot
 from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines, without_header
@@ -61,7 +61,7 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
 
 def _was_fenced(incident: Incident, end: BootEnd) -> bool:
     """Say whether a machine was fenced between its last line and its boot."""
-    results = during(incident, (end.time_us, end.boot.time_us), FactKind.FENCED, FactKind.DEVICE_TRIED)
+    results = facts_during(incident, (end.time_us, end.boot.time_us), FactKind.FENCED, FactKind.DEVICE_TRIED)
     return end.how is ShutdownKind.FENCING or any(
         fact.node == end.boot.node and fact.how != "failed" for fact in results
     )
@@ -128,7 +128,7 @@ def node_outside(incident: Incident) -> Iterator[Finding]:
             yield _not_rejoined(incident, node, outside)
 
 
-def _has_failed_to_start(incident: Incident, node: str, outside: Outside) -> bool:
+def _has_failed_to_start(incident: Incident, node: str, outside: NodeOutsideCluster) -> bool:
     since_us = outside.boot.time_us if outside.boot else 0
     problems = (
         problem for problem in daemon_problems(incident) if problem.node == node and problem.severity == "error"
@@ -136,7 +136,7 @@ def _has_failed_to_start(incident: Incident, node: str, outside: Outside) -> boo
     return any((problem.last_us or since_us) >= since_us for problem in problems)
 
 
-def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
+def _not_rejoined(incident: Incident, node: str, outside: NodeOutsideCluster) -> Finding:
     boot = outside.boot
     request = boot_ends(incident)[boot].request if boot else None
     job = request.job if request and outside.disabled else None
@@ -173,7 +173,7 @@ def _not_rejoined(incident: Incident, node: str, outside: Outside) -> Finding:
     )
 
 
-def _before_boot(incident: Incident, boot: Boot, request: Request | None) -> Iterator[Part]:
+def _before_boot(incident: Incident, boot: Boot, request: ShutdownRequest | None) -> Iterator[Part]:
     """Yield who asked for a boot, and the line about a unit that was masked or disabled just before."""
     if request:
         for line in system_lines(incident, boot.node, request.time_us, _UNIT_DISABLED)[:1]:

@@ -10,7 +10,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.all_facts import of_resource
+from ha_report.incident.facts.all_facts import facts_of_resource
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.remaining_effects import starts_under_way
 from ha_report.incident.incident import Incident
@@ -107,7 +107,7 @@ def _cause(stale: StaleFailure) -> Iterator[str]:
 
 
 def _restart(incident: Incident, stale: StaleFailure) -> list[Fact]:
-    runs = of_resource(incident, stale.failure.resource, FactKind.RAN) if stale.since else []
+    runs = facts_of_resource(incident, stale.failure.resource, FactKind.RAN) if stale.since else []
     return [run for run in runs if run.node == stale.failure.node][-1:]
 
 
@@ -146,7 +146,9 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
     )
     for name in dict.fromkeys(base_name(state.id) for state in marked):
         nodes = [state.node for state in marked if base_name(state.id) == name and state.node]
-        holds = [fact for fact in of_resource(incident, name, FactKind.HELD) if fact.lasts and fact.how == "blocked"]
+        holds = [
+            fact for fact in facts_of_resource(incident, name, FactKind.HELD) if fact.lasts and fact.how == "blocked"
+        ]
         blocked = [fact.node for fact in holds if fact.node]
         where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
         yield Finding(
