@@ -15,7 +15,7 @@ from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import NoScratch, temporary_folder
 from ha_report.incident.build import build, period_of, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
-from ha_report.incident.model.core import NOT_IN_BUNDLE, InputFile
+from ha_report.incident.model.core import NOT_IN_BUNDLE, PARTLY_READ, InputFile
 from ha_report.incident.requested_window import AskedWindow
 from ha_report.processes import cores
 from ha_report.sources import BEYOND_LIMIT, OpenedSource, SourceOpener, needs_scratch, refusals, source_display_name
@@ -278,7 +278,7 @@ def _unrecognised_sources(
 
 
 def _is_damage(reason: str) -> bool:
-    return reason.startswith(("not read to its end", "damaged", "permission denied", NOT_CONVERTED))
+    return reason.startswith((PARTLY_READ, "damaged", "permission denied", NOT_CONVERTED))
 
 
 def _was_read(entry: InputFile) -> bool:

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ha_report.incident.incident import FileFacts, Readings
 from ha_report.incident.model.configuration import Configuration, MachineFacts, NetworkFacts, StackFacts, VersionFacts
-from ha_report.incident.model.core import CLUSTER_STOPPED, Evidence, InputFile, Snapshot, Source
+from ha_report.incident.model.core import CLUSTER_STOPPED, PARTLY_READ, Evidence, InputFile, Snapshot, Source
 from ha_report.incident.model.node_system import SystemFacts
 from ha_report.placement.cluster_model import ClusterModel
 from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
@@ -183,7 +183,7 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
     entry.bytes, entry.lines = len(data), data.count(b"\n") + (not data.endswith(b"\n"))
     entry.is_cut_off = document.is_cut_off
     if damage := damage or document.damage:
-        entry.skipped = f"not read to its end: {damage}"
+        entry.skipped = f"{PARTLY_READ}: {damage}"
     for snapshot in document.snapshots:
         entry.events += len(snapshot.operations) + len(snapshot.fencings)
         entry.first_time_us = entry.first_time_us or snapshot.time_us

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.service_logs import COLLECTED
-from ha_report.incident.model.core import CLUSTER_STOPPED, InputFile
+from ha_report.incident.model.core import CLUSTER_STOPPED, PARTLY_READ, InputFile
 from ha_report.times import SECOND
 from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines
@@ -40,7 +40,7 @@ from parsers.text.restored_text import RestoredText, restore
 OWN_REPORT = "written by ha-report"
 HTML = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
 _DATE_SECTION = lazy_compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
-_LINE = lazy_compile(r"(?:(?<=^not read to its end: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
+_LINE = lazy_compile(rf"(?:(?<=^{PARTLY_READ}: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
 _PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}  # formats
 
 
@@ -265,4 +265,4 @@ def add_original_size(file: BundleFile) -> None:
         file.input.skipped = _LINE.sub(lambda number: str(original(int(number[0]))), file.input.skipped)
     file.input.bytes, file.input.lines = file.restored.size.bytes, file.restored.size.lines
     if file.restored.size.damage:
-        file.input.skipped = f"not read to its end: {file.restored.size.damage}"
+        file.input.skipped = f"{PARTLY_READ}: {file.restored.size.damage}"

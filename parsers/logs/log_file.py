@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from ha_report.files.compression import DECOMPRESSION_ERRORS, DecompressedStream, open_decompressed
 from ha_report.incident.lines.quotes import CONTEXT_LINES, NEARBY_LINES
-from ha_report.incident.model.core import Evidence
+from ha_report.incident.model.core import PARTLY_READ, Evidence
 from ha_report.knowledge.base import cached_by_site
 from parsers.logs import event_limit
 from parsers.logs.clock import FileClock, LineTime
@@ -80,7 +80,7 @@ def read_blocks(
     try:
         reader.read(blocks, first)
     except DECOMPRESSION_ERRORS as problem:
-        log.input.skipped = f"not read to its end: {problem}"
+        log.input.skipped = f"{PARTLY_READ}: {problem}"
     reader.finish()
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed
-from ha_report.incident.model.core import InputFile, Source
+from ha_report.incident.model.core import PARTLY_READ, InputFile, Source
 from ha_report.processes import map_in_processes, may_fork
 from parsers.logs import event_limit
 from parsers.logs.clock import add_years
@@ -128,7 +128,7 @@ def _read(task: _Task) -> ParsedLog:
         if whole and whole.stop - whole.start >= PROBED_SIZE and log.places.checkpoints:  # it is plain
             probe_log(task.log.path, log, whole.start, whole.stop)
     except DECOMPRESSION_ERRORS as problem:
-        log.input.skipped = f"not read to its end: {problem}"
+        log.input.skipped = f"{PARTLY_READ}: {problem}"
     return log
 
 

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from ha_report.errors import UserError
 from ha_report.files.compression import is_compressed
+from ha_report.incident.model.core import PARTLY_READ
 
 SIGNATURE = b"LPKSHHRH"
 NOT_CONVERTED = "a systemd journal file"
@@ -34,7 +35,7 @@ def convert(path: Path, into: Path | None) -> tuple[Path | None, str | None]:
     if not error:
         return text, None
     if text.stat().st_size > len("-- No entries --\n"):
-        return text, f"not read to its end: journalctl: {error}"
+        return text, f"{PARTLY_READ}: journalctl: {error}"
     return (
         None,
         f"{NOT_CONVERTED} that journalctl cannot read here ({error}): give the output of {_COMMAND} on its node",

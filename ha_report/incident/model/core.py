@@ -272,6 +272,7 @@ class Snapshot:
 
 
 NOT_IN_BUNDLE = "the manifest lists it, but it is not in the bundle"  # why a file was not read
+PARTLY_READ = "not read to its end"  # begins the reason why only part of a file was read
 _NOT_LOGS = (
     "cib",
     "crm_mon",

@@ -7,7 +7,7 @@ from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import NOT_IN_BUNDLE, Event, InputFile
+from ha_report.incident.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event, InputFile
 from ha_report.incident.nodes.membership_changes import other_names
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
@@ -68,7 +68,7 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
                 (Phrase("Collect the logs for that time, or provide the rotated ones (such as pacemaker.log-*.gz)."),),
             )
             break
-    truncated = [file for file in incident.inputs if (file.skipped or "").startswith("not read to its end")]
+    truncated = [file for file in incident.inputs if (file.skipped or "").startswith(PARTLY_READ)]
     if truncated:
         yield _gap(
             Phrase(
