@@ -156,7 +156,7 @@ class Symptom:
     follows: tuple[str, ...] = ()  # patterns for the ids of rows and rules of which it is a consequence
     least: int = 1  # the minimum number of reports that makes it a problem
     expected_near: tuple[str, ...] = ()  # kinds of events near which healthy clusters have the message, too
-    lasting: bool = False  # only a warning if all reports are of one second
+    lasting: bool = False  # only a warning if all reports fall within one second
     departure: bool = False  # dropped if the loss of the node has its own finding
     needs_network: bool = False  # a fault of a network card at that time explains it
     # Of events

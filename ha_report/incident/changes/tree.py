@@ -227,7 +227,7 @@ def _key(element: Element) -> _Key:
 
 
 def _is_unique(key: _Key) -> bool:
-    """Say whether only one element can have a key; the id of a reference is that of something else."""
+    """Say whether only one element can have a key; a reference repeats the id of its target."""
     return key[1] is not None and key[0] not in ("resource_ref", "obj_ref", "role")
 
 

@@ -327,7 +327,7 @@ def stack_facts(incident: Incident) -> list[StackFacts]:
 
 
 def machine_facts(incident: Incident) -> list[tuple[str | None, MachineFacts]]:
-    """Return what each file shows of a machine, with the node that the file is of, if that is known."""
+    """Return what each file shows of a machine, with the file's node, if known."""
     return [(file.node, file.facts) for file in incident.facts if isinstance(file.facts, MachineFacts)]
 
 

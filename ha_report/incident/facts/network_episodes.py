@@ -74,7 +74,7 @@ def _is_explained(incident: Incident, report: Event, time_us: int) -> bool:
 
 
 def _unanswered(events: list[Event]) -> list[Event]:
-    """Return a node's reports since its last line on members or links.  A corosync that starts has no links at first."""
+    """Return a node's reports since its last line about members or links.  A corosync that starts has no links at first."""
     reports: list[Event] = []
     is_starting = False
     for event in events:

@@ -228,7 +228,7 @@ def bans_by_failures(incident: Incident) -> Iterator[Fact]:
 
 
 def _announcement(incident: Incident, key: _ResourceAndNode, ban: SwitchedOnPeriod) -> Event | None:
-    """Return the scheduler's line on a ban that has just begun: it says more than the fail count."""
+    """Return the scheduler's line about a ban that has just begun: it says more than the fail count."""
     time_us = ban.begin.latest_us or 0
     near = between(_fail_count_events(incident).get(key, []), time_us - ROUNDING, time_us + ONE_MOMENT)
     return next((event for event in near if event.kind == "banned-by-failures"), None)

@@ -285,7 +285,7 @@ def _quorum_losses(incident: Incident) -> TimeIndex[Fact]:
 
 @per_incident
 def _unplanned_absences(incident: Incident) -> TimeIndex[Fact]:
-    """Return the absences that nobody asked for, each from when it may have begun until it surely had."""
+    """Return the unplanned absences, indexed by the bounds of their start."""
     unplanned = (
         fact
         for fact in absent(incident)

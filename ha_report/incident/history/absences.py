@@ -71,7 +71,7 @@ class Absence(NamedTuple):
     node: str
     onset: Onset
     begin: Bounds  # when it went down, left, or lost contact
-    end: Bounds | None  # when it was a member again; None: it is away when the files end
+    end: Bounds | None  # when it was a member again; None: it is away at the end of the files
     halt: Bounds  # when its resources stopped; the upper bound is None if they may have kept running
     periods: tuple[NodePeriod, ...]
     departure: Departure | None = None  # what other nodes reported
@@ -279,7 +279,7 @@ def _onset(incident: Incident, absence: Absence, run: _AwayPeriods) -> Onset:
 
 
 def _has_lost_corosync(incident: Incident, absence: Absence) -> bool:
-    """Say whether corosync was stopped while Pacemaker ran, which is no clean shutdown."""
+    """Say whether corosync was stopped while Pacemaker ran, which is not a clean shutdown."""
     if absence.periods[0].state != Membership.SHUT_DOWN or absence.departure is None:
         return False
     return any(line in corosync_stops_under_pacemaker(incident) for line in absence.departure.proof)

@@ -25,7 +25,7 @@ class Downtime(NamedTuple):
 
     resource: str
     begin_us: int
-    end_us: int | None  # None: it is not known to run again when the files end
+    end_us: int | None  # None: it is not known to run again at the end of the files
     ended_by: Source | None
     kind: str  # "down", "disabled", "removed"; "unsure": it may have run on a node whose log is missing
     cause: PeriodCause | None

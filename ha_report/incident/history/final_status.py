@@ -36,7 +36,7 @@ def last_status(incident: Incident) -> ClusterStatus | None:
 
 
 def _is_quorate_side(status: ClusterStatus, last: ClusterStatus) -> bool:
-    """Say whether a status has quorum, is of the same time as the last one, and has no member in common with it."""
+    """Say whether a status has quorum, was taken together with the last one, and has no member in common with it."""
     if not status.snapshot.cluster.quorum or last.order_us - status.order_us > ONE_GATHERING:
         return False
     return set(View("", status.snapshot).members).isdisjoint(View("", last.snapshot).members)
@@ -114,7 +114,7 @@ def _still_holds(period: ResourcePeriod | None, since_us: int) -> bool:
 
 
 class NodeOutage(NamedTuple):
-    """A node that is not an active member when the files end."""
+    """A node that is not an active member at the end of the files."""
 
     name: str
     is_known: bool  # False: other nodes lost it, and it may still run
@@ -122,7 +122,7 @@ class NodeOutage(NamedTuple):
 
 
 class Members(NamedTuple):
-    """The nodes of the cluster when the files end."""
+    """The nodes of the cluster at the end of the files."""
 
     total: int
     online: int  # known to be up

@@ -57,7 +57,7 @@ class ResourcePeriod(NamedTuple):
     node: str
     state: State
     begin_us: int | None  # None: its proof has no time
-    end_us: int | None  # None: it lasts when the files end, or what ended it has no time
+    end_us: int | None  # None: it lasts at the end of the files, or what ended it has no time
     role: str | None = None  # in which it runs, or ran until an operation failed
     is_exact: bool = False  # False: it began at some time before `begin_us`
     cause: PeriodCause | None = None  # None: the files do not show it
@@ -93,7 +93,7 @@ class NodePeriod(NamedTuple):
     node: str
     state: Membership
     begin_us: int | None  # None: its proof has no time
-    end_us: int | None  # None: it lasts when the files end
+    end_us: int | None  # None: it lasts at the end of the files
     is_exact: bool  # False: it began at some time before `begin_us`
     source: Source | None
 
@@ -102,14 +102,14 @@ class Span(NamedTuple):
     """A time in which something held: a node was the DC or in standby, or a resource was disabled."""
 
     begin_us: int
-    end_us: int  # END_OF_TIME: it lasts when the files end
+    end_us: int  # END_OF_TIME: it lasts at the end of the files
     what: str
     source: Source | None = None
     is_exact: bool = True  # False: it began at some time before `begin_us`
 
     @property
     def lasts(self) -> bool:
-        """Whether it lasts when the files end."""
+        """Whether it lasts at the end of the files."""
         return self.end_us == END_OF_TIME
 
     def covers(self, begin_us: int, end_us: int) -> bool:

@@ -74,11 +74,11 @@ class History(NamedTuple):
     times: LogTimes
 
     def last(self, resource: str) -> dict[str, ResourcePeriod]:
-        """Return the state of a resource on each node when the files end."""
+        """Return the state of a resource on each node at the end of the files."""
         return {node: periods[-1] for node, periods in self.periods.get(resource, {}).items()}
 
     def unwanted_now(self, resource: str) -> str | None:
-        """Return "disabled" or "removed" for a resource that is not meant to run when the files end."""
+        """Return "disabled" or "removed" for a resource that is not meant to run at the end of the files."""
         spans = self.unwanted.get(resource)
         return spans[-1].what if spans and spans[-1].lasts else None
 

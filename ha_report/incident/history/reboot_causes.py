@@ -218,7 +218,7 @@ def _final_sbd_reports(incident: Incident, boot: Boot) -> dict[str, Event]:
     sbd_reports = {
         name: event for name, regex in _SBD_MESSAGES.items() for event in reversed(recent) if regex.search(event.text)
     }
-    if "disk" in sbd_reports:  # the cluster may have been unhealthy for long, which sbd reports once
+    if "disk" in sbd_reports:  # the cluster may have been unhealthy for a long time, which sbd reports once
         earlier = between(
             events, (sbd_reports["disk"].time_us or 0) - DUMP_SAVED, (sbd_reports["disk"].time_us or 0) - 1
         )

@@ -124,7 +124,7 @@ def membership_after(incident: Incident, node: str | None, time_us: int | None) 
 
 
 def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
-    """Say whether a node has joined the cluster anew since a time, so that nothing waits for it any longer."""
+    """Say whether a node has rejoined the cluster since a time, so that nothing waits for it any longer."""
     member = membership_after(incident, node, time_us)
     return member is not None and (member.begin_us or 0) > (time_us or 0)
 

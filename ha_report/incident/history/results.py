@@ -63,7 +63,7 @@ def result_observations(incident: Incident, times: LogTimes) -> list[Observation
 
 
 def _fills_gap(event: Event, times: LogTimes, logged: "_LoggedResults") -> bool:
-    """Say whether the DC's line on an operation shows what the log of its node does not."""
+    """Say whether the DC's line about an operation shows what the log of its node does not."""
     if event.status == _NODE_LOST:
         return not logged.has_answer(event)
     return not times.covers(event.node or "", event.time_us or 0) and _is_result(event) and not logged.has(event)
@@ -200,6 +200,6 @@ def _ends(event: Event, action: tuple[str | None, str, str | None]) -> bool:
 
 
 def _succeeded(request: Event, proof: Event) -> Event:
-    """Return the result of a request: a stop counts from its request, and a start from the line that proves it."""
+    """Return a successful result for a request; a stop is dated by the request, and a start by its `proof`."""
     time_us = request.time_us if request.operation in _ENDING else proof.time_us
     return request._replace(rc=OcfRc.OK.value, time_us=time_us)

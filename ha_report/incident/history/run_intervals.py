@@ -24,7 +24,7 @@ class RunInterval(NamedTuple):
     node: str
     role: str  # "Started", "Promoted", "Unpromoted"
     begin_us: int
-    end_us: int | None  # None: it still ran there when the files end
+    end_us: int | None  # None: it still ran there at the end of the files
     source: Source  # the line that shows its start
     first: ResourcePeriod
     after: ResourcePeriod | None  # the period that ended it

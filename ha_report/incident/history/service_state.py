@@ -37,7 +37,7 @@ OutageKind = Literal["down", "runs twice", "not promoted", "not monitored", "uns
 
 
 class Outage(NamedTuple):
-    """A service that does not run as it should when the files end."""
+    """A service that does not run as it should at the end of the files."""
 
     name: str  # of a resource, or of the group whose members all have the same trouble
     trouble: OutageKind
@@ -56,7 +56,7 @@ class Recovery(NamedTuple):
 
 
 class ServiceState(NamedTuple):
-    """The state of the cluster's services when the files end."""
+    """The state of the cluster's services at the end of the files."""
 
     time_us: int | None
     has_status: bool  # a status or a CIB shows it; otherwise it follows from logs
@@ -84,7 +84,7 @@ class ServiceState(NamedTuple):
 
 
 def service_state(incident: Incident, as_configured: frozenset[str] = frozenset()) -> ServiceState:
-    """Return the state of all services when the files end; fence devices are counted, but are not services.
+    """Return the state of all services at the end of the files; fence devices are counted, but are not services.
 
     `as_configured` are resources that are stopped by design.  Outputs get them through `present_state` of placement/.
     """

@@ -81,7 +81,7 @@ def statuses(incident: Incident) -> tuple[ClusterStatus, ...]:
         for snapshot in incident.snapshots
         if snapshot.shows_state
     ]
-    # An output without a time, as of crm_simulate, adds nothing to the XML of crm_mon beside it, and may be older.
+    # Undated output, such as crm_simulate's, adds nothing to crm_mon's XML in the same folder, and may be older.
     with_xml = {
         _folder(output.file) for output in incident.snapshots if output.time_us and output.format == "crm_mon-xml"
     } - {""}
@@ -128,7 +128,7 @@ def _saved_inputs(incident: Incident) -> dict[str, list[Event]]:
 
 
 def _time_of(snapshot: Snapshot, saved: Mapping[str, list[Event]], collected: Mapping[str, int | None]) -> int | None:
-    """Return the time of a status; that of a scheduler input as the DC's log has it: old ones have none themselves."""
+    """Return the time of a status.  A scheduler input is dated by the DC's log, as old ones contain no time."""
     taken_us, name = snapshot.time_us, snapshot.input_name
     if name is None:
         is_undated_cib = snapshot.format == "cib" and taken_us is None

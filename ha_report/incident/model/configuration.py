@@ -166,7 +166,7 @@ class ClusterLink(NamedTuple):
     """A path that the membership layer uses: a ring, a link, an interface of Heartbeat."""
 
     name: str  # number of the ring or link, or Heartbeat's interface
-    peer: str | None  # the other end, by name or node id; None: the state is of the whole path
+    peer: str | None  # the other end, by name or node id; None: the state applies to the whole path
     address: str | None  # local address, bound network, multicast group, or peer of ucast
     # "connected", "disconnected", "localhost", "up", "dead", "FAULTY", ... as in the file; None: not known
     state: str | None
@@ -280,7 +280,7 @@ class FileSystem(NamedTuple):
 
     mount: str
     used_percent: int
-    of_inodes: bool  # the share is of inodes, not of blocks
+    of_inodes: bool  # the percentage counts inodes, not blocks
     source: Source
 
 

@@ -194,7 +194,7 @@ class FailCount(NamedTuple):
 class LastAction(NamedTuple):
     """The last start, stop or change of role of a resource on a node, as a CIB records it."""
 
-    time_us: int  # of its begin or its end, depending on the version and the class of the agent
+    time_us: int  # its start or its end, depending on the version and the class of the agent
     operation: str
     source: Source
     duration_ms: int = 0

@@ -69,7 +69,7 @@ def _refused(incident: Incident) -> tuple[Event, ...]:
 
 
 def _loopbacks(incident: Incident) -> Iterator[Event]:
-    """Yield for each node its last line on corosync's address, if that is a loopback address."""
+    """Yield for each node its last line about corosync's address, if that is a loopback address."""
     last = {event.writer: event for event in events_of(incident, "link-state", "setup-transport") if address_in(event)}
     return (event for event in last.values() if (address := address_in(event)) and address.is_loopback)
 

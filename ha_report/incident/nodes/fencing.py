@@ -203,7 +203,7 @@ def _by_node(events: Iterable[Event]) -> dict[str, list[Event]]:
 
 
 def _continues(incident: Incident, node: str, run: list[Event], event: Event) -> bool:
-    """Say whether a result continues the earlier attempts: the node has not rejoined, and this is no new fencing."""
+    """Say whether a result continues the earlier attempts: the node has not rejoined, and this is not a new fencing."""
     last_us, time_us = run[-1].time_us or 0, event.time_us or 0
     if time_us - last_us <= ROUNDING:
         return True

@@ -87,7 +87,7 @@ def ip_of(text: str | None) -> Ip | None:
 
 
 def canonical_form(address: str | None) -> str | None:
-    """Return an IPv6 address as the kernel writes it (RFC 5952); None if it is already written so, or is no IPv6 address."""
+    """Return an IPv6 address as the kernel writes it (RFC 5952); None if it is already written so, or is not IPv6."""
     known = ip_of(address)
     return str(known) if address and ":" in address and known is not None and str(known) != address else None
 

@@ -12,7 +12,7 @@ from ha_report.incident.model.core import Event, Source, base_name
 from ha_report.incident.tolerances import ONE_MOMENT, ROUNDING
 
 _Action = tuple[str, str | None]  # resource and operation
-_Times = dict[tuple[_Action, str | None], list[int]]  # of lines on an action, by its node
+_Times = dict[tuple[_Action, str | None], list[int]]  # of lines about an action, by its node
 _RESULT_KINDS = ("action-confirmed", "action-failed")
 
 

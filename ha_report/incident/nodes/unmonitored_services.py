@@ -25,7 +25,7 @@ _MOST_LINES = 20_000
 
 
 class DeadService(NamedTuple):
-    """A resource that is shown as started on a node without any process of it."""
+    """A resource that is shown as started on a node where none of its processes runs."""
 
     resource: str
     node: str

@@ -1,4 +1,4 @@
-"""Finds failures that the last crm_mon still lists although the resource has been running again for long.
+"""Finds failures that the last crm_mon still lists although the resource recovered long ago.
 
 Sources: `unpack_rsc_op_failure()` of the scheduler; Pacemaker Explained, failure-timeout: the last failure of each operation
 stays in the status until a clean-up, or until failure-timeout has passed.
