@@ -48,7 +48,7 @@ class _FollowUp(NamedTuple):
 
 
 @dataclass
-class Gathering:
+class CollectionRun:
     """One run of `collect`: its settings, and the open sessions."""
 
     window: CollectionScope

@@ -46,7 +46,7 @@ class ClusterNodes(NamedTuple):
 
 
 def discover(access: ssh.Access, node: str | None, on_wait: Callable[[str], None] = lambda _: None) -> ClusterNodes:
-    """Return the cluster of `node`, None for that of this machine; raises UserError if it cannot be asked."""
+    """Ask `node` (None for this machine) for the nodes of its cluster; raises UserError on failure."""
     texts = dict.fromkeys([*READERS, "booth.conf"], "")
 
     def receive(arrival: stream.StreamMember) -> None:

@@ -12,7 +12,7 @@ from ha_report.diagnosis.investigation.symptom_search import has_error
 from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import first_names
-from ha_report.files.destination import NoScratch, temporary_folder
+from ha_report.files.destination import NoTemporaryDirectory, temporary_folder
 from ha_report.incident.build import build, period_of, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.model.core import NOT_IN_BUNDLE, PARTLY_READ, InputFile
@@ -27,7 +27,7 @@ from parsers.logs.rotated_logs import OUTSIDE_WINDOW
 from parsers.logs.window import MIN_SIZE
 from parsers.read import ReadOptions, read
 from parsers.readers_by_format import SYSTEM_READERS
-from parsers.recognise import MANIFEST, NOT_READ
+from parsers.recognise import MANIFEST, NON_CLUSTER_FORMATS
 from parsers.text.file_head import NESTED_ARCHIVE
 from parsers.text.journal_file import NOT_CONVERTED
 
@@ -142,7 +142,7 @@ def _scratch(sources: Sequence[str]) -> Iterator[Path | None]:
         folder = None
         try:
             folder = stack.enter_context(temporary_folder())
-        except NoScratch:
+        except NoTemporaryDirectory:
             if any(map(needs_scratch, sources)):
                 raise
         yield folder
@@ -282,7 +282,7 @@ def _is_damage(reason: str) -> bool:
 
 
 def _was_read(entry: InputFile) -> bool:
-    is_made_by_daemon = entry.format not in (None, *NOT_READ, *SYSTEM_READERS)
+    is_made_by_daemon = entry.format not in (None, *NON_CLUSTER_FORMATS, *SYSTEM_READERS)
     return entry.bytes > 0 and (is_made_by_daemon or entry.events > 0)
 
 

@@ -26,7 +26,7 @@ from ha_report.incident.model.core import InputFile
 from parsers.source_files import MemberChoice, files_of
 
 if TYPE_CHECKING:
-    from collectors.archives.safe_members import Unpacked
+    from collectors.archives.safe_members import UnpackResult
     from collectors.archives.split_parts import ArchiveParts
 
 MAX_NESTED = 100  # archives inside the sources that are unpacked
@@ -130,7 +130,7 @@ def refusals(given: str, refused: Iterable[InputFile]) -> list[str]:
     return lines
 
 
-def _unpack_relevant(path: Path, into: Path, limits: UnpackLimits, *, whole: bool) -> tuple[Unpacked, Counter[str]]:
+def _unpack_relevant(path: Path, into: Path, limits: UnpackLimits, *, whole: bool) -> tuple[UnpackResult, Counter[str]]:
     """Unpack the members that the layout does not show as unrelated, and count the others."""
     from collectors.archives.unpack import unpack  # noqa: PLC0415
 
@@ -154,7 +154,7 @@ def _unpack_relevant(path: Path, into: Path, limits: UnpackLimits, *, whole: boo
     return archive, Counter({name.removeprefix(top): count for name, count in choice.unopened.items()})
 
 
-def _is_unit_alias(member: str, archive: Unpacked, choice: MemberChoice) -> bool:
+def _is_unit_alias(member: str, archive: UnpackResult, choice: MemberChoice) -> bool:
     path = member.removeprefix("./")
     return path in archive.dangling and not choice.follows(path)
 

@@ -15,7 +15,7 @@ from ha_report.translation import Phrase
 from parsers.file_kinds import BundleFile
 from parsers.logs.clock import DAY, QUARTER_S, add_years, fixed_zone
 from parsers.logs.daylight_saving import HOUR, ClockChange, SecondPass, changes_between, jumps
-from parsers.logs.year_and_zone import Clues, DatedLog, Dating
+from parsers.logs.year_and_zone import DateClues, DatedLog, DatingParameters
 from parsers.logs.years import (
     QuotedYear,
     latest_undated,
@@ -58,8 +58,8 @@ class BundleDates:
         self.files = [DatedFile(file, chosen or local) for file in files]
         self._chosen, self._local, self._aliases = chosen, local, aliases
         self._logs = [dated for dated in self.files if dated.file.log is not None]
-        self._by_node: dict[str | None, Clues] = defaultdict(Clues)
-        self._all = Clues()
+        self._by_node: dict[str | None, DateClues] = defaultdict(DateClues)
+        self._all = DateClues()
         self._guesses: list[int] = []  # dates that are not certain, but better than the age of a file
         self._shifts: dict[str, int] = {}  # microseconds to add to the times of nodes
 
@@ -100,7 +100,7 @@ class BundleDates:
         if not self._all.offsets:  # the zone of a viewer may be that of the nodes
             self._all.add([], chain.from_iterable(dated.file.clues.offsets for dated in self.files))
 
-    def _clues_for(self, dated: DatedFile) -> tuple[Clues, ...]:
+    def _clues_for(self, dated: DatedFile) -> tuple[DateClues, ...]:
         return dated.file.clues, self._by_node[dated.file.input.node], self._all
 
     def collected_us(self, dated: DatedFile) -> int:
@@ -114,7 +114,7 @@ class BundleDates:
         file = dated.file
         assert file.log is not None  # noqa: S101 - only logs come here
         years = years_of(file.log, dated.quoted, self.collected_us(dated))
-        dating = Dating(dated.zone, years, self._shifts, file.found.path, file.has_viewer_times)
+        dating = DatingParameters(dated.zone, years, self._shifts, file.found.path, file.has_viewer_times)
         dated.log = DatedLog(file.log, file.input.node, dating, self._aliases)
         return dated.log
 

@@ -19,7 +19,7 @@ from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
 from parsers.configuration import cib_tree
 from parsers.logs.log_file import EXAMPLE_LENGTH, MAX_EXAMPLES
 from parsers.readers_by_format import READERS, SYSTEM_READERS, WITH_TIMES, pasted_outputs, reader_of
-from parsers.recognise import CLUSTER_CONF, HEAD, HEADING, has_sections, text_format, xml_format
+from parsers.recognise import CLUSTER_CONF, HEAD_BYTES, HEADING, has_sections, text_format, xml_format
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
 from parsers.status.recognise import looks_like_status
@@ -64,7 +64,7 @@ def read_document(
         _read_xml(data, known_format, file, zone, document)
         return document
     text = data.decode("utf-8", "replace")
-    if known_format not in SYSTEM_READERS and has_sections(text[:HEAD]):
+    if known_format not in SYSTEM_READERS and has_sections(text[:HEAD_BYTES]):
         for section, kind in _sections(text, document):
             _read_section(section, kind, file, time, document)
     else:
@@ -108,7 +108,7 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
         document.facts.append(reader_of(kind)(text.split("\n"), *arguments) if SYSTEM_READERS[kind] else SystemFacts())
         return
     zone = time.zone
-    head = text.lstrip("\n")[:HEAD]
+    head = text.lstrip("\n")[:HEAD_BYTES]
     body = re.sub(r"\A(?:#.*\n)+", "", head)  # a section's first lines name its command
     xml = xml_format(body)
     if xml in XML_FORMATS:

@@ -13,7 +13,7 @@ from ha_report.times import SECOND
 from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines
 from parsers.logs.parsed_log import ParsedLog
-from parsers.logs.year_and_zone import Clues
+from parsers.logs.year_and_zone import DateClues
 from parsers.readers_by_format import SYSTEM_READERS, TITLE, system_format
 from parsers.recognise import (
     CLUSTER_CONF,
@@ -53,7 +53,7 @@ class BundleFile:
     head: str = ""  # the beginning of its text
     log: ParsedLog | None = None  # None if it is not read as a log
     has_snapshot: bool = False  # it contains crm_mon text, or is an XML document with a snapshot
-    clues: Clues = field(default_factory=Clues)
+    clues: DateClues = field(default_factory=DateClues)
     layout_node: str | None = None  # its node according to the bundle's layout
     restored: RestoredText | None = None  # its text, if the file is not plain text
     looks_wrapped: bool = False  # its lines seem to be broken, and could not be joined

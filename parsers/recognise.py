@@ -13,7 +13,7 @@ from ha_report.incident.model.core import CLUSTER_STOPPED
 
 CLUSTER_CONF = "cluster.conf"
 MANIFEST = "manifest"  # of ha-report's own bundles
-HEAD = 1 << 16  # bytes at the beginning of a file that are searched
+HEAD_BYTES = 1 << 16  # bytes at the beginning of a file that are searched
 
 # A crash, or a log that was cut while a program wrote it, leaves NULs between lines.
 _NUL_RUN = lazy_compile(rb"\n\0{64,}")
@@ -111,7 +111,7 @@ TEXTS = (
 
 # supportconfig's: "#==[ Command ]======================================#", then "# /usr/sbin/crm_mon -r -1"
 HEADING = lazy_compile(r"^#==\[ .* \]=+#$", re.MULTILINE)
-NOT_READ = ("hosts", "html")  # they say nothing of a cluster by themselves
+NON_CLUSTER_FORMATS = ("hosts", "html")  # they say nothing of a cluster by themselves
 _JSON = lazy_compile(r"\s*(?:\{\s*(?:\}|\"[^\"\n]*\"\s*:)|\[[\s\[]*[{\"\]])")
 _OWN_REPORT = lazy_compile(rb'\s*\{\s*"schema"\s*:\s*"ha-report/')
 _OWN_PAGE = b'<meta name="generator" content="ha-report '

@@ -53,7 +53,7 @@ def pack_folder(folder: Path, archive: Path, compression: str | None) -> None:
         _add(tar, folder.iterdir(), "")
 
 
-class Packing:
+class BackgroundPacker:
     """Packs a bundle in the background.  Call `finish` or `drop`, or it waits forever."""
 
     def __init__(self, folder: Path, dest: Path, archive: Path) -> None:

@@ -35,7 +35,7 @@ class RefusedMember(NamedTuple):
 
 
 @dataclass
-class Unpacked:
+class UnpackResult:
     """The result of unpacking an archive.
 
     `root` contains only directories, files with mode 600 and their archived times, and symbolic links that stay inside
@@ -59,7 +59,7 @@ class BeyondLimit(Refused):
 
 
 @dataclass
-class Unpacking(ABC):
+class Unpacker(ABC):
     """Unpacks one archive."""
 
     source: TarSource
@@ -75,7 +75,7 @@ class Unpacking(ABC):
     dangling: dict[str, str] = field(default_factory=dict)
     folders: dict[tuple[str, ...], Path] = field(default_factory=dict)  # those created so far; they are never replaced
 
-    def run(self) -> Unpacked:
+    def run(self) -> UnpackResult:
         """Unpack all members, then the links."""
         damage = None
         try:
@@ -93,7 +93,7 @@ class Unpacking(ABC):
         is_alone = len(inside) == 1 and self.tops <= {inside[0].name}
         top = inside[0] if is_alone and inside[0].is_dir() and not inside[0].is_symlink() else self.into
         names = list(self.members.values())
-        return Unpacked(top, names, self.refused, damage and self.describe_damage(damage), self.cut, self.dangling)
+        return UnpackResult(top, names, self.refused, damage and self.describe_damage(damage), self.cut, self.dangling)
 
     def is_wanted(self, name: str, *, is_folder: bool) -> bool:
         """Return whether to process a member; unusual names always pass, so that they are checked and reported."""

@@ -13,7 +13,7 @@ import zlib
 from typing import TYPE_CHECKING, Any, BinaryIO, NamedTuple, cast
 
 from collectors.archives.recognise import BLOCK
-from collectors.archives.safe_members import Unpacking
+from collectors.archives.safe_members import Unpacker
 from collectors.archives.tar_source import CUT_OFF, HEADER_BYTES, StopUnpacking, TarSource
 from ha_report.files.safe_regex import lazy_compile
 
@@ -47,7 +47,7 @@ class _Header(tarfile.TarInfo):
             raise StopUnpacking("a header is damaged") from error
 
 
-class TarUnpacking(Unpacking):
+class TarUnpacker(Unpacker):
     """Unpacks one tar archive."""
 
     def headers(self) -> Iterator[tuple[tarfile.TarFile, tarfile.TarInfo]]:
@@ -84,7 +84,7 @@ class TarUnpacking(Unpacking):
                 raise StopUnpacking(f"the archive has more than {self.limits.members * SKIP_LIMIT_FACTOR} members")
 
     def check_trailing_data(self, stream: BinaryIO) -> None:
-        """Raise Stop if there is more than padding after the end mark."""
+        """Raise StopUnpacking if there is more than padding after the end mark."""
         if self.source.defect:
             return
         self.source.header_limit = self.source.position + HEADER_BYTES

@@ -49,15 +49,19 @@ class TarSource:
         """Close the decompressor, which may have threads."""
         self.stream.close()
 
-    def packed(self) -> int:
+    def compressed_bytes(self) -> int:
         """Return how many compressed bytes were read."""
-        return self.stream.packed() if isinstance(self.stream, DecompressedStream | ReadAhead) else self.file.tell()
+        return (
+            self.stream.compressed_bytes()
+            if isinstance(self.stream, DecompressedStream | ReadAhead)
+            else self.file.tell()
+        )
 
     def excess(self, more: int) -> str | None:
         """Return the limit that `more` additional bytes would exceed, as a message; None if they fit."""
         unpacked = self.position + self.holes + more
         if unpacked > self.limits.total_bytes:
             return f"the archive unpacks to more than {self.limits.total_bytes} bytes, see --unpack-limit"
-        if unpacked > max(self.limits.ratio_from_bytes, self.packed() * self.limits.ratio):
+        if unpacked > max(self.limits.ratio_from_bytes, self.compressed_bytes() * self.limits.ratio):
             return f"the archive unpacks to more than {self.limits.ratio} times its size, see --unpack-limit"
         return None

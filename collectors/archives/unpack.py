@@ -8,10 +8,10 @@ from typing import BinaryIO
 
 from collectors.archives.limits import LIMITS, UnpackLimits
 from collectors.archives.recognise import BLOCK, is_zip
-from collectors.archives.safe_members import Unpacked
-from collectors.archives.tar_archive import TarUnpacking
+from collectors.archives.safe_members import UnpackResult
+from collectors.archives.tar_archive import TarUnpacker
 from collectors.archives.tar_source import TarSource
-from collectors.archives.zip_archive import ZipSource, ZipUnpacking
+from collectors.archives.zip_archive import ZipSource, ZipUnpacker
 from ha_report.errors import UserError
 from ha_report.files.read_ahead import read_ahead
 
@@ -20,7 +20,7 @@ NO_ROOM = (errno.ENOSPC, errno.EDQUOT)
 
 def unpack(
     path: Path, into: Path, limits: UnpackLimits = LIMITS, wants: Callable[[str], bool] | None = None
-) -> Unpacked:
+) -> UnpackResult:
     """Unpack the archive at `path` into the directory `into`, which is made if it is not there.
 
     `wants` filters members by path; a directory's path ends with a slash.  Damage is recorded in the result.  Raises
@@ -28,7 +28,7 @@ def unpack(
     """
     into.mkdir(parents=True, exist_ok=True)
     with path.open("rb") as file, contextlib.closing(_source(path, file, limits)) as source:
-        unpacking = ZipUnpacking if isinstance(source, ZipSource) else TarUnpacking
+        unpacking = ZipUnpacker if isinstance(source, ZipSource) else TarUnpacker
         try:
             return unpacking(source, into.resolve(), limits, wants).run()
         except OSError as error:

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from collectors.archives.safe_members import Refused, Unpacking
+from collectors.archives.safe_members import Refused, Unpacker
 from collectors.archives.tar_source import StopUnpacking, TarSource
 from collectors.archives.zip_without_directory import LocalEntry, local_entries
 
@@ -33,17 +33,17 @@ class ZipSource(TarSource):
     """Counts the bytes that come out of a zip archive."""
 
     def count(self, data: bytes) -> None:
-        """Count unpacked bytes; raise Stop at a limit."""
+        """Count unpacked bytes; raise StopUnpacking at a limit."""
         self.position += len(data)
         if why := self.excess(0):
             raise StopUnpacking(why)
 
-    def packed(self) -> int:
+    def compressed_bytes(self) -> int:
         """Return the size of the file, as its members can be read in any order."""
         return os.fstat(self.file.fileno()).st_size
 
 
-class ZipUnpacking(Unpacking):
+class ZipUnpacker(Unpacker):
     """Unpacks one zip archive."""
 
     source: ZipSource
@@ -61,7 +61,7 @@ class ZipUnpacking(Unpacking):
                 yield (archive, member), _as_tar_header(archive, member)
 
     def check_count(self, members: int) -> None:
-        """Raise Stop if there are too many members."""
+        """Raise StopUnpacking if there are too many members."""
         if members > self.limits.members:
             raise StopUnpacking(f"the archive has more than {self.limits.members} members")
 

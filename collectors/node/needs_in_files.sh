@@ -50,7 +50,7 @@ found_pattern() {
     esac
 }
 
-# Prints the path $2 as a need of the kind $1, and whether to read it.  A word that does not exist may be not a path.
+# Prints the path $2 as a need of the kind $1, and whether to read it.  A word that does not exist may not be a path.
 found_path() {
     case $2 in *[!A-Za-z0-9._@+~/-]*) return ;; esac
     [ -e "$2" ] || case $1:$2 in

@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from typing import IO, cast
 
 from ha_report.errors import UserError
-from ha_report.files.destination import NoScratch
+from ha_report.files.destination import NoTemporaryDirectory
 from ha_report.files.safe_regex import lazy_compile
 
 # Rejects names that ssh could take for an option, or that a shell could interpret.
@@ -153,7 +153,7 @@ def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session
     try:
         error_output = tempfile.TemporaryFile()  # noqa: SIM115 - closed at the end of the session
     except OSError as error:
-        raise NoScratch(error) from error
+        raise NoTemporaryDirectory(error) from error
     try:
         return Session(argv, access.environment if node else {}, error_output)
     except OSError as error:

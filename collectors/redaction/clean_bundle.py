@@ -14,7 +14,7 @@ from typing import Any
 from collectors.archives import destination, pack
 from collectors.archives.limits import LIMITS, UnpackLimits
 from collectors.archives.recognise import is_archive_file
-from collectors.archives.safe_members import Unpacked
+from collectors.archives.safe_members import UnpackResult
 from collectors.archives.unpack import unpack
 from collectors.redaction import compressed_files
 from collectors.redaction.hold_until_masked import BlockStore, reader
@@ -35,7 +35,7 @@ UNSUPPORTED_ARCHIVES = (b"PK\x03\x04", b"7z\xbc\xaf", b"Rar!", b"\xed\xab\xee\xd
 
 
 @dataclass
-class Cleaning:
+class BundleCleaner:
     """Writes a redacted copy of one bundle."""
 
     redactor: Redactor
@@ -130,7 +130,7 @@ class Cleaning:
         return any(why.startswith(UNREADABLE) for why in self.left_out.values())
 
     def learn_secrets(self, path: Path, file: str) -> None:
-        """Read a file that is not an archive for secrets."""
+        """Scan an ordinary file for secrets."""
         counts: Counter[str] = Counter()
         with self.reading(path, file), open_decompressed(path) as plain:
             deque(self.redactor.mask_found(file, plain.read, counts), maxlen=0)
@@ -165,7 +165,7 @@ class Cleaning:
             self.note_losses(done, file, f"{file}/")
             self.learn(into, f"{file}/", depth + 1)
 
-    def note_losses(self, done: Unpacked, archive: str, prefix: str) -> None:
+    def note_losses(self, done: UnpackResult, archive: str, prefix: str) -> None:
         """Record the members of an archive that could not be unpacked, named with `prefix`."""
         self.left_out |= {prefix + refusal.name: refusal.why for refusal in done.refused}
         if done.damage:

@@ -74,7 +74,7 @@ class Secret(NamedTuple):
         return self._replace(begin=self.begin + offset, end=self.end + offset, starts=self.starts + offset)
 
 
-class Finder:
+class SecretFinder:
     """Finds the secrets in a text; `patterns` are regexes for additional secret names, as in hb_report."""
 
     def __init__(self, patterns: Sequence[str] = ()) -> None:

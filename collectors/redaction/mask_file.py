@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import chain
 from pathlib import PurePath
 
-from collectors.redaction.detect import MASK, Finder, Secret, embedded_secrets, masked
+from collectors.redaction.detect import MASK, Secret, SecretFinder, embedded_secrets, masked
 from collectors.redaction.hold_until_masked import reader
 from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
@@ -46,7 +46,7 @@ class Redactor:
 
     def __init__(self, patterns: Sequence[str] = (), *, is_stored: bool = True) -> None:
         self.known = KnownSecrets()
-        self.finder = Finder(patterns)
+        self.finder = SecretFinder(patterns)
         self.settings = SettingsMask(self.finder, is_stored=is_stored)
 
     def mask_found(self, name: str, read: Read, counts: Counter[str]) -> Iterator[bytes]:

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from collectors.redaction.clean_bundle import Cleaning, Unreadable, files_of
+from collectors.redaction.clean_bundle import BundleCleaner, Unreadable, files_of
 from collectors.redaction.detect import KEY, MASK, Secret
 from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.pseudonyms import CERTIFICATE, Pseudonyms
@@ -48,7 +48,7 @@ class _Text(NamedTuple):
 
 
 def masked_copies(
-    roots: Sequence[tuple[Path, str]], inputs: Mapping[str, InputFile], cleaning: Cleaning
+    roots: Sequence[tuple[Path, str]], inputs: Mapping[str, InputFile], cleaning: BundleCleaner
 ) -> list[TextFile]:
     """Return the files below `roots` (pairs of path and name prefix), with contents masked but names not yet."""
     files: dict[Path, TextFile] = {}  # by resolved path
@@ -72,7 +72,7 @@ def _all_files(roots: Sequence[tuple[Path, str]]) -> Iterator[tuple[Path, str, P
             yield path, str(Path(label, name)) if root.is_dir() else label or str(root), root
 
 
-def _scan_for_secrets(file: TextFile, path: Path, cleaning: Cleaning, folder: Path) -> list[_Text]:
+def _scan_for_secrets(file: TextFile, path: Path, cleaning: BundleCleaner, folder: Path) -> list[_Text]:
     """Learn the secrets and names in a file, and return its text if it has one."""
     recognised = recognise_file(FoundFile(path, file.name), folder, converts_journals=False)
     if recognised.restored:
@@ -91,7 +91,7 @@ def _scan_for_secrets(file: TextFile, path: Path, cleaning: Cleaning, folder: Pa
     return [_Text(file, text)] if recognised.head else []
 
 
-def _unpacked(file: TextFile, path: Path, cleaning: Cleaning, target: Path) -> Path:
+def _unpacked(file: TextFile, path: Path, cleaning: BundleCleaner, target: Path) -> Path:
     """Return the path of a decompressed file; a damaged or oversized one is truncated."""
     if not is_compressed(path):
         return path
@@ -114,7 +114,7 @@ def _blocks(file: TextFile, path: Path, most: int) -> Iterator[bytes]:
         file.remarks.append(f"damaged, and the rest is unreadable: {problem}")
 
 
-def _copy(text: _Text, cleaning: Cleaning, target: Path) -> None:
+def _copy(text: _Text, cleaning: BundleCleaner, target: Path) -> None:
     file = text.file
     problem = cleaning.left_out.get(file.name)
     try:

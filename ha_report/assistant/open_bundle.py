@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from collectors.archives.limits import UnpackLimits
-from collectors.redaction.clean_bundle import Cleaning
+from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.assistant.answers import BadArgument, cut, unknown
 from ha_report.assistant.line_times import LineTimes
@@ -138,7 +138,7 @@ def open_bundle(sources: Sequence[str], reading: BundleOptions) -> Iterator[Open
     ):  # fmt: skip
         redactor = LineKeepingRedactor(reading.secrets, is_stored=False)
         mask = Mask(incident, pseudonyms=reading.pseudonyms, redactor=redactor)
-        cleaning = Cleaning(redactor, reading.pseudonyms, folder, reading.limits or UnpackLimits())
+        cleaning = BundleCleaner(redactor, reading.pseudonyms, folder, reading.limits or UnpackLimits())
         files = masked_copies(roots, {entry.path: entry for entry in incident.inputs}, cleaning)
         logs = _logs(incident, files)
         short = shortener(short_names(sources))

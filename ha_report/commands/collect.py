@@ -12,12 +12,12 @@ import click
 
 from collectors import retry_merge
 from collectors.archives import destination
-from collectors.collect import Gathering
+from collectors.collect import CollectionRun
 from collectors.description import description
 from collectors.node.program import program
 from collectors.node.ssh import Access, askpass_environment
 from collectors.node.stream import StreamLimits
-from collectors.redaction.clean_bundle import Cleaning
+from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import collect_options
@@ -141,7 +141,7 @@ def _gather(options: Options, job: CollectJob, access: Access) -> Manifest:
     )
     limits = StreamLimits(plain_bytes=options.node_limit << 20)
     access = replace(access, addresses=job.manifest.asked.get("addresses", {}))
-    gathering = Gathering(job.window, access, redactor, display.update, job.here, limits)
+    gathering = CollectionRun(job.window, access, redactor, display.update, job.here, limits)
     with destination.staging(job.dest) as scratch, on_interrupt(gathering.stop):
         folder = scratch / "bundle"
         folder.mkdir(mode=0o700)
@@ -170,14 +170,14 @@ def _with_pseudonyms(redactor: Redactor | None, scratch: Path, folder: Path, job
     (scratch / "nested").mkdir(mode=0o700)
     clean = scratch / "clean"
     try:
-        Cleaning(redactor or Redactor(), pseudonyms, scratch / "nested").clean(folder, clean)
+        BundleCleaner(redactor or Redactor(), pseudonyms, scratch / "nested").clean(folder, clean)
         write_private(pseudonym_map_path(job.dest), pseudonyms.as_json())
     except OSError as error:
         raise destination.cannot_write(job.dest, error) from error
     return clean
 
 
-def _fill_bundle(job: CollectJob, gathering: Gathering, scratch: Path, folder: Path) -> None:
+def _fill_bundle(job: CollectJob, gathering: CollectionRun, scratch: Path, folder: Path) -> None:
     """Gather from the nodes into `folder`, merge the existing bundle on a retry, and write the manifest."""
     received = scratch / "came"
     is_retry = bool(job.manifest.nodes)

@@ -6,13 +6,13 @@ from pathlib import Path
 import click
 
 from collectors.archives import destination
-from collectors.archives.pack import Packing
+from collectors.archives.pack import BackgroundPacker
 from ha_report.commands.collect_options import Options
 from ha_report.commands.interrupts import on_interrupt, raise_interrupt
 from ha_report.commands.options import terminal
 from ha_report.errors import PARTIAL, NothingToRead, UserError
 from ha_report.files.bundle_format import Manifest
-from ha_report.files.destination import NoScratch
+from ha_report.files.destination import NoTemporaryDirectory
 from ha_report.reading import read_incident
 from ha_report.reporting import report_on
 from reports.content.report_data import Report
@@ -33,7 +33,7 @@ def finish(options: Options, folder: Path, dest: Path, manifest: Manifest) -> No
     """
     with ExitStack() as stack:
         archive = destination.archive_of(dest, options.archive) if options.archive else None
-        packing = Packing(folder, dest, archive) if archive else None
+        packing = BackgroundPacker(folder, dest, archive) if archive else None
         if packing:
             stack.callback(packing.drop)
         try:
@@ -60,7 +60,7 @@ def finish(options: Options, folder: Path, dest: Path, manifest: Manifest) -> No
                 click.echo(f"Wrote {archive}.")
 
 
-def _finish_archive(packing: Packing, dest: Path) -> None:
+def _finish_archive(packing: BackgroundPacker, dest: Path) -> None:
     try:
         with on_interrupt(raise_interrupt):
             packing.finish()
@@ -80,7 +80,7 @@ def _report(options: Options, folder: Path, dest: Path, manifest: Manifest) -> N
     except NothingToRead:
         click.echo("ha-report: the collected files contain nothing about a cluster.", err=True)
         return
-    except NoScratch as error:
+    except NoTemporaryDirectory as error:
         raise _PartialResult(f"{dest} has no report. {error.message}") from error
     except OSError as error:
         # The collected files matter more than the report, which `ha-report analyze` can make elsewhere.

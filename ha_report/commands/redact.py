@@ -11,7 +11,7 @@ from collectors.archives import destination, pack
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
 from collectors.archives.unpack import unpack
-from collectors.redaction.clean_bundle import RECORD, Cleaning, files_of
+from collectors.redaction.clean_bundle import RECORD, BundleCleaner, files_of
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import options
@@ -54,14 +54,14 @@ def redact(
     _refuse_unreadable(source)
     try:
         with temporary_folder() as folder:
-            cleaning = Cleaning(Redactor(secrets), pseudonyms, folder, limits or UnpackLimits())
+            cleaning = BundleCleaner(Redactor(secrets), pseudonyms, folder, limits or UnpackLimits())
             _clean(cleaning, source, out)
     except OSError as error:
         raise UserError(f"{out} could not be written: {error.strerror or error}.") from error
     _print_summary(cleaning, out, quiet=quiet)
 
 
-def _clean(cleaning: Cleaning, source: Path, out: Path) -> None:
+def _clean(cleaning: BundleCleaner, source: Path, out: Path) -> None:
     """Write the redacted copy to `out`, either completely or not at all."""
     suffix = _archive_suffix(out)
     with destination.staging(out) as staged:
@@ -94,7 +94,7 @@ def _is_archive(source: Path) -> bool:
         raise _cannot_read(source, error) from error
 
 
-def _unpacked(cleaning: Cleaning, source: Path) -> Path:
+def _unpacked(cleaning: BundleCleaner, source: Path) -> Path:
     """Unpack an archive and return its folder; members that could not be unpacked are recorded."""
     try:
         unpacked = unpack(source, cleaning.scratch / "bundle", cleaning.limits)
@@ -176,7 +176,7 @@ def _left_out_lines(left_out: Mapping[str, str]) -> Iterator[str]:
         yield f"{len(left_out) - MAX_LISTED} more are left out; {RECORD} lists them all"
 
 
-def _print_summary(cleaning: Cleaning, out: Path, *, quiet: bool) -> None:
+def _print_summary(cleaning: BundleCleaner, out: Path, *, quiet: bool) -> None:
     masked = sum(sum(counts.values()) for counts in cleaning.redacted.values())
     if not quiet:
         lost = sum(not why.startswith("an earlier report") for why in cleaning.left_out.values())

@@ -70,9 +70,9 @@ class DecompressedStream(io.BufferedReader):
             raise self._damage
         return size
 
-    def packed(self) -> int:
+    def compressed_bytes(self) -> int:
         """Return roughly how many compressed bytes have been consumed."""
-        return self._decoding.packed()
+        return self._decoding.compressed_bytes()
 
 
 def decompressed(file: BinaryIO, *, whole: bool = True) -> io.BufferedReader:
@@ -163,8 +163,8 @@ class _FallbackDecoder(io.RawIOBase):
     def tell(self) -> int:
         return self._position
 
-    def packed(self) -> int:
-        return self._decoder.packed() if isinstance(self._decoder, _Bzip2) else self._file.tell()
+    def compressed_bytes(self) -> int:
+        return self._decoder.compressed_bytes() if isinstance(self._decoder, _Bzip2) else self._file.tell()
 
     def close(self) -> None:
         self._close_decoder()
@@ -215,6 +215,6 @@ class _Bzip2(io.BufferedReader):
         super().__init__(raw, _BUFFER)
         self._file, self._bit = file, raw.bz2reader.tell_compressed
 
-    def packed(self) -> int:
+    def compressed_bytes(self) -> int:
         """Return where in the file the latest block begins."""
         return self._bit() // 8 or (os.fstat(self._file.fileno()).st_size if self.tell() else 0)  # 0 is the end, too

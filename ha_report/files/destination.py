@@ -24,7 +24,7 @@ class DestinationIsALink(DestinationExists):
         super().__init__(f"{dest} is a symbolic link, and nothing is written through one: choose another name.")
 
 
-class NoScratch(UserError):
+class NoTemporaryDirectory(UserError):
     """No temporary directory can be created."""
 
     def __init__(self, error: OSError) -> None:
@@ -43,14 +43,14 @@ def refuse_links(*paths: Path | None) -> None:
 
 @contextmanager
 def temporary_folder(prefix: str = "ha-report-") -> Iterator[Path]:
-    """Yield a private temporary directory; raises NoScratch if none can be created.
+    """Yield a private temporary directory; raises NoTemporaryDirectory if none can be created.
 
     Errors during its removal are ignored, so that the result is not lost.
     """
     try:
         directory = TemporaryDirectory(prefix=prefix, ignore_cleanup_errors=True)
     except OSError as error:
-        raise NoScratch(error) from error
+        raise NoTemporaryDirectory(error) from error
     with directory as name:
         yield Path(name)
 

@@ -46,7 +46,7 @@ class ReadAhead:
         self._block, self._is_finished = io.BytesIO(data), not data
         return self._block.read(size)
 
-    def packed(self) -> int:
+    def compressed_bytes(self) -> int:
         """Return roughly how many compressed bytes have been consumed."""
         return self._packed
 
@@ -62,7 +62,7 @@ class ReadAhead:
         try:
             with _LargeReadFile(path) as file, DecompressedStream(file, "xz", fast=True) as stream:
                 while not self._is_finished and (data := stream.read1(_BLOCK_BYTES)):
-                    self._blocks.put((data, stream.packed()))
+                    self._blocks.put((data, stream.compressed_bytes()))
             self._blocks.put((b"", path.stat().st_size))
         except Exception as problem:  # noqa: BLE001 - the reader raises it
             self._blocks.put(problem)

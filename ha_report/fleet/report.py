@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from ha_report.errors import DestinationExists, UserError
-from ha_report.files.destination import NoScratch, exchange, refuse_links
+from ha_report.files.destination import NoTemporaryDirectory, exchange, refuse_links
 from ha_report.fleet.bundle_sources import local_copy
 from ha_report.fleet.query import Filters
 from ha_report.fleet.report_page import SCHEMA, WorstCluster, as_json, page_of, render
@@ -100,7 +100,7 @@ def _report_on(source: str) -> ReportContents | None:
     try:
         with local_copy(source) as path, read_incident([str(path)], None, lambda _line: None) as (incident, _):
             return report_on(incident)
-    except NoScratch:
+    except NoTemporaryDirectory:
         raise  # a full disk here says nothing about the bundle
     except UserError:
         return None

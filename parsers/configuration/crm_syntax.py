@@ -15,7 +15,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 RESOURCES = ("primitive", "rsc_template", "group", "clone", "ms", "master", "bundle")
 CONSTRAINTS = ("location", "colocation", "collocation", "order", "rsc_ticket")
@@ -118,7 +118,7 @@ def statements(lines: Sequence[str], unknown: list[int]) -> list[CrmStatement]:
     found: list[CrmStatement] = []
     current: CrmStatement | None = None
     for number, raw in enumerate(lines, start=1):
-        text = _PROMPT.sub("", plain(raw).strip(), count=1)
+        text = _PROMPT.sub("", without_terminal_codes(raw).strip(), count=1)
         if not text or text.startswith("#"):
             continue
         first = text.split(maxsplit=1)[0].rstrip("\\").lower()

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
 from parsers.configuration.builder import Settings
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 _CONTINUATION_INDENT = 4  # of the rest of a line that pcs broke at the terminal's width
 
@@ -51,7 +51,7 @@ def lines_of(lines: Sequence[str]) -> Iterator[PcsLine]:
     current: PcsLine | None = None
     for number, raw in enumerate(lines, start=1):
         wide = raw.expandtabs()
-        line = PcsLine(number, len(wide) - len(wide.lstrip()), plain(wide).strip())
+        line = PcsLine(number, len(wide) - len(wide.lstrip()), without_terminal_codes(wide).strip())
         if current is not None and _is_continuation(line, current):
             current = current._replace(text=f"{current.text} {line.text}")
             continue

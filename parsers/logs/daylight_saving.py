@@ -12,7 +12,7 @@ from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.incident.tolerances import IDLE_LOG, LOG_LINES_APART
 from ha_report.times import SECOND, instant, named_zone
 from parsers.logs.clock import LineTime, timed_lines
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 HOUR = 3600 * SECOND
 _MONTHS, _HOURS = (3, 4, 9, 10, 11), (23, 0, 1, 2, 3)  # when the zones below change
@@ -47,7 +47,7 @@ def with_second_passes(times_us: Iterable[int], repeated_after: Callable[[int], 
 def moments_of_lines(path: Path, first: int, last: int) -> Iterator[tuple[int, LineTime]]:
     """Yield the number and the time of each line from `first` to `last` that has a time without a zone."""
     with suppress(*DECOMPRESSION_ERRORS), open_decompressed(path) as file:
-        lines = (plain(raw.decode("utf-8", "replace")) for raw in islice(file, first - 1, last))
+        lines = (without_terminal_codes(raw.decode("utf-8", "replace")) for raw in islice(file, first - 1, last))
         yield from ((first + index, moment) for index, _, moment, _ in timed_lines(lines) if not moment.absolute)
 
 

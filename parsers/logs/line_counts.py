@@ -13,7 +13,7 @@ from ha_report.interpolation import counts_before, interpolate
 from parsers.logs.clock import FileClock, LineTime
 from parsers.logs.line_headers import LineReader
 from parsers.logs.time_probes import OffsetSearch, Prober
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 SMALL_LOG_BYTES = 1 << 18  # bytes of a log that is read as a whole
 _PROBES = 64  # initial probes, in file order so that year rollovers are counted correctly
@@ -50,7 +50,7 @@ class LineCounter(NamedTuple):
             if same_second and raw.startswith(same_second):
                 yield time_us
                 continue
-            header, second, fraction, _ = reader.split(plain(raw.decode("utf-8", "replace")))
+            header, second, fraction, _ = reader.split(without_terminal_codes(raw.decode("utf-8", "replace")))
             moment = clock.read_text(second, fraction, header.offset_s)
             time_us = self.instant(moment) if moment is not None else time_us
             same_second = b"".join(raw.partition(second.encode())[:2]) if second else b""

@@ -27,7 +27,7 @@ from parsers.logs.scan import blocks_of
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
 from parsers.logs.unknown_errors import AGENT_EVENT_KINDS, DAEMONS, ROUTINE_MONITOR, is_logged_by_fence_agent, kind_of
 from parsers.system import sudo_lines
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 MAX_EXAMPLES = 20  # unmatched lines that are kept to be shown
 EXAMPLE_LENGTH = 300  # characters of such a line
@@ -170,7 +170,7 @@ class _CandidateReader:
         if "; COMMAND=" in text and "sudo" in text:  # split later, and only those that are kept
             self.log.sudo_lines.append((candidate.number, text[: sudo_lines.MAX_LINE_LENGTH]))
             return
-        text = plain(text)
+        text = without_terminal_codes(text)
         around, second, fraction = self.lines.split_at_time(text)
         content = self.contents.get(around)
         if content is None:

@@ -38,7 +38,7 @@ class MatchedMessage(NamedTuple):
     """A message that a pattern row matched."""
 
     event: EventFields
-    groups: dict[str, str] | None  # what the row captured, where an operation record or an epoch follows from it
+    groups: dict[str, str] | None  # the captured groups, if needed for an operation record or an epoch
     # The failed operation that it reports, without node, time and source, by the return code that was expected.
     records: dict[int | None, OperationRecord | None]
 

@@ -14,7 +14,7 @@ from ha_report.incident.tolerances import AROUND_WINDOW, LOG_LINES_APART, LONGES
 from ha_report.times import SECOND, instant, microseconds
 from parsers.logs.clock import LineTime, timed_lines
 from parsers.logs.window import ReadWindow
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 OUTSIDE_WINDOW = "outside the time that was asked for"
 _YEAR = 366 * 86_400 * SECOND
@@ -102,7 +102,7 @@ def _outside_in_group(group: list[LogHead], window: ReadWindow) -> Iterator[int]
 
 def first_time(text: str) -> LineTime | None:
     """Return the time of the first line that has one."""
-    return next((moment for _, _, moment, _ in timed_lines(map(plain, text.split("\n")[:-1]))), None)
+    return next((moment for _, _, moment, _ in timed_lines(map(without_terminal_codes, text.split("\n")[:-1]))), None)
 
 
 def _may_overlap(first: LineTime, last: LineTime, window: ReadWindow, latest_us: int) -> bool:

@@ -10,7 +10,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.tolerances import LONG_SILENCE
 from parsers.logs.clock import FileClock, LineTime
 from parsers.logs.line_headers import LineReader
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 _FIRST_READ = 1 << 12  # bytes read for a probe, at first
 _LONGEST_READ = 1 << 21  # and at most, for very long lines or many lines without a time
@@ -63,7 +63,7 @@ class Prober:
         return next(filter(None, map(self._time_in, reversed(lines))), None)
 
     def _time_in(self, raw: bytes) -> LineTime | None:
-        header, second, fraction, _ = self._lines.split(plain(raw.decode("utf-8", "replace")))
+        header, second, fraction, _ = self._lines.split(without_terminal_codes(raw.decode("utf-8", "replace")))
         if header.program:
             self.programs.add(header.program)
         return self._clock.read_text(second, fraction, header.offset_s)

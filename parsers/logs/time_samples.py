@@ -15,7 +15,7 @@ from parsers.logs.newlines import Buffer
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_probes import Probe, Prober
 from parsers.logs.unknown_errors import DAEMONS
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 PROBED_SIZE = 2 << 20  # minimum size of a plain log that is probed
 _PROBES = 1024
@@ -112,13 +112,13 @@ class Sampler:
     def _time_at(self, block: Buffer, begin: int) -> LineTime | None:
         """Return the time of the line that begins at the byte `begin`."""
         raw = bytes(block[begin : begin + _LONGEST_LINE]).partition(b"\n")[0]
-        header, second, fraction, _ = self._lines.split(plain(raw.decode("utf-8", "replace")))
+        header, second, fraction, _ = self._lines.split(without_terminal_codes(raw.decode("utf-8", "replace")))
         self._log.note_program(header)
         return self._log.clock.read_text(second, fraction, header.offset_s)
 
     def _first_time(self, lines: list[bytes]) -> LineTime | None:
         for raw in lines:
-            header, second, fraction, _ = self._lines.split(plain(raw.decode("utf-8", "replace")))
+            header, second, fraction, _ = self._lines.split(without_terminal_codes(raw.decode("utf-8", "replace")))
             self._log.formats[header.format] += 1
             if not self._edges_only:
                 self._log.note_program(header)

@@ -34,7 +34,7 @@ _GAP_FACTOR = 20  # a gap is notable if it is this many times as long as the usu
 _MAX_UTC_OFFSET_S = 15 * 3600  # no zone is farther from UTC
 
 
-class Clues:
+class DateClues:
     """Dates and zones in the files of a node, or of the whole bundle."""
 
     def __init__(self) -> None:
@@ -51,9 +51,9 @@ class Clues:
         return fixed_zone(Counter(self.offsets).most_common(1)[0][0]) if self.offsets else None
 
 
-def clues_of(log: ParsedLog) -> Clues:
+def clues_of(log: ParsedLog) -> DateClues:
     """Return the dates and zones in a log."""
-    clues = Clues()
+    clues = DateClues()
     clues.add([log.clock.latest_us], log.clock.offsets)
     for index, epoch in log.epochs:
         if log.absolute[index]:
@@ -64,7 +64,7 @@ def clues_of(log: ParsedLog) -> Clues:
     return clues
 
 
-class Dating(NamedTuple):
+class DatingParameters(NamedTuple):
     """The parameters for converting a log's times to UTC."""
 
     zone: tzinfo
@@ -95,7 +95,7 @@ class LogCalendar(NamedTuple):
 class DatedLog:
     """A log whose zone and year are known: its events and records with instants instead of naive times."""
 
-    def __init__(self, log: ParsedLog, node: str | None, dating: Dating, aliases: Mapping[str, str]) -> None:
+    def __init__(self, log: ParsedLog, node: str | None, dating: DatingParameters, aliases: Mapping[str, str]) -> None:
         self._log = log
         self._node = node
         self._dating = dating

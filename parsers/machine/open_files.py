@@ -16,7 +16,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, command_in
 from ha_report.incident.model.configuration import MachineFacts, OpenFile
 from ha_report.incident.model.core import Source
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 # FD is a number with the access and the lock, or a word such as cwd; columns before it vary with the options.
 _LSOF = lazy_compile(
@@ -62,7 +62,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
     queries: list[_FuserQuery] = []
     host, in_fuser_output = None, False
     for number, line in enumerate(lines, start=1):
-        text, source = plain(line).strip(), Source(file, number)
+        text, source = without_terminal_codes(line).strip(), Source(file, number)
         if len(line) > MAX_PROMPT_LENGTH or not text:
             continue
         if prompt := command_in(text):

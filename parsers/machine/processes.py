@@ -17,7 +17,7 @@ from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, command_in
 from ha_report.incident.model.configuration import MachineFacts, RunningProcess
 from ha_report.incident.model.core import Source
 from parsers.recognise import PS_HEAD, PS_ROW, PS_TREE, TTY
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 _CALLED = lazy_compile(r"(?:sudo +)?(?:/\S*/)?(?P<program>pstree|pgrep)\b")
 _HEAD, _ROW = lazy_compile(PS_HEAD), lazy_compile(PS_ROW)
@@ -36,7 +36,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
     found: list[RunningProcess] = []
     host, program, head = None, "", list[str]()  # the prompt's host and program, and the columns of ps
     for number, line in enumerate(lines, start=1):
-        text, rows = plain(line)[:MAX_PROMPT_LENGTH], list[_Row]()
+        text, rows = without_terminal_codes(line)[:MAX_PROMPT_LENGTH], list[_Row]()
         if prompt := command_in(text.strip()):
             called = _CALLED.match(prompt.command)
             host, program, head = prompt.host, called["program"] if called else "", []

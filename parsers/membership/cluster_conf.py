@@ -39,7 +39,7 @@ def read(root: XmlElement, file: str) -> StackFacts:
 
 
 def _member(node: XmlElement, file: str) -> Member:
-    """Return a node; its names are those of its addresses, too."""
+    """Return a node; its name and alternative names are also its addresses."""
     names = [name for element in (node, *node.findall("altname")) if (name := element.get("name"))]
     votes = number(node.get("votes") or "1")
     return Member(node.get("name"), number(node.get("nodeid")), tuple(names), votes, Source(file, node.line))

@@ -10,7 +10,7 @@ from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import Source
 from parsers.membership import corosync_conf, corosync_tools, heartbeat, members_seen
 from parsers.membership.builder import FactsBuilder, StrippedLine
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 # For each kind of file: the lines that occur only in it, its stack, and its reader.
 _FORMATS = (
@@ -25,7 +25,10 @@ _FORMATS = (
 
 def read(lines: Sequence[str], file: str) -> StackFacts:
     """Return the facts in the lines; empty facts for any other text."""
-    stripped = (StrippedLine(Source(file, number), plain(raw).strip()) for number, raw in enumerate(lines, start=1))
+    stripped = (
+        StrippedLine(Source(file, number), without_terminal_codes(raw).strip())
+        for number, raw in enumerate(lines, start=1)
+    )
     text_lines = [line for line in stripped if line.text]
     for typical, stack, read_lines in _FORMATS:
         if any(typical.fullmatch(line.text) for line in text_lines):

@@ -17,7 +17,7 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Version, VersionFacts
 from ha_report.incident.model.core import Source
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 MAX_VERSION_LINE = 1000  # characters of a line; real lines with versions have a few hundred
 
@@ -95,7 +95,7 @@ def read(lines: Sequence[str], file: str) -> VersionFacts:
     programs: dict[str, Version] = {}
     distribution = kernel = None
     for number, raw in enumerate(lines, start=1):
-        text, source = plain(raw).strip(), Source(file, number)
+        text, source = without_terminal_codes(raw).strip(), Source(file, number)
         if not text or len(text) > MAX_VERSION_LINE:
             continue
         if found := _KERNEL.fullmatch(text):

@@ -24,7 +24,7 @@ from ha_report.incident.model.core import Source
 from parsers.network.ifconfig import IfconfigReader
 from parsers.network.ip import IpReader, Row
 from parsers.network.ping import PingReader
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 MAX_NETWORK_LINE = 10_000  # characters of a line that is read: with -br it has all addresses of an interface
 _COMMAND_MARKS = ("+ ", "$ ", "# ", "#####")  # before a command, in files with several outputs
@@ -47,7 +47,7 @@ def read(lines: Sequence[str], file: str) -> NetworkFacts:
     unknown: list[Source] = []  # since the last known line
     has_begun = False
     for number, raw in enumerate(lines, start=1):
-        text, source = plain(raw).strip(), Source(file, number)
+        text, source = without_terminal_codes(raw).strip(), Source(file, number)
         if not text or len(text) > MAX_NETWORK_LINE or text.startswith(_COMMAND_MARKS):
             unknown.clear()
             continue

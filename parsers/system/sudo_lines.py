@@ -14,7 +14,7 @@ from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import SudoCommand, SystemFacts
 from parsers.logs.line_headers import LineReader
 from parsers.system.local_times import NodeTime
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 MAX_COMMANDS = 2000  # commands of one file; some services run sudo every second
 MAX_LINE_LENGTH = 2000  # characters of a line
@@ -39,7 +39,7 @@ def commands(lines: Iterable[tuple[int, str]], file: str, time: NodeTime) -> Ite
     """Yield the command of each line that has one, without its private arguments, and the host that wrote it."""
     reader = LineReader()
     for number, text in lines:
-        line = reader.read(plain(text))
+        line = reader.read(without_terminal_codes(text))
         if line.program in ("sudo", "sudo-rs") and (entry := _COMMAND_ENTRY.match(line.message)):
             command = without_private_arguments(entry["command"])
             yield line.host, SudoCommand(time.instant(line.stamp), entry["user"], command, Source(file, number))

@@ -3,18 +3,18 @@
 from pathlib import Path
 
 from ha_report.files.compression import DECODE_CHUNK, DECOMPRESSION_ERRORS, compression_of, open_decompressed
-from parsers.recognise import HEAD, describe_unsupported, is_binary
+from parsers.recognise import HEAD_BYTES, describe_unsupported, is_binary
 
 NESTED_ARCHIVE = "an archive inside an archive"
 BINARY = "binary"
 
 
 def read_head(path: Path) -> tuple[bytes, str | None]:
-    """Return the first HEAD bytes of a file, and why the file cannot be read; None if it is text.
+    """Return the first HEAD_BYTES of a file, and why the file cannot be read; None if it is text.
 
     Text that is damaged after its first line can be read up to the damage.
     """
-    data, damage = read_beginning(path, HEAD)
+    data, damage = read_beginning(path, HEAD_BYTES)
     try:
         return data, damage if damage and b"\n" not in data else _why_not_text(path, data)
     except OSError as problem:
@@ -25,7 +25,7 @@ def read_beginning(path: Path, limit: int) -> tuple[bytes, str | None]:
     """Return up to `limit` bytes of a file, and the error if damage stopped the read."""
     data, damage = bytearray(), None
     try:
-        with open_decompressed(path, whole=limit > HEAD) as stream:
+        with open_decompressed(path, whole=limit > HEAD_BYTES) as stream:
             # read1 returns what was unpacked before a defect; read would discard it.
             while len(data) < limit and (more := stream.read1(DECODE_CHUNK)):
                 data += more

@@ -5,7 +5,7 @@ from ha_report.files.safe_regex import lazy_compile
 _ANSI = lazy_compile(r"\x1b\[[0-9;]*[A-Za-z]")
 
 
-def plain(text: str) -> str:
+def without_terminal_codes(text: str) -> str:
     """Return `text` without terminal colours, carriage returns and the NULs that a crash leaves."""
     if "\x1b" in text:
         text = _ANSI.sub("", text)

@@ -18,7 +18,7 @@ from typing import NamedTuple
 from ha_report.errors import UserError
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.incident.lines.line_map import LineMap
-from parsers.recognise import HEAD, is_binary
+from parsers.recognise import HEAD_BYTES, is_binary
 from parsers.text.encodings import encoding_of, lines_of
 from parsers.text.forms.characters import (
     BULLETS,
@@ -112,7 +112,7 @@ def _after_nuls(path: Path) -> tuple[int, bytes]:
             text = block.lstrip(b"\0")
             nuls += len(block) - len(text)
             if text:
-                return nuls, text + file.read(HEAD)
+                return nuls, text + file.read(HEAD_BYTES)
     return nuls, b""
 
 

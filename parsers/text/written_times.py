@@ -73,7 +73,7 @@ def _interpretations(part: _Parts, zone_label: str) -> tuple[WrittenTime, ...]:
 
 
 def _dates(part: _Parts) -> list[tuple[int, int, bool | None]]:
-    """Return month, day and whether the day appears first, for each way in which the date can be read."""
+    """Return month, day and whether the day comes first, for each way in which the date can be read."""
     if "name" in part:
         name = part["name"] or ""
         month = MONTHS.get(name) or MONTHS.get(name[:3])
@@ -84,7 +84,7 @@ def _dates(part: _Parts) -> list[tuple[int, int, bool | None]]:
     if part["mark"] == "." or first == other:  # no country puts the month first with dots
         return [(other, first, None)]
     dates: list[tuple[int, int, bool | None]] = [(other, first, True), (first, other, False)]
-    # The month appears first in the United States, where the clock has twelve hours.
+    # The month comes first in the United States, where the clock has twelve hours.
     return [date for date in (dates[::-1] if part["half"] else dates) if date[0] <= _MONTHS]
 
 

@@ -5,7 +5,7 @@ from contextlib import closing
 
 import pytest
 
-from collectors.collect import Gathering
+from collectors.collect import CollectionRun
 from collectors.node.program import CollectionScope
 from collectors.node.receive import LOST, escape_controls
 from collectors.node.ssh import Access
@@ -20,7 +20,7 @@ def receive(tmp_path):
     """Return a function that takes (kind, name, text) as from a session that ended well, and gives the node's record."""
 
     def take(*sent, only=(), node="node02", quick=False, written=True, problem=None):
-        gathering = Gathering(
+        gathering = CollectionRun(
             CollectionScope(0, 0, 0, quick=quick), Access(), Redactor(), lambda _: None, here="node01"
         )
         with closing(BlockStore(tmp_path)) as store:

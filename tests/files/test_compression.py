@@ -20,7 +20,7 @@ from ha_report.files.compression import (
     open_decompressed,
 )
 from ha_report.files.zstandard import zstd
-from parsers.recognise import HEAD
+from parsers.recognise import HEAD_BYTES
 from parsers.text.file_head import read_beginning
 
 PACK = {
@@ -110,9 +110,9 @@ def test_it_tells_how_far_the_file_was_read(kind, tmp_path):
     (tmp_path / "log").write_bytes(packed)
     with open_decompressed(tmp_path / "log") as stream:
         stream.read(len(TEXT) * 3 // 4)
-        assert 0.3 * len(packed) <= stream.packed() <= len(packed)
+        assert 0.3 * len(packed) <= stream.compressed_bytes() <= len(packed)
         stream.read()
-        assert 0.9 * len(packed) <= stream.packed() <= len(packed)
+        assert 0.9 * len(packed) <= stream.compressed_bytes() <= len(packed)
 
 
 @pytest.mark.parametrize("kind", FAST)
@@ -120,7 +120,7 @@ def test_to_look_at_its_head_begins_no_fast_decoder(kind, tmp_path, monkeypatch)
     (tmp_path / "log").write_bytes(PACK[kind](TEXT))
     begun = []
     monkeypatch.setattr(compression, "_fast_decoder", lambda kind, _file: begun.append(kind))
-    assert read_beginning(tmp_path / "log", HEAD) == (TEXT[:HEAD], None)
+    assert read_beginning(tmp_path / "log", HEAD_BYTES) == (TEXT[:HEAD_BYTES], None)
     assert begun == []
     with open_decompressed(tmp_path / "log") as stream:
         assert stream.read() == TEXT

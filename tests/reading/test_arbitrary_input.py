@@ -12,7 +12,7 @@ from ha_report import demo
 from ha_report.errors import UserError
 from ha_report.reading import read_incident
 from parsers.logs.line_headers import LineReader
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 SLOW = settings(max_examples=40, suppress_health_check=list(HealthCheck))
 PIECES = [
@@ -45,7 +45,7 @@ def test_no_file_of_any_bytes_makes_the_reading_raise(pieces):
 
 @given(st.text())
 def test_no_line_makes_a_line_reader_raise(text):
-    assert LineReader().read(plain(text)).message is not None
+    assert LineReader().read(without_terminal_codes(text)).message is not None
 
 
 def lines_of(sample, node):

@@ -9,7 +9,7 @@ import zipfile
 
 import pytest
 
-from ha_report.files.destination import NoScratch
+from ha_report.files.destination import NoTemporaryDirectory
 from ha_report.reading import NothingToRead, read_incident, source_base_name
 from tests.support.archives import member, tar_of
 
@@ -111,7 +111,7 @@ def test_without_a_disk_to_write_to_a_log_is_read_and_an_archive_is_not(write, t
     write({"ha-log": RESULT, "case.tar": TAR})
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path / "none"))
     assert read("ha-log") == (["ha-log"], [], [])
-    with pytest.raises(NoScratch):
+    with pytest.raises(NoTemporaryDirectory):
         read("case.tar")
 
 

@@ -40,7 +40,7 @@ from parsers.logs.log_file import read_blocks
 from parsers.logs.message_matching import MAX_MESSAGE_LENGTH
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
-from parsers.logs.year_and_zone import DatedLog, Dating, clues_of
+from parsers.logs.year_and_zone import DatedLog, DatingParameters, clues_of
 from parsers.logs.years import quoted_year, years_of
 from parsers.read import ReadOptions, read
 from parsers.readers_by_format import READERS, reader_of
@@ -118,7 +118,9 @@ def log(data):
     parsed = ParsedLog(InputFile(path=FILE))
     read_blocks(blocks_of(io.BytesIO(data).readinto), parsed)
     clues_of(parsed)
-    dated_log = DatedLog(parsed, "node01", Dating(UTC, years_of(parsed, quoted_year(parsed), LOOKED_AT_US)), {})
+    dated_log = DatedLog(
+        parsed, "node01", DatingParameters(UTC, years_of(parsed, quoted_year(parsed), LOOKED_AT_US)), {}
+    )
     dated_log.gaps(dated_log.events())
     dated_log.records()
     dated_log.span()

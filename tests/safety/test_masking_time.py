@@ -4,10 +4,10 @@ import time
 
 import pytest
 
-from collectors.redaction.detect import Finder, _rows
+from collectors.redaction.detect import SecretFinder, _rows
 
 pytestmark = pytest.mark.long
-FINDER = Finder()
+FINDER = SecretFinder()
 TRIGGERS = sorted({trigger for trigger, *_ in _rows()})  # whatever is looked for
 FILLERS = [
     b"a",

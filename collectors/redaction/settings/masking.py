@@ -7,7 +7,7 @@ import threading
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
-from collectors.redaction.detect import MASK, Finder, Secret
+from collectors.redaction.detect import MASK, Secret, SecretFinder
 from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
 from collectors.redaction.patterns.resource_arguments import PARAMETER_ARGUMENTS, parameter_at, private_spans_in
 from collectors.redaction.settings.keywords import is_keyword
@@ -32,7 +32,7 @@ _RUN_LETTERS = 4
 class SettingsMask:
     """Masking state shared by all threads; `is_stored` tags the masks with a run id, to tell runs apart."""
 
-    def __init__(self, finder: Finder, *, is_stored: bool) -> None:
+    def __init__(self, finder: SecretFinder, *, is_stored: bool) -> None:
         self.nodes: set[str] = set()
         self.others: set[str] = set()
         self.lines = QuotedLines()

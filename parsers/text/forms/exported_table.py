@@ -8,7 +8,7 @@ from itertools import chain, dropwhile, islice
 
 from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.export import DamagedExportError, Entry, Export
-from parsers.text.forms.known_text import is_known
+from parsers.text.forms.known_text import has_known_format
 from parsers.text.forms.log_columns import Columns, columns_by_content, columns_by_name, row_entry
 from parsers.text.forms.model import Lines
 
@@ -52,7 +52,7 @@ def _by_cells(lines: list[str], head: str) -> tuple[str, Columns] | None:
     for delimiter in _DELIMITERS:
         rows = list(dropwhile(lambda line: delimiter not in line, lines[1:]))  # noqa: B023 - used at once
         is_table = rows and len(lines) - len(rows) <= _HEADINGS and all(delimiter in line for line in rows)
-        if is_table and not is_known(head):
+        if is_table and not has_known_format(head):
             columns = columns_by_content(_cells(rows, delimiter))
             if columns:
                 return delimiter, columns

@@ -14,7 +14,7 @@ from typing import Any
 from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.export import Entry, Export, ExportFacts, log_lines
 from parsers.text.forms.journal import value_text
-from parsers.text.forms.known_text import is_known
+from parsers.text.forms.known_text import has_known_format
 from parsers.text.forms.log_columns import columns_by_name, is_complete_log_line, row_entry
 from parsers.text.forms.log_line import journal_line
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined, lines_in
@@ -133,7 +133,7 @@ def _is_item(text: str, offset: int) -> bool:
 
 
 def _is_document(head: str) -> bool:
-    if not (_BEGIN.match(head) or _ANSIBLE.match(head)) or is_known(head):
+    if not (_BEGIN.match(head) or _ANSIBLE.match(head)) or has_known_format(head):
         return False
     texts = list(islice(_texts_of(head), _SAMPLE_LINES))
     entries = [entry for entry, is_entry in texts if is_entry]
@@ -144,7 +144,7 @@ def _is_document(head: str) -> bool:
     # A program may quote some lines of a log among values of its own.
     return (
         bool(entries) or len(lines) > min(shown[-1].line_number + len(lines), len(head)) * _MIN_OUTPUT_SHARE
-    ) and is_known(lines)
+    ) and has_known_format(lines)
 
 
 def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator[Entry]:

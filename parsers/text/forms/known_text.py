@@ -18,7 +18,7 @@ def xml_begin(text: str) -> re.Match[str] | None:
 
 
 @lru_cache(maxsize=16)
-def is_known(text: str) -> bool:
+def has_known_format(text: str) -> bool:
     """Return whether a text is a log, a status output or another document that has a reader."""
     return xml_begin(text) is not None or xml_format(text) is not None or is_known_non_xml(text)
 

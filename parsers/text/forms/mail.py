@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, decompressed
 from ha_report.files.safe_regex import lazy_compile
-from parsers.recognise import HEAD, describe_unsupported, is_binary
+from parsers.recognise import HEAD_BYTES, describe_unsupported, is_binary
 from parsers.text.encodings import encoding_of
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined, lines_in
 
@@ -73,7 +73,7 @@ def _attached_text(part: Message) -> list[str]:
     if compression_of(data):
         with suppress(*DECOMPRESSION_ERRORS), decompressed(BytesIO(data)) as file:
             data = file.read(_MAX_ATTACHMENT_BYTES)
-    encoding = encoding_of(data[:HEAD])
+    encoding = encoding_of(data[:HEAD_BYTES])
     if encoding is None and (describe_unsupported(data) or is_binary(data)):
         return []
     return data.decode(encoding or "utf-8", "replace").replace("\r\n", "\n").split("\n")

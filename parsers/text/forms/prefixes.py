@@ -7,7 +7,7 @@ from itertools import chain, islice, takewhile
 from textwrap import dedent
 
 from ha_report.files.safe_regex import lazy_compile
-from parsers.text.forms.known_text import is_known
+from parsers.text.forms.known_text import has_known_format
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined
 
 _SAMPLE_LINES = 200  # examined to detect a prefix
@@ -41,11 +41,15 @@ _INDENTS = ("    ", "\t")  # of a code block in Markdown
 @lru_cache(maxsize=16)
 def _prefix_stripper(head: str) -> _Stripper | None:
     """Return a function that strips the prefix that makes a text unrecognisable; None if there is no such prefix."""
-    if is_known(head):
+    if has_known_format(head):
         return None
     lines = [line for line in head.split("\n")[:_SAMPLE_LINES] if line.strip()]
     return next(
-        (strip_prefix for strip_prefix in _candidate_strippers(lines) if is_known("\n".join(map(strip_prefix, lines)))),
+        (
+            strip_prefix
+            for strip_prefix in _candidate_strippers(lines)
+            if has_known_format("\n".join(map(strip_prefix, lines)))
+        ),
         None,
     )
 

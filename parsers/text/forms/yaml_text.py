@@ -8,7 +8,7 @@ from contextlib import suppress
 from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.export import DamagedExportError, Entry, Export
 from parsers.text.forms.json_text import entries_of_document
-from parsers.text.forms.known_text import is_known
+from parsers.text.forms.known_text import has_known_format
 from parsers.text.forms.model import Lines, NumberedLine, joined, numbered
 
 _BEGIN = lazy_compile(r"---\r?\n|(?:- )?[\w@']{1,40}:\s")
@@ -69,7 +69,7 @@ def _entries(lines: Lines) -> Iterator[Entry]:
 
 
 def _is_export(head: str) -> bool:
-    if not (_BEGIN.match(head) and _MESSAGE.search(head)) or is_known(head):
+    if not (_BEGIN.match(head) and _MESSAGE.search(head)) or has_known_format(head):
         return False
     with suppress(DamagedExportError):  # the head may end in mid-document
         return any(entry.time for entry in _entries(numbered(head)))

@@ -9,7 +9,7 @@ from collections import Counter
 
 import pytest
 
-from collectors.redaction.detect import Finder, Secret, embedded_secrets, masked
+from collectors.redaction.detect import Secret, SecretFinder, embedded_secrets, masked
 from collectors.redaction.encodings import base64_of, decodings, encoded_forms
 from collectors.redaction.hold_until_masked import reader
 from collectors.redaction.mask_file import OVERLAP_BYTES, Redactor
@@ -21,7 +21,7 @@ LINE = "Nov 23 02:01:35 node01 app[1]: nothing has happened\n"
 def found_in(text, patterns=()):
     """Return a text with marks around each secret that is found."""
     data = text.encode()
-    for secret in reversed(Finder(patterns).find(data)):
+    for secret in reversed(SecretFinder(patterns).find(data)):
         data = b"%b\xc2\xab%b\xc2\xbb%b" % (data[: secret.begin], data[secret.begin : secret.end], data[secret.end :])
     return data.decode()
 

@@ -18,7 +18,7 @@ from parsers.logs.line_headers import UNKNOWN, header_of, parse_stamp
 from parsers.logs.operation_records import ctime_stamp, has_plausible_numbers, operation_of, rc_of, record_of
 from parsers.logs.unknown_errors import AGENT_EVENT_KINDS, DAEMONS, ROUTINE_MONITOR, is_logged_by_fence_agent, kind_of
 from parsers.logs.unknown_errors import ANCHORS as STATEMENT_ANCHORS
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 PATTERNS = patterns()
 ANCHORS = list(dict.fromkeys([*STATEMENT_ANCHORS, *(row.anchor.encode() for row in PATTERNS)]))
@@ -55,7 +55,7 @@ def read_slowly(lines, path="log"):
 
 
 def take(slow, clock, expected, number, raw, path):
-    header, stamp, text = parts_of(plain(raw.decode("utf-8", "replace")))
+    header, stamp, text = parts_of(without_terminal_codes(raw.decode("utf-8", "replace")))
     searched = f" {text}".replace("#011", "\t")
     for row in ROWS:
         fields = row.match(searched)

@@ -4,7 +4,7 @@ import pytest
 
 from parsers.logs.formats import FORMATS, LogTimestamp
 from parsers.logs.line_headers import LineReader
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 # What the example of each format gives, in their order.
 EXPECTED = (
@@ -134,7 +134,9 @@ def test_levels_of_all_eras_are_named_alike():
 
 
 def test_colours_carriage_returns_and_nuls_are_no_part_of_a_line():
-    assert plain("\0\0\x1b[32mDec 16 11:53:23 n crmd[1]: x\x1b[0;10m\r") == "Dec 16 11:53:23 n crmd[1]: x"
+    assert (
+        without_terminal_codes("\0\0\x1b[32mDec 16 11:53:23 n crmd[1]: x\x1b[0;10m\r") == "Dec 16 11:53:23 n crmd[1]: x"
+    )
 
 
 def test_text_without_any_known_format_is_all_message():

@@ -94,9 +94,9 @@ def test_hundreds_of_anchors_are_found(found):
 
 
 def test_a_line_longer_than_a_block_is_cut_and_the_lines_after_it_keep_their_numbers(found):
-    long = b"ERROR: " + b"x" * (scan.LONGEST_LINE * 3)
+    long = b"ERROR: " + b"x" * (scan.MAX_LINE_BYTES * 3)
     first, second = found(long + b"\nERROR: next\n")
-    assert (first.number, len(first.text)) == (1, scan.LONGEST_LINE)
+    assert (first.number, len(first.text)) == (1, scan.MAX_LINE_BYTES)
     assert (second.number, second.text) == (2, b"ERROR: next")
 
 

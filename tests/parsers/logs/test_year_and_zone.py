@@ -10,7 +10,7 @@ from ha_report.times import SECOND
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.window import LogSection
-from parsers.logs.year_and_zone import DatedLog, Dating, clues_of
+from parsers.logs.year_and_zone import DatedLog, DatingParameters, clues_of
 from parsers.logs.years import years_of
 
 UTC = timezone.utc
@@ -34,7 +34,7 @@ def log_of(*lines):
 
 
 def dated(log, zone=UTC):
-    return DatedLog(log, "node09", Dating(zone, years_of(log, None, us("2026-11-24"))), {})
+    return DatedLog(log, "node09", DatingParameters(zone, years_of(log, None, us("2026-11-24"))), {})
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from parsers.logs.operation_records import record_of
 from parsers.logs.scan import Scanner
 from parsers.logs.unknown_errors import ANCHORS as STATEMENT_ANCHORS
 from parsers.logs.unknown_errors import DAEMONS
-from parsers.text.plain_text import plain
+from parsers.text.plain_text import without_terminal_codes
 
 PATTERNS = patterns()
 ANCHORS = list(dict.fromkeys([*STATEMENT_ANCHORS, *(row.anchor.encode() for row in PATTERNS)]))
@@ -37,7 +37,7 @@ def daemon_lines(lab_captures, lab_eras):
         for path in sorted(path for glob in globs for path in folder.glob(glob)):
             lines = LineReader()
             for raw in path.read_bytes().splitlines():
-                line = lines.read(plain(raw.decode("utf-8", "replace")))
+                line = lines.read(without_terminal_codes(raw.decode("utf-8", "replace")))
                 if line.program in DAEMONS:
                     yield line
 

@@ -5,7 +5,7 @@ import textwrap
 
 import pytest
 
-from parsers.text.forms.known_text import is_known
+from parsers.text.forms.known_text import has_known_format
 from tests.parsers.text.saved_texts import CIB, LINES, LOG, STATUS, restored_in
 
 HEADER = "2026-11-23T02:01:36.000000+00:00 node02 app[7]: "
@@ -106,9 +106,9 @@ def test_a_binary_file_is_in_no_form(tmp_path):
 
 @pytest.mark.parametrize("text", [LOG, STATUS, IP_ADDR, CIB, "$ cibadmin -Q\n" + CIB, "<html><body>Cluster status"])
 def test_a_text_that_has_a_reader_is_known(text):
-    assert is_known(text)
+    assert has_known_format(text)
 
 
 @pytest.mark.parametrize("text", ["Dear support,\nour cluster is down.\n", "<ticket>the cluster is down</ticket>"])
 def test_other_text_is_not_known(text):
-    assert not is_known(text)
+    assert not has_known_format(text)
