@@ -96,16 +96,15 @@ def without_quotation(title: str) -> str:
     return title.words["title"] if title.words.keys() in ({"title", "words"}, {"title", "quotation"}) else title
 
 
-def reworded(title: str, attempted: str, instead: str) -> str:
-    """Return the title of a failure with other words for what was `attempted`, such as "could not start"."""
+def with_predicate(title: str, predicate: str) -> str:
+    """Replace the words that say what failed, such as "could not start", in the title of a failed operation."""
     if not isinstance(title, Phrase) or title.number is not None or not title:
         return title
     if title.template is None:
-        return Phrase.joined([reworded(title.parts[0], attempted, instead), *title.parts[1:]], title.gap)
+        return Phrase.joined([with_predicate(title.parts[0], predicate), *title.parts[1:]], title.gap)
     if "title" in title.words:  # another title, with something added to it
-        return Phrase(title.template, **{**title.words, "title": reworded(title.words["title"], attempted, instead)})
-    is_meant = title.words.get("attempted") == attempted
-    return Phrase(title.template, **{**title.words, "attempted": instead}) if is_meant else title
+        return Phrase(title.template, **{**title.words, "title": with_predicate(title.words["title"], predicate)})
+    return Phrase(title.template, **{**title.words, "attempted": predicate}) if "attempted" in title.words else title
 
 
 def short_title(title: str, most: int = LONGEST_TITLE) -> str:

@@ -1,18 +1,16 @@
-"""The cause in a postmortem: stated once, and only as surely as the files prove it."""
+"""The postmortem's Cause section: the cause, its trigger and its evidence, only as surely as the files prove them."""
 
 from collections.abc import Iterator
 
-from ha_report.incident.facts.model import FactKind
-from ha_report.incident.operations.failure_wording import exited_with
 from ha_report.incident.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
-from reports.findings.labelled_parts import reworded, without_quotation
+from reports.findings.labelled_parts import with_predicate, without_quotation
 from reports.postmortem.blocks import paragraph
 from reports.postmortem.internal_details import with_full_paths, without_source_location
 from reports.postmortem.scope import Subject
 
-MOST_DETAILS = 2  # sentences
+MOST_DETAILS = 4  # sentences
 MOST_OTHER_CAUSES = 2
 
 
@@ -20,29 +18,25 @@ def has_cause(finding: Finding | None) -> bool:
     """Return whether a finding names a cause that is certain or likely."""
     if finding is None or finding.claim.lacks_cause or finding.confidence == "possible":
         return False
-    return not _has_only_exit_status(finding.title)
-
-
-def _has_only_exit_status(title: object) -> bool:
-    if not isinstance(title, Phrase):
-        return False
-    return title.template == exited_with(0).template or any(
-        map(_has_only_exit_status, title.parts or title.words.values())
-    )
+    return not finding.claim.only_restates
 
 
 def cause_blocks(subject: Subject) -> Iterator[PostmortemBlock]:
-    """Yield the details of the cause that the summary states, and further causes; of an unknown one, what is known."""
+    """Yield the cause with its details, and related errors; if the cause is unknown, what is known instead."""
     finding = subject.origin or subject.finding
     if finding is None or not has_cause(finding):
         yield from paragraph([Phrase("The records do not establish the cause."), *_triggers(subject)])
         yield from _quotation(subject, "")
         return
     others = _other_causes(subject, finding)[:MOST_OTHER_CAUSES]
-    yield from paragraph(_details(subject, finding))
-    if not (finding.claim.faulty and _details(subject, finding)):
+    details = _details(subject, finding)
+    yield from paragraph(cause_statement(finding))
+    yield from paragraph(details)
+    if not (finding.claim.faulty and details):
         yield from _quotation(subject, without_quotation(finding.title))
-    yield from (block for other in others for block in paragraph(cause_statement(other)))
+    for other in others:
+        label = Phrase("Also found") if other.confidence == "certain" else Phrase("Also likely")
+        yield from paragraph([Phrase("{label}: {text}", label=label, text=_cause_sentence(other))])
 
 
 def as_sentence(title: str) -> str:
@@ -53,10 +47,16 @@ def as_sentence(title: str) -> str:
 
 def cause_statement(finding: Finding) -> Iterator[str]:
     """Yield the cause in one sentence, followed by a caveat unless it is certain."""
-    title = reworded(_title_without_recovery(finding), "failed its monitor", Phrase("failed a health check"))
-    yield as_sentence(with_full_paths(title, finding))
+    yield _cause_sentence(finding)
     if finding.confidence != "certain":
         yield Phrase("This is the most likely cause; the records do not prove it.")
+
+
+def _cause_sentence(finding: Finding) -> str:
+    title = _title_without_recovery(finding)
+    if finding.claim.operation == "monitor":
+        title = with_predicate(title, Phrase("failed a health check"))
+    return as_sentence(with_full_paths(title, finding))
 
 
 def _title_without_recovery(finding: Finding) -> str:
@@ -68,36 +68,24 @@ def _title_without_recovery(finding: Finding) -> str:
 
 
 def _details(subject: Subject, finding: Finding) -> list[str]:
-    """Return what the files show of this cause.  A sentence without proof would fit any incident of its kind."""
+    """Return the changes that led to the cause, then what the files show of it.
+
+    Sentences without proof would fit any incident of the kind, and those that state facts are in the timeline.
+    """
     parts = [*subject.parts(Aspect.CAUSE), *subject.parts(Aspect.DIFFERS)]
-    details = [part.sentence for part in parts if part.proof and finding.confidence == "certain"][:MOST_DETAILS]
-    changes = [part.sentence for part in subject.parts(Aspect.CHANGED) if part.proof]
-    faulty = finding.claim.faulty
-    if triggers := _triggers(subject):
-        is_chain = not (faulty or subject.of_kind(FactKind.FAILED))  # its last reason is what the trigger brought about
-        return [*triggers, *([part.sentence for part in parts if part.proof][-1:] if is_chain else details)]
-    if subject.causing_changes and not changes:  # a chain of reasons, which ends with its origin
-        return _origin(subject) or details
-    return [*details, *[change for change in changes if faulty and faulty in change][-1:]]
+    details = [part.sentence for part in parts if part.proof and not part.facts]
+    changes = _triggers(subject) or _changes_to(subject, finding.claim.faulty)[-1:]
+    return [*changes, *details[:MOST_DETAILS]]
 
 
 def _triggers(subject: Subject) -> list[str]:
     return [part.sentence for part in subject.parts(Aspect.CHANGED) if part.is_trigger]
 
 
-def _origin(subject: Subject) -> list[str]:
-    """Return the first sentence of the cause that reports a change, preceded by the sentence on its effect."""
-    sentences = [sentence for part in subject.parts(Aspect.CAUSE) for sentence in _sentences(part.sentence)]
-    for index, sentence in enumerate(sentences):
-        if any(fact.detail and fact.detail in sentence for fact in subject.causing_changes):
-            return sentences[: index + 1][-MOST_DETAILS:]
-    return []
-
-
-def _sentences(text: str) -> list[str]:
-    if isinstance(text, Phrase) and text.parts and all(part.rstrip().endswith(".") for part in text.parts):
-        return [sentence for part in text.parts for sentence in _sentences(part)]
-    return [text]
+def _changes_to(subject: Subject, faulty: str | None) -> list[str]:
+    """Return the changes whose evidence names the faulty path or setting."""
+    changes = subject.parts(Aspect.CHANGED)
+    return [part.sentence for part in changes if faulty and any(faulty in line.text for line in part.proof)]
 
 
 def _quotation(subject: Subject, title: str) -> Iterator[PostmortemBlock]:

@@ -14,7 +14,7 @@ from ha_report.incident.story.chapters import Chapter, chapters, is_outdated
 from ha_report.incident.tolerances import AROUND_INCIDENT, LONG_AGO
 from ha_report.times import instant, utc
 from ha_report.translation import Phrase
-from reports.findings.labelled_parts import reworded
+from reports.findings.labelled_parts import with_predicate
 from reports.summary.healthy_headline import counted_failures, no_failure_verdict, snapshot_problems
 from reports.summary.summary_data import ChapterTab, FailureGroup, Verdict
 from reports.text.formatting import list_text
@@ -62,10 +62,10 @@ def error_verdict(incident: Incident, finding: Finding) -> Verdict:
     """Return an error as the verdict; if a resource failed to start but runs elsewhere, the headline says so first."""
     verdict = finding_verdict(finding)
     running = whereabouts(incident, finding.resource).running if finding.resource and finding.node else ()
-    if not running or finding.node in running:
+    if finding.claim.operation != "start" or not running or finding.node in running:
         return verdict
-    instead = Phrase("runs on {nodes}, but could not start", nodes=list_text(list(running)))
-    return verdict._replace(sentence=reworded(verdict.sentence, "could not start", instead))
+    predicate = Phrase("runs on {nodes}, but could not start", nodes=list_text(list(running)))
+    return verdict._replace(sentence=with_predicate(verdict.sentence, predicate))
 
 
 def finding_verdict(finding: Finding) -> Verdict:

@@ -163,9 +163,9 @@ def test_why_and_audit_say_what_the_commands_say(ask, place, tool, arguments, wo
     ("tool", "arguments", "hint"), [("report", {"brief": True}, "brief=false"), ("audit", {}, "everything=true")]
 )
 def test_a_short_answer_names_the_argument_for_the_full_one(ask, tool, arguments, hint):
-    rows = ask.rows(tool, bundle="nic", **arguments)
-    assert hint in rows[-1]
-    assert "--all" not in " ".join(rows)
+    text = " ".join(ask.rows(tool, bundle="nic", **arguments))
+    assert hint in text
+    assert "--all" not in text
 
 
 def test_the_brief_report_is_that_of_show(ask, place):

@@ -59,6 +59,8 @@ class Claim(NamedTuple):
     caused_by: int | None = None  # the index of the finding that it names as its cause
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
     only_quotes: bool = False  # its reason is a program's own words, which no row, class or fact explains
+    only_restates: bool = False  # its symptom says no more than that the service failed
+    operation: str | None = None  # the failed operation in its title; None for a probe, or if no result is known
 
     @property
     def is_about_future(self) -> bool:

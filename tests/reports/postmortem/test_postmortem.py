@@ -8,7 +8,7 @@ import pytest
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.results.finding import Claim
+from ha_report.incident.results.finding import Aspect, Claim, Part
 from ha_report.incident.wording.times import for_how_long
 from ha_report.reading import read_incident
 from reports.content.build_report import build_report
@@ -102,9 +102,12 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
     assert "What remains" not in found
 
 
-def test_the_cause_is_told_once_and_an_earlier_incident_not_at_all(sections):
+def test_summary_and_cause_state_the_cause_and_no_section_an_earlier_incident(sections):
     found = sections(EXPIRED)
-    assert [heading for heading, text in found.items() if re.search("(?m)^(?!>).*has expired", text)] == ["Summary"]
+    assert [heading for heading, text in found.items() if re.search("(?m)^(?!>).*has expired", text)] == [
+        "Summary",
+        "Cause",
+    ]
     assert re.search("(?m)^> .*has expired", found["Cause"])
     assert not [text for text in found.values() if "02:01:0" in text]
     assert "the cause has yet to be corrected" in found["What remains"]
@@ -154,7 +157,20 @@ def test_a_second_cause_on_another_node_follows_the_first():
     first = NO_ROUTE._replace(claim=Claim(faulty="eth1"))
     second = first._replace(title=title, node="node01", claim=Claim(faulty="192.168.200.50", facts=("failed-1",)))
     text = render(build_report(nic_none(), [first, second], version=VERSION))
-    assert text.index(NO_ROUTE.title) < text.index("## Impact") < text.index(f"## Cause\n\n{title}.")
+    assert text.index("## Cause") < text.rindex(NO_ROUTE.title) < text.index(f"Also found: {title}.")
+
+
+def test_a_likely_cause_has_the_details_that_the_files_prove():
+    proven = Part(Aspect.DIFFERS, "Only node01 has eth1.", NO_ROUTE.evidence[:1])
+    finding = NO_ROUTE._replace(confidence="likely", parts=(Part(Aspect.CAUSE, "This often happens."), proven))
+    cause = render(build_report(nic_none(), [finding], version=VERSION)).partition("## Cause")[2]
+    assert cause.index(finding.title) < cause.index("most likely") < cause.index(proven.sentence)
+    assert "often" not in cause
+
+
+def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():
+    finding = NO_ROUTE._replace(claim=Claim(only_restates=True))
+    assert "do not establish the cause" in render(build_report(nic_none(), [finding], version=VERSION))
 
 
 def test_the_trigger_is_told_without_the_account_of_the_employee():
