@@ -15,9 +15,9 @@ from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, UnmetCondi
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import stack_facts
 from ha_report.incident.event_lookups import between, distinct_events, events_of
+from ha_report.incident.facts.of_stalls import pause_ms
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, Source, base_name
-from ha_report.incident.nodes.stalls import milliseconds
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cib_at_time import scheduled
@@ -116,7 +116,7 @@ def pauses_of(incident: Incident) -> pd.DataFrame:
     The columns: time, node, seconds, limit_s (the token timeout, or Heartbeat's deadtime), file, line, share (of the limit).
     """
     rows = (
-        (event.time_us, event.writer, milliseconds(event) / 1000, limit_ms / 1000, event.file, event.line)
+        (event.time_us, event.writer, pause_ms(event) / 1000, limit_ms / 1000, event.file, event.line)
         for event in _pauses(incident)
         if (limit_ms := _limit_ms(incident, event))
     )
@@ -125,7 +125,7 @@ def pauses_of(incident: Incident) -> pd.DataFrame:
 
 def _pauses(incident: Incident) -> list[Event]:
     events = events_of(incident, "process-paused", "token-lost", "late-heartbeat")
-    measured = [event for event in events if milliseconds(event) > 0 and not _NO_PAUSE.search(event.text)]
+    measured = [event for event in events if pause_ms(event) > 0 and not _NO_PAUSE.search(event.text)]
     return distinct_events(event for event in measured if not _ends_in_loss(incident, event))
 
 
@@ -133,7 +133,7 @@ def _ends_in_loss(incident: Incident, event: Event) -> bool:
     """Say whether a node waited for the token because another one was gone."""
     if event.kind != "token-lost" or event.time_us is None:
         return False
-    end_us = event.time_us + round(milliseconds(event) * 1000) + SECOND
+    end_us = event.time_us + round(pause_ms(event) * 1000) + SECOND
     after = between(events_of(incident, "token-lost"), event.time_us, end_us)
     return any("processor failed" in other.text for other in after)
 

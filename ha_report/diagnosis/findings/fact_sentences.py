@@ -1,6 +1,6 @@
 """Lets rules state facts in a title or as part of a finding. The wording and the times come from the facts."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.model import Fact
@@ -8,7 +8,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import waiting_resources
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.wording.phrases import abbreviated_list
-from ha_report.incident.wording.statements import began, describe_end
+from ha_report.incident.wording.statements import began, describe_end, describe_state
 from ha_report.translation import Phrase
 
 _LONGEST_WITH_TIME = 120  # characters; a headline has at most 140, and the engine may add that the trouble is over
@@ -18,6 +18,11 @@ def headline(incident: Incident, fact: Fact, cause: str | None = None) -> Phrase
     """Return a title that states a fact and its cause. The time is omitted if the title would be too long."""
     title = with_reason(began(incident, [fact]).text, cause)
     return title if len(title) <= _LONGEST_WITH_TIME else with_reason(began(incident, [fact], None).text, cause)
+
+
+def state_headline(incident: Incident, facts: Sequence[Fact], why: str | None = None) -> Phrase:
+    """Return a title without a time for similar facts: in the present tense if they still hold, else in the past."""
+    return with_reason((describe_state(facts, None) or began(incident, facts, None)).text, why)
 
 
 def with_reason(title: Phrase, cause: str | None) -> Phrase:

@@ -8,16 +8,18 @@ from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.incident.event_lookups import logged_during, quotes
 from ha_report.incident.facts.episodes import Episode
-from ha_report.incident.facts.model import distinct_sources
+from ha_report.incident.facts.model import Fact, distinct_sources
+from ha_report.incident.facts.of_stalls import stall_seconds
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, panic_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Panic
-from ha_report.incident.nodes.stalls import Stall, stall_of, stalled_reporter, token_timeout
+from ha_report.incident.nodes.stalls import token_timeout
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
 from ha_report.incident.troubles.model import Trouble
+from ha_report.incident.wording.of_nodes import stall_length
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
@@ -59,15 +61,15 @@ def _of_ending(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]
 
 def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iterator[Hypothesis]:
     node, noticed_us = episode.node, episode.departure.time_us
-    if stall := stall_of(incident, node, noticed_us):
-        yield _of_stall(incident, stall, Phrase("it was frozen {length}", length=stall.length), WHY_FROZEN)
+    if stall := episode.stall:
+        yield _of_stall(incident, stall, Phrase("it was frozen {length}", length=stall_length(stall)), WHY_FROZEN)
     if card := card_fault(incident, node, episode.fact.time_us) or card_fault(incident, node, noticed_us):
         sources = tuple(Source(line.file, line.line) for line in card.lines)
         yield Hypothesis(Basis.FAULT, CERTAIN, card.fault, sources=sources, fix=card.remedy, thing=card.nic)
     may_have_run = episode.onset is not Onset.ABRUPT or episode.fenced is not None
-    if may_have_run and (stall := stalled_reporter(incident, episode.departure)):
+    if may_have_run and (stall := episode.reporter_stall):
         clause = Phrase(
-            "{writer}, which reported the loss, was frozen {length}", writer=stall.node, length=stall.length
+            "{writer}, which reported the loss, was frozen {length}", writer=stall.node, length=stall_length(stall)
         )
         missed = Phrase(
             "{writer} missed the messages from {node}, which may have been healthy.", writer=stall.node, node=node
@@ -84,15 +86,15 @@ def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iter
         )
 
 
-def _of_stall(incident: Incident, stall: Stall, clause: str, cause: str) -> Hypothesis:
+def _of_stall(incident: Incident, stall: Fact, clause: str, cause: str) -> Hypothesis:
     return Hypothesis(
         Basis.FAULT,
         CERTAIN,
         clause,
         cause,
         parts=deciding_timeout(incident, stall.node),
-        sources=distinct_sources(stall.event),
-        fix=tuple(stall_steps(incident, stall.node, stall.seconds)),
+        sources=stall.sources,
+        fix=tuple(stall_steps(incident, stall.node or "", stall_seconds(stall) or None)),
         thing=f"stall of {stall.node}",
     )
 

@@ -7,12 +7,15 @@ from ha_report.incident.event_lookups import TimeIndex
 from ha_report.incident.facts import (
     of_changes_and_jobs,
     of_cluster,
+    of_daemons,
     of_failures,
     of_fencing,
     of_holds,
     of_nodes,
     of_outages,
+    of_ping,
     of_runs,
+    of_stalls,
 )
 from ha_report.incident.facts.end_of_evidence import limited_to_evidence
 from ha_report.incident.facts.model import Fact, FactKind, order_of
@@ -37,6 +40,10 @@ _MAKERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
     FactKind.MAINTENANCE: of_nodes.maintenances,
     FactKind.BOOTED: of_nodes.boots,
     FactKind.DC: of_nodes.dcs,
+    FactKind.STALLED: of_stalls.stalls,
+    FactKind.HUNG: of_stalls.hung_nodes,
+    FactKind.DAEMON_DIED: of_daemons.dead_daemons,
+    FactKind.PING_LOST: of_ping.ping_losses,
     FactKind.LINK_DOWN: of_cluster.links_down,
     FactKind.SPLIT: of_cluster.splits,
     FactKind.NO_QUORUM: of_cluster.without_quorum,
@@ -45,6 +52,7 @@ _MAKERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
     FactKind.FENCED: partial(of_fencing.results, kind=FactKind.FENCED),
     FactKind.FENCING_FAILED: partial(of_fencing.results, kind=FactKind.FENCING_FAILED),
     FactKind.FENCING_CONFIRMED: partial(of_fencing.results, kind=FactKind.FENCING_CONFIRMED),
+    FactKind.FENCING_NOTIFIED: of_daemons.fencing_notifications,
     FactKind.TICKET: of_cluster.tickets,
     FactKind.CHANGED: of_changes_and_jobs.changes,
     FactKind.CLEANED_UP: of_failures.clean_ups,

@@ -103,7 +103,9 @@ def _effects_of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
     yield from facts_following(
         incident, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED
     )
-    yield from _begun_during(incident, absence, FactKind.NO_QUORUM, FactKind.RAN_TWICE)
+    yield from _begun_during(incident, absence, FactKind.NO_QUORUM)
+    if absence.how != Onset.REQUEST.value:  # a node that shuts down stops its resources first
+        yield from _begun_during(incident, absence, FactKind.RAN_TWICE)
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
         stopped = _begun_within(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
         requested = (

@@ -14,6 +14,7 @@ from ha_report.incident.model.core import MEMBER
 
 _CHANGED_BY_OTHERS = (
     FactKind.RAN, FactKind.PROMOTED, FactKind.BANNED, FactKind.HELD, FactKind.MEMBER, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.DC, FactKind.TICKET,
+    FactKind.PING_LOST,
 )  # fmt: skip
 
 

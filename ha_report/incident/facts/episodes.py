@@ -5,9 +5,11 @@ from typing import NamedTuple
 from ha_report.incident.event_lookups import TimeIndex, between, written_by
 from ha_report.incident.facts.all_facts import facts_during, facts_of, facts_of_node
 from ha_report.incident.facts.effects import with_effects
-from ha_report.incident.facts.model import Fact, FactKind
+from ha_report.incident.facts.model import Fact, FactKind, order_of
+from ha_report.incident.facts.of_daemons import death_facts
 from ha_report.incident.facts.of_fencing import request_facts, result_facts
 from ha_report.incident.facts.of_nodes import absent_facts
+from ha_report.incident.facts.of_stalls import stall_before, stall_of_reporter
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences
 from ha_report.incident.history.reboot_causes import (
     BootEnd,
@@ -18,15 +20,14 @@ from ha_report.incident.history.reboot_causes import (
 )
 from ha_report.incident.history.time_bounds import at, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.boots import Boot, next_boot
+from ha_report.incident.nodes.boots import Boot
+from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.nodes.departures import Departure, departures
-from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
+from ha_report.incident.nodes.fencing import Fencing
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
 from ha_report.incident.tolerances import (
     CLOCK_SKEW,
-    FENCING_RETRIES,
     LINK_PINGS,
     LONGEST_TOKEN,
     NEW_MEMBERSHIP,
@@ -44,6 +45,9 @@ class Episode(NamedTuple):
     absence: Absence | None  # None: only the node's id is known, or it was on the surviving side of a split
     fact: Fact  # without an absence it is not listed, and has no id
     boot_end: BootEnd | None  # how its machine went down, if it has booted since
+    stall: Fact | None  # of the node, just before it was lost
+    reporter_stall: Fact | None  # of the only node that reported the loss
+    death: Fact | None  # of the daemon without which the other nodes lost it
 
     @property
     def node(self) -> str:
@@ -69,7 +73,16 @@ def episodes(incident: Incident) -> dict[Departure, Episode]:
     for departure in departures(incident):
         absence = reported.get(departure) or absence_at(incident, departure.node, departure.time_us)
         fact = absent_facts(incident)[absence] if absence else _unlisted_fact(incident, departure)
-        found[departure] = Episode(departure, absence, fact, boot_end_of(incident, departure))
+        death = causing_death(incident, departure)
+        found[departure] = Episode(
+            departure,
+            absence,
+            fact,
+            boot_end_of(incident, departure),
+            stall=stall_before(incident, departure, departure.node),
+            reporter_stall=stall_of_reporter(incident, departure),
+            death=death and death_facts(incident)[death],
+        )
     return found
 
 
@@ -106,8 +119,14 @@ def quorum_lost_in(incident: Incident, episode: Episode) -> Fact | None:
     noticed_us, observers = episode.departure.time_us, set(episode.fact.others)
     for loss in facts_during(incident, (noticed_us, noticed_us + NEW_MEMBERSHIP), FactKind.NO_QUORUM):
         if loss.begin.earliest_us is not None and (observers.intersection(loss.others) or not loss.others):
-            return loss
+            return (
+                None if _has_departure_between(incident, noticed_us + CLOCK_SKEW, order_of(loss) + ROUNDING) else loss
+            )
     return None
+
+
+def _has_departure_between(incident: Incident, first_us: int, last_us: int) -> bool:
+    return any(first_us < each.departure.time_us <= last_us for each in episodes_during(incident, (first_us, last_us)))
 
 
 def is_fenced_for_failure(incident: Incident, episode: Episode) -> bool:
@@ -173,18 +192,3 @@ def end_of_wait(incident: Incident, fencing: Fencing) -> int | None:
         return None
     has_succeeded = any(fact.node == fencing.node for fact in facts_during(incident, failed.span, FactKind.FENCED))
     return failed.end.time_us if has_succeeded or not fencing.client else None
-
-
-def fencing_of_notice(incident: Incident, notice: Event) -> Fencing | None:
-    """Return the fencing that a running node was notified of: the one nearest in time."""
-    time_us = notice.time_us or 0
-    near = fencings_while_away(incident, time_us - FENCING_RETRIES, time_us)
-    node_fencings = (fencing for fencing in near if fencing.node == notice.writer)
-    return min(node_fencings, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
-
-
-def boot_after_fencing(incident: Incident, fencing: Fencing) -> Boot | None:
-    """Return the boot that followed a fencing.  It can be earlier than the result."""
-    return next_boot(
-        incident, fencing.node, fencing.request.time_us if fencing.request else fencing.begin_us - POWER_CYCLE
-    )

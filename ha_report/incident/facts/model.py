@@ -1,12 +1,14 @@
 """A fact, and its kinds.  docs/reference/facts.md says which fields each kind has."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from enum import Enum
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.model.core import Event, Source
+
+_Key = TypeVar("_Key")
 
 
 class FactKind(Enum):
@@ -30,6 +32,10 @@ class FactKind(Enum):
     MAINTENANCE = "maintenance"
     BOOTED = "booted"
     DC = "dc"
+    STALLED = "stalled"
+    HUNG = "hung"
+    DAEMON_DIED = "daemon-died"
+    PING_LOST = "ping-lost"
 
     LINK_DOWN = "link-down"
     SPLIT = "split"
@@ -39,6 +45,7 @@ class FactKind(Enum):
     FENCED = "fenced"
     FENCING_FAILED = "fencing-failed"
     FENCING_CONFIRMED = "fencing-confirmed"
+    FENCING_NOTIFIED = "fencing-notified"
     TICKET = "ticket"
 
     CHANGED = "changed"
@@ -94,6 +101,12 @@ def numbered(facts: Iterable[Fact]) -> list[Fact]:
     """Return the facts of one kind in order of time, those without a time last, each with its id."""
     ordered = sorted(facts, key=order_of)
     return [fact._replace(id=f"{fact.kind.value}-{number}") for number, fact in enumerate(ordered, 1)]
+
+
+def numbered_by_key(facts: Mapping[_Key, Fact]) -> dict[_Key, Fact]:
+    """Number facts as `numbered` does, and keep each under its key."""
+    keys = sorted(facts, key=lambda key: order_of(facts[key]))
+    return dict(zip(keys, numbered(facts[key] for key in keys), strict=True))
 
 
 def order_of(fact: Fact) -> int:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.tickets_and_dates import ticket_changes
 from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered, numbered_by_key
 from ha_report.incident.facts.of_nodes import absent
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absence_at, absences_of
@@ -54,7 +54,7 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
             fact = down_links.pop(link)
             end = _noticed(incident, event)
             yield fact._replace(
-                end=within(last_of(end.earliest_us, fact.begin.earliest_us), end.latest_us),
+                end=within(last_of(end.earliest_us, fact.begin.latest_us), end.latest_us),
                 sources=distinct_sources(*fact.sources, event),
             )
     yield from (_unless_peer_joined(incident, fact) for down_links in down.values() for fact in down_links.values())
@@ -134,8 +134,7 @@ def split_facts(incident: Incident) -> dict[Partition | None, Fact]:
         by_partition[None] = Fact(
             FactKind.SPLIT, begin, None, sides=sides, sources=distinct_sources(status and status.source)
         )
-    keys = sorted(by_partition, key=lambda key: by_partition[key].time_us or END_OF_TIME)
-    return dict(zip(keys, numbered(by_partition[key] for key in keys), strict=True))
+    return numbered_by_key(by_partition)
 
 
 def splits(incident: Incident) -> list[Fact]:

@@ -14,6 +14,7 @@ from ha_report.incident.event_lookups import (
     between,
     distinct_events,
     events_of,
+    logged_by,
     time_or_end,
     written_by,
 )
@@ -53,8 +54,10 @@ def corosync_deaths(incident: Incident) -> Iterator[Event]:
         if time_us is None or not _CLUSTER_LAYER.search(event.value or ""):
             continue
         previous_us, latest[event.writer] = latest.get(event.writer), time_us
-        stopped = any(stop.writer == event.writer for stop in between(stops, time_us - ORDERLY_STOP, time_us))
-        if not stopped and (previous_us is None or time_us - previous_us > ORDERLY_STOP):
+        starts = logged_by(incident, event.writer, time_us - ORDERLY_STOP, time_us - ROUNDING, "stack-started")
+        since_us = max([time_us - ORDERLY_STOP, *(start.time_us or 0 for start in starts if start.program == COROSYNC)])
+        stopped = any(stop.writer == event.writer for stop in between(stops, since_us, time_us))
+        if not stopped and (previous_us is None or previous_us < since_us):
             yield event._replace(kind="daemon-died", value=COROSYNC, reason=None)
 
 

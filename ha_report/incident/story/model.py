@@ -10,9 +10,10 @@ from ha_report.translation import Phrase
 
 _ERROR_KINDS = frozenset({
     "failed", "failed-often", "agent-error", "timed-out", "lost", "cut-off", "not-fenced", "not-fenced-often", "split", "double",
-    "down-for-good", "not-seen", "panic", "watchdog", "abrupt", "no-quorum", "link-down",
+    "down-for-good", "not-seen", "panic", "watchdog", "abrupt", "no-quorum", "link-down", "daemon-died",
+    "ping-lost", "fencing-notified",
 })  # fmt: skip
-_RECOVERY_KINDS = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced", "link-up"})
+_RECOVERY_KINDS = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced", "link-up", "ping-back"})
 _KINDS_OF_ABSENCES = {
     Onset.REQUEST: "shutdown",
     Onset.FENCED: "fenced-alive",
@@ -32,6 +33,7 @@ KINDS_OF_ENDS = {
     FactKind.ABSENT: "back",
     FactKind.SPLIT: "whole",
     FactKind.LINK_DOWN: "link-up",
+    FactKind.PING_LOST: "ping-back",
     FactKind.STANDBY: "standby-ended",
     FactKind.MAINTENANCE: "maintenance-ended",
 }

@@ -17,11 +17,13 @@ from ha_report.incident.wording.statements import displayed_time
 
 # Within one instant, causes come before their effects.
 _ORDER = (
-    FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.CLEANED_UP, FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.FAILED,
+    FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.CLEANED_UP, FactKind.FENCING_NOTIFIED, FactKind.DAEMON_DIED,
+    FactKind.PING_LOST, FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.FAILED,
     FactKind.BANNED, FactKind.HELD, FactKind.DOWN, FactKind.UNSEEN, FactKind.DC, FactKind.FENCING_REQUESTED, FactKind.DEVICE_TRIED, FactKind.FENCING_FAILED,
     FactKind.FENCED, FactKind.FENCING_CONFIRMED, FactKind.RAN, FactKind.MOVED, FactKind.RESTARTED, FactKind.RAN_TWICE, FactKind.PROMOTED,
 )  # fmt: skip
 _ALWAYS_INCLUDED = (
+    FactKind.DAEMON_DIED, FactKind.FENCING_NOTIFIED,
     FactKind.FAILED, FactKind.RAN_TWICE, FactKind.SPLIT, FactKind.NO_QUORUM, FactKind.FENCING_REQUESTED, FactKind.FENCING_FAILED, FactKind.FENCED,
     FactKind.FENCING_CONFIRMED,
 )  # fmt: skip
@@ -52,6 +54,7 @@ def boundaries(incident: Incident) -> list[FactBoundary]:
             if is_user_service(incident, boundary.fact.resource or "")
         ),
         *_node_boundaries(incident),
+        *_ping_boundaries(incident),
         *_mode_boundaries(incident),
     ]
     failures = {
@@ -127,6 +130,15 @@ def _node_boundaries(incident: Incident) -> Iterator[FactBoundary]:
         if not (fact.kind is FactKind.SPLIT or is_fenced or is_unseen):
             yield FactBoundary(fact)
         if is_recovery(incident, fact) and not is_unseen:
+            yield FactBoundary(fact, is_end=True)
+
+
+def _ping_boundaries(incident: Incident) -> Iterator[FactBoundary]:
+    """Yield when a log shows that a node lost its ping target, and reached it again."""
+    for fact in facts_of(incident, FactKind.PING_LOST):
+        if fact.how == "fell":
+            yield FactBoundary(fact)
+        if fact.end and fact.end.latest_us:
             yield FactBoundary(fact, is_end=True)
 
 

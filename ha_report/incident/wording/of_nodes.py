@@ -1,6 +1,6 @@
 """Sentences for facts about nodes, fencing and the cluster: for their start, their end and their present state."""
 
-from ha_report.incident.facts.model import FactKind
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.wording.of_resources import repeated
 from ha_report.incident.wording.phrases import listed
@@ -132,6 +132,48 @@ def _fencing_failed(slots: Slots) -> Phrase:
     return repeated(Phrase("The fencing of {node} failed", **slots.words), slots._replace(last=""))
 
 
+def stall_length(stall: Fact) -> Phrase:
+    """Return how long a stall lasted, as in "for 14.3 s"."""
+    return Phrase("for {seconds} s", seconds=stall.detail) if stall.detail else Phrase("for a while")
+
+
+def _stalled(slots: Slots) -> Phrase:
+    return Phrase("{node|The host} was frozen {duration} {when|}", duration=stall_length(slots.fact), **slots.words)
+
+
+def _daemon_died(slots: Slots) -> Phrase:
+    if slots.fact.how == "stopped":
+        return Phrase("corosync on {node|this node} was stopped {when|} while Pacemaker was running", **slots.words)
+    if slots.fact.how == "signal":
+        return Phrase("{detail|A daemon} on {node|a node} died with signal {reason} {when|}", **slots.words)
+    return Phrase("{detail|A daemon} on {node|a node} died {when|}", **slots.words)
+
+
+def _has_no_ping(slots: Slots) -> Phrase:
+    return Phrase.counted(
+        "{node} cannot reach its ping target",
+        "{node} cannot reach their ping target",
+        len(slots.nodes) or 1,
+        **slots.words,
+    )
+
+
+def _fencing_notified(slots: Slots) -> Phrase:
+    if slots.fact.how == "after boot":
+        return Phrase(
+            "{node} was back before its fencing was confirmed, and stopped its cluster services {when|}", **slots.words
+        )
+    if slots.fact.how == "kept running":
+        return Phrase(
+            "{node} was fenced but not powered off: it kept running, and stopped its cluster services {when|}",
+            **slots.words,
+        )
+    return Phrase(
+        "{node|A node} was running when it was notified that it had been fenced, and stopped its cluster services {when|}",
+        **slots.words,
+    )
+
+
 BEGAN: dict[FactKind, Wording] = {
     FactKind.MEMBER: lambda slots: Phrase("{node} was a member {when|}", **slots.words),
     FactKind.ABSENT: _went_away,
@@ -140,6 +182,11 @@ BEGAN: dict[FactKind, Wording] = {
     FactKind.BOOTED: lambda slots: Phrase("{node} booted {when|}", **slots.words),
     FactKind.DC: lambda slots: Phrase("{node} became the DC {when|}", **slots.words),
     FactKind.LINK_DOWN: lambda slots: Phrase("{link} went down {when|}", link=_link(slots), **slots.words),
+    FactKind.STALLED: _stalled,
+    FactKind.HUNG: lambda slots: Phrase("{node} hung {when|}", **slots.words),
+    FactKind.DAEMON_DIED: _daemon_died,
+    FactKind.PING_LOST: lambda slots: Phrase("{node} lost its connection to the ping target {when|}", **slots.words),
+    FactKind.FENCING_NOTIFIED: _fencing_notified,
     FactKind.SPLIT: _split,
     FactKind.NO_QUORUM: _quorum_lost,
     FactKind.FENCING_REQUESTED: _requested,
@@ -154,6 +201,7 @@ BEGAN: dict[FactKind, Wording] = {
     FactKind.JOB: lambda slots: Phrase("The scheduled job {detail} ran on {node} {when|}", **slots.words),
 }
 ENDED: dict[FactKind, Wording] = {
+    FactKind.PING_LOST: lambda slots: Phrase("{node} reached its ping target again {when|}", **slots.words),
     FactKind.ABSENT: _came_back,
     FactKind.STANDBY: lambda slots: Phrase("{node} left standby {when|}", **slots.words),
     FactKind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} left maintenance mode {when|}", **slots.words),
@@ -172,6 +220,7 @@ HOLDS: dict[FactKind, Wording] = {
     FactKind.LINK_DOWN: lambda slots: Phrase("{link} is down", link=_link(slots)),
     FactKind.SPLIT: lambda slots: Phrase("The nodes cannot see each other ({sides})", sides=_sides(slots)),
     FactKind.NO_QUORUM: _has_no_quorum,
+    FactKind.PING_LOST: _has_no_ping,
     FactKind.FENCING_FAILED: lambda slots: Phrase("The fencing of {node} has not succeeded", **slots.words),
     FactKind.TICKET: lambda slots: Phrase("The ticket {detail} is granted", **slots.words),
 }

@@ -115,6 +115,8 @@ def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) 
         when=when(displayed_time(first), clock),
         last=when(max(ends, key=lambda end: end.time_us or 0), clock),
     )
+    if first.kind is FactKind.FENCING_FAILED and ordered[-1].occurrences > 1:  # only its first attempt is dated
+        times = times._replace(last="")
     return statement_of(of_resources.repeated(_BEGAN[first.kind](slots) or Phrase(""), times), ordered)
 
 

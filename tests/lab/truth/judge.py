@@ -14,7 +14,7 @@ from tests.lab.truth.recording import Recording
 from tests.lab.truth.world import World
 
 CHECKS = of_resources.CHECKS | of_nodes.CHECKS | of_fencing.CHECKS
-NOT_RECORDED = ("changed", "job", "unseen")  # the last states nothing
+NOT_RECORDED = ("changed", "job", "stalled", "hung", "unseen")  # the last states nothing
 EVENTS = ("absent", *of_fencing.CHECKS)  # what matters of these is how they began
 RECORDED_RESOURCES = (*SERVICES, *MEMBERS)
 

@@ -73,10 +73,23 @@ def confirmed(claim: Claim, world: World) -> str | None:
     return none_at(claim.begin, confirmations(world, claim.node), "it was confirmed")
 
 
+def notified(claim: Claim, world: World) -> str | None:
+    """The notice itself is not recorded, but the fencing before it is, and so is the boot."""
+    fencings = [*answers(world, claim.node, succeeded=True), *confirmations(world, claim.node)]
+    earlier = [time for time in fencings if time.earliest <= claim.begin.latest]
+    if not earlier:
+        return "it had not been fenced"
+    since = Moment(max(time.earliest for time in earlier) - tolerances.FENCE_TIMEOUT_S, claim.begin.latest)
+    has_booted = any(power.begin.meets(since) for power in world.recording.up("power", claim.node))
+    truth = "after boot" if has_booted else "kept running"
+    return None if claim.how in ("", truth) else f"it was notified so: {truth}"
+
+
 CHECKS: dict[str, Callable[[Claim, World], str | None]] = {
     "fencing-requested": requested,
     "device-tried": device_tried,
     "fenced": fenced,
     "fencing-failed": fencing_failed,
     "fencing-confirmed": confirmed,
+    "fencing-notified": notified,
 }

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from itertools import combinations, product
 
 from tests.lab.truth import tolerances
-from tests.lab.truth.claims import Claim, none_at
+from tests.lab.truth.claims import Claim, Undecided, none_at
 from tests.lab.truth.spans import Moment
 from tests.lab.truth.timeline import all_of, any_of
 from tests.lab.truth.world import World
@@ -98,6 +98,15 @@ def no_quorum(claim: Claim, world: World) -> str | None:
     return next(filter(None, verdicts), None)
 
 
+def daemon_died(claim: Claim, world: World) -> str | None:
+    if claim.detail != "corosync":
+        raise Undecided  # Pacemaker's daemons are not recorded one by one
+    ends = [run.end for run in world.recording.up("corosync", claim.node)]
+    requests = [moment for how, moment in onsets(world, claim.node) if how == "request"]
+    unasked = [end for end in ends if claim.how == "stopped" or not any(map(end.meets, requests))]
+    return none_at(claim.begin, unasked, "corosync died")
+
+
 CHECKS: dict[str, Callable[[Claim, World], str | None]] = {
     "member": member,
     "absent": absent,
@@ -105,6 +114,8 @@ CHECKS: dict[str, Callable[[Claim, World], str | None]] = {
     "maintenance": maintenance,
     "booted": booted,
     "dc": dc,
+    "daemon-died": daemon_died,
+    "ping-lost": lambda _claim, _world: "the cluster has no ping resource",
     "link-down": link_down,
     "split": split,
     "no-quorum": no_quorum,

@@ -55,10 +55,20 @@ def wrong_reason(claim: Claim, world: World) -> str | None:
         return "nothing had failed"
     endings = [span.end for span in world.recording.up(claim.resource, claim.node) if span.end.meets(claim.begin)]
     accidents = world.done("kill", claim.resource, claim.node) + world.done("power-off", claim.node)
+    accidents = [a for a in accidents if not is_during_good_stop(claim, world, a.moment)]
     struck = [[a for a in accidents if a.moment.meets(ending, tolerances.LINE_S / 2)] for ending in endings]
     if claim.how in ORDERLY and struck and all(struck):
         return f"it ended through '{' '.join(struck[0][0].words)}'"
     return None
+
+
+def is_during_good_stop(claim: Claim, world: World, moment: Moment) -> bool:
+    """Say whether the agent was already stopping the resource at a moment, and completed that."""
+    stop = (claim.resource, claim.node, "stop", 0)
+    calls = (
+        call for call in world.recording.agent_calls if (call.subject, call.node, call.action, call.status) == stop
+    )
+    return any(call.begin < moment.earliest <= (call.end or 0) for call in calls)
 
 
 def moved(claim: Claim, world: World) -> str | None:

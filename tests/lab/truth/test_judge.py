@@ -49,6 +49,12 @@ MISTAKES = {
     "the time of a standby": ("standby", {"begin": bounds("45.9")}),
     "the time of a boot": ("boot", {"begin": bounds("30.1"), "end": bounds("30.1")}),
     "the kind of a fencing's result": ("fencing", {"kind": "fencing-confirmed"}),
+    "a death of corosync that never was": ("standby", {"kind": "daemon-died", "detail": "corosync"}),
+    "the notice to a node that was not fenced": ("standby", {"kind": "fencing-notified", "how": None}),
+    "that a node kept running which was reset": (
+        "standby",
+        {"kind": "fencing-notified", "node": "node02", "how": "kept running"},
+    ),
     "the kind of a move": ("move", {"kind": "restarted", "others": []}),
     "the kind of an absence": ("absence", {"how": "request"}),
     "the kind of an outage": ("shop moves", {"how": "lost node"}),

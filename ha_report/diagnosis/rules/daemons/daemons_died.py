@@ -5,12 +5,12 @@ heartbeat/Filesystem: with a bind mount of the root file system, these can be al
 """
 
 import re
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import kernel_log, set_parameter, start_cluster, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
@@ -20,6 +20,7 @@ from ha_report.incident.event_lookups import distinct_events, events_of, logged_
 from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.episodes import episodes
 from ha_report.incident.facts.model import FactKind
+from ha_report.incident.facts.of_daemons import death_facts
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.remaining_effects import rejoined_after_boot
 from ha_report.incident.incident import Incident
@@ -79,35 +80,18 @@ def _exited_with_known_error(incident: Incident, daemon: str, exits: list[Event]
 
 
 def _finding(incident: Incident, node: str | None, daemon: str, events: list[Event]) -> Finding:
-    first = events[0]
-    # `events` holds one line per second, but a daemon that fails immediately is restarted many times a second.
-    restarts = Counter(
-        event.file for event in events_of(incident, first.kind) if (event.writer, event.value) == (node, first.value)
-    )
-    count = (
-        max(len(events), *restarts.values())
-        if {event.kind for event in events} == {"daemon-respawned"}
-        else len(events)
-    )
-    signal = Phrase(" with signal {reason}", reason=first.reason) if (first.reason or "").isdigit() else ""
+    first, died = events[0], [death_facts(incident)[event] for event in events]
     related_events = [event for event in distinct_events(events_of(incident, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
     hung, failed = _hang_reports(incident, daemon, first), _not_executed(incident, daemon, first)
-    losses = [episodes(incident)[departure] for departure in departures_caused_by(incident, events)][:1]
+    losses = [episodes(incident)[departure] for departure in departures_caused_by(incident, events)][-1:]
     effects = [
         *(failed_facts(incident)[failure] for failure in failed),
         *(loss.fact for loss in losses if loss.fact.id),
     ]
     return Finding(
         confidence=CERTAIN if any(event.kind == "oom-kill" for event in related_events) else CAUSE_UNKNOWN,
-        title=Phrase.counted(
-            "{daemon} on {node} died{signal}",
-            "{daemon} on {node} died{signal} {count} times",
-            count,
-            daemon=daemon,
-            node=node or Phrase("a node"),
-            signal=signal,
-        ),
+        title=headline(incident, died[-1]),
         cause=Phrase.joined(_cause(node, daemon, related_events, hung)),
         parts=(
             *fact_parts(incident, effects, Aspect.IMPACT),
@@ -124,7 +108,7 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
             quotes(incident, (loss.departure.reports[0] for loss in losses)),
         ),
         remedy=_diagnostic_steps(incident, node, daemon, first.time_us),
-        claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us), facts=ids_of(*effects)),
+        claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us), facts=ids_of(*died, *effects)),
     )
 
 

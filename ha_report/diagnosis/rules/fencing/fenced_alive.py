@@ -16,30 +16,26 @@ from ha_report.diagnosis.advice import (
     units,
     watch,
 )
-from ha_report.diagnosis.findings.fact_sentences import fact_parts
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
-from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
-from ha_report.incident.facts.episodes import boot_after_fencing, fact_of_boot, fencing_of_notice
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.episodes import fact_of_boot
+from ha_report.incident.facts.of_daemons import FencingNotice, notice_facts
+from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, fencing_succeeded
-from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.nodes.stalls import DEFAULT_MS
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _MARGIN_S, _START_TIMEOUT_S = 10, 90  # the second is systemd's default
 _STAYS_STOPPED = Part(Aspect.MEANING, Phrase("Pacemaker then stops itself and does not restart."))
-_FENCING_ACTIVITY = (
-    "fence-eligible",
-    "fencing-requested",
-    "fencing-delegated",
-    "fencing-delayed",
-    "fencing-device-result",
-)
 
 
 @rule("fenced-alive", until_node_returns=True, repeats=True, follows_fencing=True)
@@ -48,30 +44,32 @@ def fenced_alive(incident: Incident) -> Iterator[Finding]:
 
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
-    for event in distinct_events(events_of(incident, "fencing-of-itself")):
-        fencing = fencing_of_notice(incident, event)
-        boot = boot_after_fencing(incident, fencing) if fencing else None
-        is_early = boot is not None and boot.time_us < (event.time_us or 0)
-        yield _back_too_early(incident, event, boot) if boot and is_early else _finding(incident, event, fencing)
+    for notice, fact in notice_facts(incident).items():
+        finding = _back_too_early(incident, notice.line, notice.boot) if notice.boot else _finding(incident, notice)
+        yield finding._replace(title=headline(incident, fact), claim=Claim(facts=ids_of(fact)))
 
 
 def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
     words = {"node": boot.node, "by": event.value or Phrase("another node")}
     return Finding(
         confidence=CERTAIN,
-        title=Phrase("{node} was back before its fencing was confirmed, and stopped its cluster services", **words),
         cause=Phrase("It was notified that {by} had fenced it only after its boot.", **words),
         parts=(*fact_parts(incident, [fact_of_boot(incident, boot)]), _STAYS_STOPPED),
         node=boot.node,
         time=utc(event.time_us),
         evidence=quotes(incident, [event, boot.source]),
         remedy=(
-            Phrase("Start the cluster again on {node}:", **words),
-            start_cluster(incident).on(boot.node),
+            *_restart_steps(incident, boot.node),
             *_end_standby(incident, boot.node),
             *_delay_corosync(incident),
         ),
     )
+
+
+def _restart_steps(incident: Incident, node: str | None) -> Iterator[str]:
+    if not (node and incident.snapshots and is_node_up(incident, node)):
+        yield Phrase("Start the cluster again on {node}:", node=node or Phrase("a node"))
+        yield start_cluster(incident).on(node)
 
 
 def _end_standby(incident: Incident, node: str) -> Iterator[str]:
@@ -88,24 +86,16 @@ def _delay_corosync(incident: Incident) -> Iterator[str]:
     if token is None:
         yield Phrase(
             "Delay the start of corosync (ExecStartPre=/bin/sleep) by more than token plus consensus in corosync.conf,"
-            " so that the other nodes first declare the node lost."
+            " so that the other nodes first declare the node lost. With the default timeouts:"
         )
-        return
-    yield Phrase("Delay the start of corosync, so that the other nodes first declare the node lost:")
+        token = DEFAULT_MS
+    else:
+        yield Phrase("Delay the start of corosync, so that the other nodes first declare the node lost:")
     seconds = round((token + (corosync_number(incident, "totem.consensus") or 1.2 * token)) / 1000) + _MARGIN_S
     longer = [f"TimeoutStartSec={2 * seconds}"] if seconds + _MARGIN_S > _START_TIMEOUT_S else []
     for setting in (f"ExecStartPre=/bin/sleep {seconds}", *longer):
         command = units.ADD_SETTING.given(folder="/etc/systemd/system/corosync.service.d", setting=setting)
         yield command.on(Phrase("each node"))
-
-
-def _last_activity(incident: Incident, event: Event) -> Event | None:
-    """Return the node's last log line about its own fencing, unless its cluster restarted before the notification."""
-    node_events = logged_during(incident, event.writer, (0, event.time_us or 0), "stack-started", *_FENCING_ACTIVITY)
-    last = next(
-        (line for line in reversed(node_events) if line.kind == "stack-started" or line.node == event.writer), None
-    )
-    return last if event.writer and last and last.kind in _FENCING_ACTIVITY else None
 
 
 def _storage_device(incident: Incident, event: Event, activity: Event) -> str | None:
@@ -122,23 +112,14 @@ def _storage_device(incident: Incident, event: Event, activity: Event) -> str | 
     return device if agent in STORAGE_AGENTS or by_name else None
 
 
-def _finding(incident: Incident, event: Event, fencing: Fencing | None) -> Finding:
-    node, activity = event.writer or Phrase("a node"), _last_activity(incident, event)
+def _finding(incident: Incident, notice: FencingNotice) -> Finding:
+    event, fencing, activity = notice.line, notice.fencing, notice.activity
+    node = event.writer or Phrase("a node")
     storage = _storage_device(incident, event, activity) if activity else None
-    start = Phrase("Start the cluster again on {node}:", node=node), start_cluster(incident).on(event.writer)
+    start = tuple(_restart_steps(incident, event.writer))
     uptime = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME
     return Finding(
         confidence=CERTAIN if storage else CAUSE_UNKNOWN,
-        title=Phrase(
-            "{node} was fenced but not powered off: it kept running, and stopped its cluster services when it was"
-            " notified",
-            node=node,
-        )
-        if activity
-        else Phrase(
-            "{node} was running when it was notified that it had been fenced, and stopped its cluster services",
-            node=node,
-        ),
         cause=Phrase(
             "The notification says that {by} fenced it.",
             by=event.value or Phrase("another node"),

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch_attributes
 from ha_report.diagnosis.advice.absent_nodes import second_link, stall_steps
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, state_headline
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.network_cards import card_fault
@@ -18,8 +18,8 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down, planned_moves, watched_interfaces
 from ha_report.diagnosis.rules.network.split_brain import frozen_hosts, separate_clusters
 from ha_report.incident.cluster_config.lookups import is_user_service, property_source
-from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.facts.all_facts import facts_of_resource
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
 from ha_report.incident.facts.episodes import episodes
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.network_episodes import (
@@ -30,18 +30,18 @@ from ha_report.incident.facts.network_episodes import (
     plans_to_leave,
 )
 from ha_report.incident.facts.of_cluster import split_facts
+from ha_report.incident.facts.of_stalls import stall_seconds, stalls_of_split
+from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of
-from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.conflicting_memberships import both_run_resources, is_split, separated_nodes
-from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
-from ha_report.incident.nodes.stalls import PAUSE_MS, SECOND_MS, milliseconds, paused, stall_of, stalled_reporter
 from ha_report.incident.results.finding import Claim, Finding, Topic
 from ha_report.incident.wording.phrases import listed
+from ha_report.incident.wording.statements import began
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -77,7 +77,8 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     still_split = split_facts(incident).get(None) if partition is partitions(incident)[-1] else None
     conclusion = _cause_of_split(incident, partition, fact)
     reports = [departure.reports[0] for departure in partition.departures][:3]
-    sources = [*links_lost(incident, partition.begin_us)[:2], *paused(incident, partition)[:1], *reports]
+    stalls = stalls_of_split(incident, partition)
+    sources = [*links_lost(incident, partition.begin_us)[:2], *(stall.sources[0] for stall in stalls[:1]), *reports]
     return conclusion._replace(
         confidence=CERTAIN if partition.cut_off else LIKELY,
         parts=(*conclusion.parts, *fact_parts(incident, links_of_split(incident, partition))),
@@ -86,6 +87,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
             nodes=nodes,
             includes_quorum=not set(nodes).isdisjoint(partition.without_quorum),
             facts=ids_of(fact, split, *(loss.fact for loss in losses), still_split),
+            stated=ids_of(*stalls),
         ),
         time=utc(partition.begin_us),
         evidence=merge_evidence(
@@ -98,11 +100,10 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
 
 def _cause_of_split(incident: Incident, partition: Partition, fact: Fact) -> Finding:
     """Return the title, cause and steps: a frozen host, else a network card or the change just before."""
-    pauses = paused(incident, partition)
-    if len(pauses) == 1 and (frozen := pauses[0].writer):
-        seconds = milliseconds(pauses[0]) / SECOND_MS
-        why = _frozen_text(frozen, 1, seconds)
-        steps = tuple(stall_steps(incident, frozen, seconds))
+    stalls = stalls_of_split(incident, partition)
+    if len(stalls) == 1 and (frozen := stalls[0].node):
+        why = began(incident, stalls, None).text
+        steps = tuple(stall_steps(incident, frozen, stall_seconds(stalls[0]) or None))
         return Finding(
             title=headline(incident, fact, why),
             cause=WHY_FROZEN,
@@ -143,35 +144,16 @@ def _nodes(partition: Partition) -> tuple[str, ...]:
 def _lost_ping_findings(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
     banning = banning_attributes(incident)
-    changes = distinct_events(
-        event for event in events_of(incident, "attribute-changed") if "ping" in (event.reason or "")
-    )
-    up: set[tuple[str | None, str | None]] = set()
-    lost: dict[tuple[str | None, str | None], Event] = {}
-    losses: list[Event] = []
-    back_us: dict[Event, int | None] = {}
-    for event in changes:
-        key = event.node, event.reason
-        if event.value not in (None, "0"):
-            up.add(key)
-            if key in lost:
-                back_us[lost.pop(key)] = event.time_us
-        elif event.value == "0" and key not in lost and (key in up or _was_above_zero(event, changes)):
-            up.discard(key)
-            lost[key] = event
-            if event.reason not in banning:
-                losses.append(event)
-    yield from (_lost_ping(incident, event, back_us.get(event)) for event in losses)
-    if not changes:
-        yield from (
-            _shown_without_ping(incident, *lacking)
-            for lacking in nodes_without_ping(incident)
-            if lacking[0] not in banning
-        )
+    losses = [fact for fact in facts_of(incident, FactKind.PING_LOST) if fact.detail not in banning]
+    yield from (_lost_ping(incident, loss) for loss in losses if loss.how == "fell")
+    for name, _, connected in nodes_without_ping(incident):
+        if shown := [loss for loss in losses if loss.how == "found" and loss.detail == name]:
+            yield _shown_without_ping(incident, shown, connected)
 
 
-def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others: list[str]) -> Finding:
-    """Return the finding that a status output shows the ping attribute of `nodes` at 0."""
+def _shown_without_ping(incident: Incident, losses: list[Fact], others: list[str]) -> Finding:
+    """Return the finding that a status output shows the ping attribute of some nodes at 0."""
+    name, nodes = losses[0].detail or "", [loss.node or "" for loss in losses]
     stopped = [resource for resource in stopped_everywhere(incident) if is_user_service(incident, resource)]
     outages = (
         fact for resource in stopped for fact in facts_of_resource(incident, resource, FactKind.DOWN) if fact.lasts
@@ -179,13 +161,7 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
     return Finding(
         severity="error" if stopped else "warning",
         confidence=LIKELY,
-        title=Phrase.counted(
-            "{nodes} cannot reach its ping target: {name} is 0",
-            "{nodes} cannot reach their ping target: {name} is 0",
-            len(nodes),
-            nodes=listed(nodes),
-            name=name,
-        ),
+        title=state_headline(incident, losses, Phrase("{name} is 0", name=name)),
         cause=Phrase(
             "The network connection of {nodes} is down or cut off: {others} can reach the target.",
             nodes=listed(nodes),
@@ -195,7 +171,7 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
         else Phrase("No node can reach it, so the target itself is most likely down."),
         node=nodes[0],
         evidence=line_of(incident, name, ": 0"),
-        claim=Claim(resources=tuple(stopped), nodes=tuple(nodes), facts=ids_of(*outages)),
+        claim=Claim(resources=tuple(stopped), nodes=tuple(nodes), facts=ids_of(*outages), stated=ids_of(*losses)),
         remedy=(
             Phrase("Check the network on {nodes}, and the ping targets.", nodes=listed(nodes)),
             networking.INTERFACES,
@@ -204,15 +180,9 @@ def _shown_without_ping(incident: Incident, name: str, nodes: list[str], others:
     )
 
 
-def _was_above_zero(event: Event, changes: list[Event]) -> bool:
-    """Say whether the attribute was above 0 before, by the change itself or by that of another node."""
-    return (" -> 0" in event.text and "(unset)" not in event.text and "(null)" not in event.text) or any(
-        other.reason == event.reason and other.node != event.node and other.value not in (None, "0") for other in changes
-    ) or "Sent update" in event.text  # fmt: skip
-
-
-def _lost_ping(incident: Incident, lost_ping: Event, back_us: int | None) -> Finding:
-    node, time_us = lost_ping.node, lost_ping.time_us or 0
+def _lost_ping(incident: Incident, loss: Fact) -> Finding:
+    node, time_us = loss.node, loss.time_us or 0
+    back_us = loss.end.latest_us if loss.end else None
     links, outages = links_of_node(incident, node, time_us), outages_from(incident, node, time_us)
     reports = [event for event in links_lost(incident, time_us) if node in (event.writer, event.node)]
     names = [fact.resource for fact in outages] + [plan.resource for plan in plans_to_leave(incident, node, time_us)]
@@ -221,20 +191,18 @@ def _lost_ping(incident: Incident, lost_ping: Event, back_us: int | None) -> Fin
         confidence=CERTAIN if reports else LIKELY,
         claim=Claim(
             resources=tuple(dict.fromkeys(filter(None, names))),
-            facts=ids_of(*links, *outages),
+            facts=ids_of(loss, *links, *outages),
             over_us=None if any(fact.lasts for fact in outages) else back_us,
         ),
-        title=Phrase(
-            "{node} lost its connection to the ping target: {reason} fell to 0", node=node, reason=lost_ping.reason
-        ),
+        title=headline(incident, loss, Phrase("{name} fell to 0", name=loss.detail)),
         parts=(*fact_parts(incident, links[:1]), *planned_moves(incident, node, time_us)),
         node=node,
-        time=utc(lost_ping.time_us),
-        evidence=quotes(incident, [lost_ping, *reports[:2]]),
+        time=utc(loss.time_us),
+        evidence=quotes(incident, [*loss.sources, *reports[:2]]),
         remedy=(
             Phrase(
                 "Check the network on {node}: interface, cable, switch, and the ping targets.",
-                node=lost_ping.node,
+                node=node,
             ),
             networking.INTERFACES,
             watch_attributes(incident),
@@ -246,33 +214,22 @@ def _lost_ping(incident: Incident, lost_ping: Event, back_us: int | None) -> Fin
 
 def _pauses(incident: Incident) -> Iterator[Finding]:
     """Report the hosts that were frozen for a second or more, which looks like a lost network to the cluster."""
-    reported = distinct_events(events_of(incident, "process-paused", "cpu-stuck"))
-    long_pauses = [event for event in reported if milliseconds(event) >= PAUSE_MS]
-    lost = departures(incident) if long_pauses else ()
-    stalls = (
-        stalled_reporter(incident, departure) or stall_of(incident, departure.node, departure.time_us)
-        for departure in lost
-    )
-    known = {stall.node for stall in stalls if stall and stall.node}  # covered by the finding for that loss
-    for node in dict.fromkeys(event.writer for event in long_pauses if event.writer not in known):
-        events = [event for event in long_pauses if event.writer == node]
-        seconds = max(map(milliseconds, events)) / SECOND_MS
+    before_losses = (episode.reporter_stall or episode.stall for episode in episodes(incident).values())
+    known = {stall.node for stall in before_losses if stall}  # covered by the finding for that loss
+    unreported = (stall for stall in facts_of(incident, FactKind.STALLED) if stall.detail and stall.node not in known)
+    for node, stalls in grouped(unreported, lambda stall: stall.node).items():
+        longest = max(stalls, key=stall_seconds)
+        repeats = Phrase(", the longest of {count} pauses", count=f"{len(stalls):,}") if len(stalls) > 1 else ""
         yield Finding(
             severity="warning",
             confidence=CAUSE_UNKNOWN,
-            title=_frozen_text(node or Phrase("The host"), len(events), seconds),
+            title=headline(incident, longest) + repeats,
+            claim=Claim(stated=ids_of(*stalls)),
             cause=WHY_FROZEN,
             node=node,
-            time=utc(events[0].time_us),
-            evidence=quotes(incident, events[:4]),
+            time=utc(stalls[0].time_us),
+            evidence=quotes(incident, [stall.sources[0] for stall in (longest, *stalls[:3])]),
             parts=deciding_timeout(incident, node),
-            remedy=tuple(stall_steps(incident, node or Phrase("the node"), seconds)),
+            remedy=tuple(stall_steps(incident, node or Phrase("the node"), stall_seconds(longest))),
             references=("corosync.conf(5): token",),
         )
-
-
-def _frozen_text(node: str, count: int, longest_s: float) -> Phrase:
-    words = {"node": node, "seconds": f"{longest_s:.1f}"}
-    if count == 1:
-        return Phrase("{node} was frozen for {seconds} s", **words)
-    return Phrase("{node} was frozen {count} times, for up to {seconds} s", count=f"{count:,}", **words)

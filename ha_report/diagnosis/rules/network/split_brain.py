@@ -37,6 +37,7 @@ from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.network_episodes import fact_of_partition, links_of_split
 from ha_report.incident.facts.of_cluster import reunion_us
+from ha_report.incident.facts.of_stalls import stalls_of_split
 from ha_report.incident.history.last_state import is_down_now, is_stopped_on_all_nodes, stopped_everywhere
 from ha_report.incident.history.run_intervals import concurrent_runs_during
 from ha_report.incident.incident import Incident
@@ -53,9 +54,9 @@ from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_paths import status_of
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
-from ha_report.incident.nodes.stalls import SECOND_MS, milliseconds, paused
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.incident.wording.statements import began
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -138,12 +139,8 @@ def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
 
 def frozen_hosts(incident: Incident, partition: Partition) -> Iterator[str]:
     """Yield a sentence for each host that reported a pause at the time of a split."""
-    for event in paused(incident, partition):
-        yield Phrase(
-            "{writer} had been frozen for {seconds} s.",
-            writer=event.writer,
-            seconds=f"{milliseconds(event) / SECOND_MS:.1f}",
-        )
+    for stall in stalls_of_split(incident, partition):
+        yield began(incident, [stall]).sentence
 
 
 def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source | Event | None]:
@@ -151,7 +148,7 @@ def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source 
     yield from [departure.reports[0] for departure in partition.departures][:3]
     proof = (event for departure in partition.departures for event in departure.proof)
     yield from distinct_events(event for event in proof if event.kind in ("second-dc", "node-returned"))[:2]
-    yield from paused(incident, partition)[:1]
+    yield from (stall.sources[0] for stall in stalls_of_split(incident, partition)[:1])
     yield from partition.active_twice_events[:2]
     yield from [run.source for pair in concurrent_runs_during(incident, partition)[:1] for run in pair]
     yield property_source(incident, "fencing-enabled", "stonith-enabled")

@@ -8,19 +8,19 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, node_command, reset_hung_node, system, watch
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import events_of, logged_during, quotes
+from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.facts.of_stalls import HANG_EVENT_KINDS, Hang, hangs
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, Source
-from ha_report.incident.nodes.hangs import hangs_among
-from ha_report.incident.operations.folded_failures import failures, result_lines
+from ha_report.incident.operations.folded_failures import result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import listed
@@ -28,9 +28,7 @@ from ha_report.knowledge.confidence import CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_HANG_EVENT_KINDS = ("disk-error", "server-silent", "process-unkillable", "task-blocked", "oom-kill", "cpu-stuck")
 _CLUSTER_MODULES = ("ocfs2", "gfs", "dlm", "drbd")
-_MIN_UNKILLABLE = 2
 _MAX_NAMED = 5
 _TRACE_LINES = 70  # lines of a kernel trace to read
 _FUNCTION = lazy_compile(
@@ -54,12 +52,10 @@ def node_hung(incident: Incident) -> Iterator[Finding]:
 
     The resources are then not the cause, and longer timeouts would not help.
     """
-    timeouts = (failure for failure in failures(incident) if failure.timed_out and not _is_explained(incident, failure))
-    for node, group, span in hangs_among(timeouts):
-        signs = logged_during(incident, node, span, *_HANG_EVENT_KINDS)
-        unkillable = {event.resource for event in signs if event.kind == "process-unkillable"}
-        if len(unkillable) >= _MIN_UNKILLABLE or any(event.kind != "process-unkillable" for event in signs):
-            yield _hung(incident, node, group, signs)
+    for hang in hangs(incident):
+        unexplained = [failure for failure in hang.timeouts if not _is_explained(incident, failure)]
+        if len({failure.resource for failure in unexplained}) > 1:
+            yield _hung(incident, hang, unexplained)
 
 
 def _is_explained(incident: Incident, failure: Failure) -> bool:
@@ -67,15 +63,18 @@ def _is_explained(incident: Incident, failure: Failure) -> bool:
     return found is not None and not found.symptom.restates
 
 
-def _hung(incident: Incident, node: str, group: list[Failure], signs: list[Event]) -> Finding:
+def _hung(incident: Incident, hang: Hang, group: list[Failure]) -> Finding:
+    node, signs = hang.fact.node or "", list(hang.signs)
     names = list(dict.fromkeys(failure.resource for failure in group))
     frame = _blocking_frame(incident, signs)
     shown = {event.kind: event for event in reversed(signs)}
     return Finding(
-        claim=Claim(resources=tuple(names), facts=ids_of(*(failed_facts(incident)[failure] for failure in group))),
+        claim=Claim(
+            resources=tuple(names), facts=ids_of(hang.fact, *(failed_facts(incident)[failure] for failure in group))
+        ),
         confidence=CERTAIN,
-        title=Phrase(
-            "{node} hung: {resources} timed out there together", node=node, resources=listed(names, _MAX_NAMED)
+        title=headline(
+            incident, hang.fact, Phrase("{resources} timed out there together", resources=listed(names, _MAX_NAMED))
         ),
         cause=Phrase.joined(_reasons(signs, frame)),
         parts=(Part(Aspect.RULED_OUT, Phrase("The resources themselves are not the cause.")),),
@@ -114,7 +113,7 @@ def _reasons(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phr
     """Yield what the machine reports, the likeliest cause first."""
     values = {
         kind: list(dict.fromkeys(event.value or "" for event in signs if event.kind == kind))
-        for kind in _HANG_EVENT_KINDS
+        for kind in HANG_EVENT_KINDS
     }
     if values["disk-error"]:
         yield Phrase("Its kernel reports disk errors.")

@@ -31,11 +31,9 @@ from ha_report.incident.history.remaining_effects import starts_under_way
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
-from ha_report.incident.nodes.daemon_deaths import causing_death
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.membership_changes import name_of
 from ha_report.incident.nodes.partitions import seen_only_by_cut_off
-from ha_report.incident.nodes.stalls import stall_of
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
@@ -64,7 +62,7 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
         if departure.kind in ("shutdown", "cut off") or episode.fact in explained:
             continue
         explained.add(episode.fact)
-        if seen_only_by_cut_off(incident, departure) or causing_death(incident, departure) is not None:
+        if seen_only_by_cut_off(incident, departure) or episode.death:
             continue
         was_member = departure.kind == "fenced" or episode.onset is Onset.FENCED
         if (was_member or episode.fenced) and is_fenced_for_failure(incident, episode):
@@ -81,7 +79,7 @@ def _lost_finding(incident: Incident, episode: Episode) -> Finding:
     draft = _draft(incident, episode)._replace(remedy=(*first_steps, *_find_cause(incident, episode), *last_steps))
     frame = FindingFrame(partial(loss_headline, incident, episode.fact), first_steps, last_steps)
     finding = investigate_draft(incident, draft, trouble_of_episode(incident, episode), frame)
-    is_machine_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or stall_of(incident, node, noticed_us)
+    is_machine_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or episode.stall
     if not is_machine_fault and (suspect := suspect_of_loss(incident, [node], noticed_us)):
         title = loss_headline(incident, episode.fact, None) if finding.claim.is_cause_unknown else finding.title
         parts, remedy = (*finding.parts, *suspect.parts), (*suspect.steps, *finding.remedy)
@@ -117,6 +115,7 @@ def _draft(incident: Incident, episode: Episode) -> Finding:
             over_us=_superseded_us(incident, episode),
             includes_quorum=quorum is not None,
             facts=ids_of(episode.fact, quorum),
+            stated=ids_of(episode.stall, episode.reporter_stall),
         ),
     )
 

@@ -9,6 +9,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.machine_endings import with_requester_named
 from ha_report.incident.event_lookups import logged_during, quotes
 from ha_report.incident.facts.episodes import Episode, episodes
+from ha_report.incident.facts.of_daemons import death_facts
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
@@ -36,9 +37,11 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
 
 
 def _corosync_stopped_first(incident: Incident, stop: Event, losses: list[Event]) -> Finding:
+    fact = death_facts(incident)[stop]
     return Finding(
         confidence=CERTAIN,
-        title=Phrase("corosync on {node|this node} was stopped while Pacemaker was running", node=stop.writer),
+        title=headline(incident, fact),
+        claim=Claim(facts=ids_of(fact)),
         cause=Phrase("Pacemaker cannot run without corosync, and exits without stopping its resources."),
         node=stop.writer,
         time=utc(stop.time_us),

@@ -1,0 +1,118 @@
+"""Facts on cluster daemons that ended unexpectedly: they died, or were notified that their own node had been fenced."""
+
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import distinct_events, events_of, logged_by
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered_by_key
+from ha_report.incident.facts.of_fencing import result_facts
+from ha_report.incident.history.time_bounds import Bounds, at
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.boots import Boot, next_boot
+from ha_report.incident.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
+from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
+from ha_report.incident.tolerances import FENCING_RETRIES, POWER_CYCLE, ROUNDING
+
+_FENCING_ACTIVITY = (
+    "fence-eligible",
+    "fencing-requested",
+    "fencing-delegated",
+    "fencing-delayed",
+    "fencing-device-result",
+)
+
+
+class FencingNotice(NamedTuple):
+    """A running node was notified that it had been fenced."""
+
+    line: Event
+    fencing: Fencing | None
+    boot: Boot | None  # between the fencing and the notice
+    activity: Event | None  # the node took part in its own fencing, and its cluster has not restarted since
+
+
+def dead_daemons(incident: Incident) -> list[Fact]:
+    """Return when daemons died, and when corosync was stopped while Pacemaker was running."""
+    return list(death_facts(incident).values())
+
+
+@per_incident
+def death_facts(incident: Incident) -> dict[Event, Fact]:
+    """Return the fact for each event of `daemon_deaths` and `corosync_stops_under_pacemaker`."""
+    died = {event: _death(event) for event in daemon_deaths(incident)}
+    stopped = {
+        event: _death(event)._replace(how="stopped", detail=COROSYNC, reason=None)
+        for event in corosync_stops_under_pacemaker(incident)
+    }
+    return numbered_by_key(died | stopped)
+
+
+def _death(event: Event) -> Fact:
+    signal = event.reason if (event.reason or "").isdigit() else None
+    time_us = event.time_us
+    # Only its clients report the end of corosync.
+    time = Bounds(time_us - ROUNDING, time_us) if time_us and event.value == COROSYNC else at(time_us)
+    return Fact(
+        FactKind.DAEMON_DIED,
+        time,
+        time,
+        node=event.writer,
+        how="signal" if signal else None,
+        detail=event.value and event.value.rpartition("/")[2],
+        reason=signal,
+        sources=distinct_sources(event),
+    )
+
+
+def fencing_notifications(incident: Incident) -> list[Fact]:
+    """Return when running nodes were notified of their own fencing."""
+    return list(notice_facts(incident).values())
+
+
+@per_incident
+def notice_facts(incident: Incident) -> dict[FencingNotice, Fact]:
+    """Return the fact for each such notice."""
+    notices = (_notice(incident, line) for line in distinct_events(events_of(incident, "fencing-of-itself")))
+    return numbered_by_key({notice: _notified(incident, notice) for notice in notices})
+
+
+def _notice(incident: Incident, line: Event) -> FencingNotice:
+    time_us = line.time_us or 0
+    recent = fencings_while_away(incident, time_us - FENCING_RETRIES, time_us)
+    of_node = (fencing for fencing in recent if fencing.node == line.writer)
+    fencing = min(of_node, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
+    boot = _boot_after(incident, fencing) if fencing else None
+    if boot and boot.time_us < time_us:
+        return FencingNotice(line, fencing, boot, None)
+    return FencingNotice(line, fencing, None, _last_activity(incident, line))
+
+
+def _boot_after(incident: Incident, fencing: Fencing) -> Boot | None:
+    """Return the boot that a fencing caused.  It can be earlier than the fencing's result."""
+    since_us = fencing.request.time_us if fencing.request else fencing.begin_us - POWER_CYCLE
+    return next_boot(incident, fencing.node, since_us)
+
+
+def _last_activity(incident: Incident, notice: Event) -> Event | None:
+    earlier = logged_by(incident, notice.writer, 0, notice.time_us or 0, "stack-started", *_FENCING_ACTIVITY)
+    last = next(
+        (each for each in reversed(earlier) if each.kind == "stack-started" or each.node == notice.writer), None
+    )
+    return last if notice.writer and last and last.kind in _FENCING_ACTIVITY else None
+
+
+def _notified(incident: Incident, notice: FencingNotice) -> Fact:
+    line, how = notice.line, None
+    if notice.boot:
+        how = "after boot"
+    elif notice.activity:
+        how = "kept running"
+    return Fact(
+        FactKind.FENCING_NOTIFIED,
+        at(line.time_us),
+        at(line.time_us),
+        node=line.writer,
+        how=how,
+        follows=result_facts(incident)[notice.fencing][-1].id if notice.fencing else None,
+        sources=distinct_sources(line),
+    )

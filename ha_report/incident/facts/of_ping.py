@@ -1,0 +1,78 @@
+"""Facts on nodes whose ping attribute was 0, because they reached none of their ping targets."""
+
+from collections.abc import Iterator
+
+from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered, order_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.final_status import last_status
+from ha_report.incident.history.time_bounds import Bounds, at
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import Event
+from ha_report.incident.nodes.ping_attributes import nodes_without_ping, ping_attributes
+from ha_report.incident.tolerances import ATTRIBUTE_ACTS
+
+
+def ping_losses(incident: Incident) -> list[Fact]:
+    """Return when a ping attribute was 0, by the logs or else by the last status."""
+    changes = _attribute_changes(incident)
+    if not changes:
+        return numbered(_from_status(incident))
+    by_attribute = grouped(changes, lambda event: event.reason)
+    return numbered(fact for events in by_attribute.values() for fact in _from_log(incident, events))
+
+
+def _attribute_changes(incident: Incident) -> list[Event]:
+    configured = ping_attributes(incident)
+    changes = events_of(incident, "attribute-changed")
+    return distinct_events(each for each in changes if each.reason in configured or "ping" in (each.reason or ""))
+
+
+def _from_status(incident: Incident) -> Iterator[Fact]:
+    status = last_status(incident)
+    begin, sources = Bounds(None, status.time_us if status else None), distinct_sources(status and status.source)
+    for name, nodes, _ in nodes_without_ping(incident):
+        for node in nodes:
+            yield Fact(FactKind.PING_LOST, begin, None, node=node, how="found", detail=name, sources=sources)
+
+
+def _from_log(incident: Incident, changes: list[Event]) -> Iterator[Fact]:
+    """Yield the periods in which one attribute was 0.  An initial 0 counts only if another node reached the target."""
+    ever_connected = {event.node for event in changes if event.value != "0"}
+    for node, events in grouped(changes, lambda event: event.node).items():
+        is_reachable, loss = bool(ever_connected - {node}), None
+        for event in events:
+            if event.value != "0":
+                if loss:
+                    yield _ended(loss, event)
+                is_reachable, loss = True, None
+            elif loss is None and (is_reachable or not _is_initial_value(event)):
+                loss = Fact(
+                    FactKind.PING_LOST,
+                    at(event.time_us),
+                    None,
+                    node=node,
+                    how="fell",
+                    detail=event.reason,
+                    sources=distinct_sources(event),
+                )
+        if loss:
+            yield _checked_against_status(incident, loss)
+
+
+def _is_initial_value(change: Event) -> bool:
+    return "(unset)" in change.text or "(null)" in change.text
+
+
+def _ended(loss: Fact, change: Event) -> Fact:
+    """End a loss.  An attribute that is deleted does not show when the target answered again."""
+    is_connected = (change.value or "").isdecimal()
+    return loss._replace(end=Bounds(change.time_us, change.time_us if is_connected else None))
+
+
+def _checked_against_status(incident: Incident, loss: Fact) -> Fact:
+    """End a loss if a later status shows the attribute above 0."""
+    status, value = last_status(incident), incident.attributes.get(loss.node or "", {}).get(loss.detail or "", "0")
+    if status and value != "0" and (status.time_us or 0) > order_of(loss) + ATTRIBUTE_ACTS:
+        return loss._replace(end=Bounds(loss.time_us, status.order_us))
+    return loss
