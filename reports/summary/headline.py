@@ -47,7 +47,8 @@ def verdict_of(
     first = recent[0]
     is_node_down = first.node in {node.name for node in state.members.down}
     is_noteworthy = not (no_failure.is_healthy or problems or is_long_over(incident, first))
-    leads = first.severity == "warning" or is_node_down or is_noteworthy or (old_records and failure_groups)
+    is_still_listed = failure_groups and any(finding.claim.over_us is None for finding in old_records)
+    leads = first.severity == "warning" or is_node_down or is_noteworthy or is_still_listed
     return finding_verdict(first) if leads else no_failure
 
 

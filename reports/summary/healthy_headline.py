@@ -90,11 +90,7 @@ def healthy_verdict(
             *coverage(incident, read),
         ]
     )
-    sentence = (
-        Phrase("{counts}; nothing failed in this period", counts=counts)
-        if has_logs(incident)
-        else Phrase("{counts}; no failure is listed, but no log for this period was read", counts=counts)
-    )
+    sentence = _healthy_sentence(incident, findings, counts)
     held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
     of_nodes = (finding for finding in held if finding.node in state.members.standby)
     of_services = (
@@ -102,6 +98,14 @@ def healthy_verdict(
     )
     reminder = next(chain(of_nodes, of_services), None)
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
+
+
+def _healthy_sentence(incident: Incident, findings: Sequence[Finding], counts: str) -> str:
+    if any(finding.claim.topic == Topic.OLD_RECORD and finding.claim.over_us for finding in findings):
+        return counts  # a probe failed, and was repaired
+    if has_logs(incident):
+        return Phrase("{counts}; nothing failed in this period", counts=counts)
+    return Phrase("{counts}; no failure is listed, but no log for this period was read", counts=counts)
 
 
 def _short_explanation(finding: Finding) -> str:

@@ -250,19 +250,14 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
 
 def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iterator[AnswerPart]:
     """Yield the services that were down and run again; requested interruptions get a separate line."""
-    for heading, is_requested in ((label, False), (Phrase("Interrupted on request"), True)):
-        names = (recovery.name for recovery in state.recoveries if recovery.is_requested is is_requested)
-        if by_name := {
-            name: service_interruptions
-            for name in names
-            if (service_interruptions := _interruptions_of(incident, name))
-        }:
-            facts = ids_of(
-                fact
-                for service_interruptions in by_name.values()
-                for interruption in service_interruptions
-                for fact in interruption.outages
-            )
+    unplanned: dict[str, list[Interruption]] = {}
+    requested: dict[str, list[Interruption]] = {}
+    for recovery in state.recoveries:
+        for interruption in _interruptions_of(incident, recovery.name):
+            is_requested = all(fact.how == "request" for fact in interruption.outages)
+            (requested if is_requested else unplanned).setdefault(recovery.name, []).append(interruption)
+    for heading, by_name in ((label, unplanned), (Phrase("Interrupted on request"), requested)):
+        if facts := ids_of(fact for of_service in by_name.values() for each in of_service for fact in each.outages):
             yield AnswerPart("plain", heading, _with_lengths(incident, by_name), facts)
 
 
@@ -292,14 +287,11 @@ def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruptio
 
 
 def _interruptions_of(incident: Incident, name: str) -> list[Interruption]:
-    """Return the past interruptions of a service; requested ones only if there are no others."""
+    """Return the past interruptions of a service."""
     past_outages = (
         fact for fact in facts_of_services(incident, [name], FactKind.DOWN) if fact.end and fact.begin.earliest_us
     )
-    found = interruptions(fact for fact in past_outages if fact.how not in ON_PURPOSE)
-    return [
-        interruption for interruption in found if any(fact.how != "request" for fact in interruption.outages)
-    ] or found
+    return interruptions(fact for fact in past_outages if fact.how not in ON_PURPOSE)
 
 
 def _likely_length(interruption: Interruption) -> int:

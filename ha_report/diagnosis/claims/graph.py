@@ -16,7 +16,6 @@ from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker
 from ha_report.diagnosis.claims.subjects import (
     affected_nodes,
     affected_resources,
-    explained_failures,
     failures_of_each,
     involves_node_loss,
 )
@@ -275,15 +274,6 @@ def _led_to_its_fencing(incident: Incident, cause: Finding, effect: Finding) -> 
     return is_soon and involves_node_loss(incident, cause)
 
 
-def _is_timeout_after_error(incident: Incident, cause: Finding, effect: Finding) -> bool:
-    is_soon = (
-        cause.severity == "error"
-        and cause.node == effect.node
-        and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
-    )
-    return is_soon and any(failure.timed_out for failure in explained_failures(incident, [effect]))
-
-
 def _is_unexplained_later_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
     is_open = effect.claim.is_cause_unknown and effect.symptom is None and cause.severity == "error"
     return (
@@ -302,5 +292,4 @@ TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
     "right_after_on_its_node": _is_right_after_on_its_node,
     "unexplained_later_on_its_node": _is_unexplained_later_on_its_node,
     "led_to_its_fencing": _led_to_its_fencing,
-    "timeout_after_error": _is_timeout_after_error,
 }

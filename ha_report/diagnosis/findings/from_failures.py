@@ -264,9 +264,7 @@ def _with_consequences(
 def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str, ...]) -> tuple[str, ...]:
     """Return the steps that still apply, given that the resource may have been deleted, restarted or cleaned up."""
     if history_of(incident).unwanted_now(failures[0].resource) == REMOVED:
-        return (
-            Phrase("There is nothing to do, unless you want to add {resource} again.", resource=failures[0].resource),
-        )
+        return ()
     restarted = {failure.node for failure in failures if not from_failures.trouble_of_failure(incident, failure).lasts}
     untried = {failure.node for failure in failures if failure.node} - restarted
     is_repaired = failures[0].operation == "start" and whereabouts(incident, failures[0].resource).runs
@@ -287,8 +285,10 @@ def _fencing_suffix(incident: Incident, failures: list[Failure]) -> str:
 
     Fencing is expected after a failed stop or demote, so it is mentioned only if no fact reports a fencing request.
     """
-    has_fencing_fact = bool(facts_of(incident, FactKind.FENCING_REQUESTED))
-    unusual = (failure for failure in failures if not (has_fencing_fact and failure.operation in ("stop", "demote")))
+    requested = {fact.node for fact in facts_of(incident, FactKind.FENCING_REQUESTED)}
+    unusual = (
+        failure for failure in failures if not (failure.node in requested and failure.operation in ("stop", "demote"))
+    )
     nodes = [failure.node for failure in unusual if failure.node and decision_to_fence(incident, failure)]
     return Phrase("; {nodes} had to be fenced", nodes=listed(nodes)) if nodes else ""
 

@@ -129,6 +129,8 @@ def _latest(facts: Iterable[Fact]) -> list[Fact]:
 def _subject_key(fact: Fact) -> tuple[object, ...]:
     if fact.kind in (FactKind.DOWN, FactKind.UNSEEN, *TRANSFERS):
         return FactKind.DOWN, fact.resource
+    if fact.kind is FactKind.FENCING_REQUESTED and (fact.follows or "").startswith(FactKind.FAILED.value):
+        return fact.kind, fact.node  # it connects the failure with the fencing, so the result does not replace it
     if fact.kind in _FENCING_KINDS:
         return FactKind.FENCED, fact.node
     return fact.kind, fact.resource, fact.node, fact.others

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_by
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered_by_key
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered_by_key, order_of
 from ha_report.incident.facts.of_fencing import result_facts
 from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident, per_incident
@@ -11,7 +11,8 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import Boot, next_boot
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
-from ha_report.incident.tolerances import FENCING_RETRIES, POWER_CYCLE, ROUNDING
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, FENCING_RETRIES, POWER_CYCLE, ROUNDING
 
 _FENCING_ACTIVITY = (
     "fence-eligible",
@@ -62,6 +63,20 @@ def _death(event: Event) -> Fact:
         reason=signal,
         sources=distinct_sources(event),
     )
+
+
+def corosync_stop_before(incident: Incident, failure: Failure) -> Fact | None:
+    """Return the stop of corosync under Pacemaker shortly before a failure, unless the node booted in between."""
+    failed_us = failure.time_us or 0
+    for fact in reversed(death_facts(incident).values()):
+        if (
+            fact.how == "stopped"
+            and fact.node == failure.node
+            and 0 <= failed_us - order_of(fact) <= CONSEQUENCE_REPORTED
+        ):
+            boot = next_boot(incident, fact.node or "", order_of(fact))
+            return None if boot and boot.time_us < failed_us else fact
+    return None
 
 
 def fencing_notifications(incident: Incident) -> list[Fact]:

@@ -89,7 +89,13 @@ def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[
 
 
 def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | None:
-    """Return when failures were over: they are cleaned up, and their resource has started again on each node."""
+    """Return when failures were over: they are cleaned up, and their resource has started again on each node.
+
+    The failures of a resource that was deleted are over, too, unless it may have been left running.
+    """
+    history, name = history_of(incident), failures[0].resource
+    if history.unwanted_now(name) == REMOVED and not any(may_still_run(incident, failure) for failure in failures):
+        return min(history.unwanted[name][-1].begin_us, incident.window_us[1] or 0) or None
     starts = [
         next_start(incident, failure.resource, failure.node, microseconds(last))
         if (last := failure.operations[-1].time) and is_cleaned_up(incident, failure)

@@ -8,7 +8,8 @@ from functools import partial
 
 from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
 from ha_report.diagnosis.advice import fence_devices as of_devices
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, until_fenced
+from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, until_fenced
 from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.investigation.symptom_search import row_for
@@ -17,7 +18,8 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
 from ha_report.incident.facts.all_facts import facts_during, facts_of_node
-from ha_report.incident.facts.model import FactKind
+from ha_report.incident.facts.model import Fact, FactKind
+from ha_report.incident.facts.of_daemons import corosync_stop_before
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message
 from ha_report.incident.model.core import Event, OcfRc, Source
@@ -36,7 +38,7 @@ from ha_report.incident.nodes.fencing import fencing_succeeded, fencings
 from ha_report.incident.operations.failure_wording import failure_title, return_code_text
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
@@ -71,7 +73,30 @@ def broken_devices(incident: Incident, covered: Collection[int]) -> Iterator[Fin
         yield from findings_on(incident, related, partial(_broken_device_finding, incident))
 
 
+def _lost_fencer_finding(incident: Incident, failures: list[Failure], stop: Fact) -> Finding:
+    """Return the finding for a timeout after corosync was stopped under Pacemaker, for which the device is not to blame."""
+    node = stop.node or ""
+    return Finding(
+        confidence=LIKELY,
+        title=Phrase(
+            "{cause}, and the fence device {device} then timed out",
+            cause=headline(incident, stop),
+            device=failures[0].resource,
+        ),
+        cause=Phrase("The executor outlives the other daemons, and its connection to the fencer can stay broken."),
+        evidence=quotes(incident, stop.sources),
+        remedy=(
+            Phrase("Restart the cluster on {node}. Its resources move to other nodes:", node=node),
+            stop_cluster(incident, node),
+            start_cluster(incident).on(node),
+        ),
+        claim=Claim(stated=(stop.id,)),
+    )
+
+
 def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Finding:
+    if failures[0].timed_out and (stop := corosync_stop_before(incident, failures[0])):
+        return _lost_fencer_finding(incident, failures, stop)
     first, trouble = failures[0], from_failures.trouble_of_failure(incident, failures[0])
     result = (
         Phrase("it did not answer in time")
