@@ -15,7 +15,7 @@ from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import NoTemporaryDirectory, temporary_folder
 from ha_report.incident.build import build, period_of, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
-from ha_report.incident.model.core import NOT_IN_BUNDLE, PARTLY_READ, InputFile
+from ha_report.incident.model.core import EMPTY_FILE, NOT_IN_BUNDLE, OUTSIDE_WINDOW, PARTLY_READ, InputFile
 from ha_report.incident.requested_window import AskedWindow
 from ha_report.processes import cores
 from ha_report.sources import BEYOND_LIMIT, OpenedSource, SourceOpener, needs_scratch, refusals, source_display_name
@@ -23,7 +23,6 @@ from ha_report.times import local_zone
 from ha_report.translation import Phrase
 from parsers.logs.collector_noise import drop_crm_report_events
 from parsers.logs.parallel import OnRead, ignore_progress
-from parsers.logs.rotated_logs import OUTSIDE_WINDOW
 from parsers.logs.window import MIN_SIZE
 from parsers.read import ReadOptions, read
 from parsers.readers_by_format import SYSTEM_READERS
@@ -32,7 +31,7 @@ from parsers.text.file_head import NESTED_ARCHIVE
 from parsers.text.journal_file import NOT_CONVERTED
 
 _SKIP_MESSAGES = {
-    "empty": "the file is empty",
+    EMPTY_FILE: "the file is empty",
     "binary": "the file is binary, and not an archive that ha-report can open",
 }
 _UNKNOWN = "nothing in it that ha-report can read"

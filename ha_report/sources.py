@@ -22,7 +22,7 @@ from collectors.archives.recognise import is_archive_file
 from ha_report.errors import UserError
 from ha_report.files.bundle_format import first_names
 from ha_report.incident.grouping import grouped
-from ha_report.incident.model.core import InputFile
+from ha_report.incident.model.core import UNPACKED_AS, InputFile
 from parsers.source_files import MemberChoice, files_of
 
 if TYPE_CHECKING:
@@ -96,7 +96,7 @@ class SourceOpener(NamedTuple):
                 self.progress(f"Unpacking {Path(source.given, name)}")
                 found.append(self._archive(str(name), archive, self.scratch / "nested" / str(len(found))))
                 found[-1].inside = source.given
-                container.archives[file] = f"an archive: its files follow as {name}/"
+                container.archives[file] = f"{UNPACKED_AS} {name}/"
                 waiting.append((source, found[-1], name, depth + 1))
             source.problems += [
                 f"{source.given}: {limit}; give these by themselves: {first_names(names)}"

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.service_logs import COLLECTED
-from ha_report.incident.model.core import CLUSTER_STOPPED, PARTLY_READ, InputFile
+from ha_report.incident.model.core import CLUSTER_STOPPED, GATHERED_BY, OWN_REPORT, PARTLY_READ, SAME_FILE_AS, InputFile
 from ha_report.times import SECOND
 from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines
@@ -37,7 +37,6 @@ from parsers.text.forms.html_page import HTML_PAGE
 from parsers.text.forms.wrapped import looks_wrapped
 from parsers.text.restored_text import RestoredText, restore
 
-OWN_REPORT = "written by ha-report"
 HTML = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
 _DATE_SECTION = lazy_compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
 _LINE = lazy_compile(rf"(?:(?<=^{PARTLY_READ}: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
@@ -100,7 +99,7 @@ def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals:
     Text that needs conversion (from UTF-16, mail, JSON and so on) is written to the directory `scratch`.
     """
     file = BundleFile(found, InputFile(path=found.name))
-    reason = found.unreadable or (f"the same file as {found.same_as}" if found.same_as else None)
+    reason = found.unreadable or (f"{SAME_FILE_AS} {found.same_as}" if found.same_as else None)
     file.input.skipped = reason or _read_head(file, scratch, converts_journals=converts_journals)
     if file.input.skipped is None:
         _recognise(file)
@@ -181,12 +180,12 @@ def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
             single_node_bundles.setdefault(bundle, []).append(file)
         else:
             others.update(bundle.layout for bundle in file.found.bundles)
-    notes = [f"{name}: gathered by {layout.name}" for layout in bundle_layouts.LAYOUTS if layout in others][:1]
+    notes = [f"{name}{GATHERED_BY}{layout.name}" for layout in bundle_layouts.LAYOUTS if layout in others][:1]
     for bundle, bundle_files in single_node_bundles.items():
         node = _node_of(bundle.layout, bundle_files)
         for file in bundle_files:
             file.layout_node = node
-        notes.append(f"{Path(name, bundle.folder)}: gathered by {bundle.layout.name}" + (f" on {node}" if node else ""))
+        notes.append(f"{Path(name, bundle.folder)}{GATHERED_BY}{bundle.layout.name}" + (f" on {node}" if node else ""))
     return notes
 
 

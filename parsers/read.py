@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from ha_report.files.compression import is_compressed
 from ha_report.files.rotation import file_order, unrotated
 from ha_report.incident.incident import ALL_TIMES, FileFacts, Readings, Window
-from ha_report.incident.model.core import Event, Source
+from ha_report.incident.model.core import OUTSIDE_WINDOW, Event, Source
 from ha_report.incident.model.node_system import SudoCommand, SystemFacts
 from ha_report.times import instant
 from parsers.bundle_layouts import OUTPUT
@@ -33,7 +33,7 @@ from parsers.logs.line_headers import fields_of
 from parsers.logs.node_names import file_node, node_aliases
 from parsers.logs.parallel import Log, OnRead, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
-from parsers.logs.rotated_logs import OUTSIDE_WINDOW, LogHead, logs_outside, remove_overlap, remove_quoted
+from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, remove_quoted
 from parsers.logs.window import LogSection, ReadWindow, find_section
 from parsers.logs.year_and_zone import DatedLog, LogCalendar, clues_of
 from parsers.readers_by_format import pasted_outputs

@@ -27,6 +27,7 @@ from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, op
 from ha_report.files.destination import write_private
 
 RECORD = "redaction.json"
+EARLIER_REPORT = "an earlier report: generate it again"  # why a file is left out
 SCHEMA = "ha-report-redaction/1"
 HEAD = 16  # bytes needed to detect compression and archives
 UNREADABLE = "it could not be read"
@@ -178,7 +179,7 @@ class BundleCleaner:
             file, target = prefix + name, into / self.renamed(name)
             if not prefix and name in self.not_copied:
                 if name in destination.REPORT_FILES:
-                    self.left_out[file] = "an earlier report: generate it again"
+                    self.left_out[file] = EARLIER_REPORT
             elif path.is_symlink():
                 self.link(path, source, target, file)
             elif path in self._nested:

@@ -15,8 +15,8 @@ from collectors.redaction.pseudonyms import CERTIFICATE, Pseudonyms
 from ha_report.assistant.text_file import LONGEST_LINE, TextFile, has_cut_lines, pages_of
 from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed, open_decompressed
 from ha_report.files.destination import create_private_file
-from ha_report.incident.model.core import InputFile
-from parsers.file_kinds import OWN_REPORT, recognise_file
+from ha_report.incident.model.core import EMPTY_FILE, OWN_REPORT, InputFile
+from parsers.file_kinds import recognise_file
 from parsers.source_files import FoundFile
 
 
@@ -82,7 +82,7 @@ def _scan_for_secrets(file: TextFile, path: Path, cleaning: BundleCleaner, folde
     text = recognised.found.path
     if recognised.head:
         text = _unpacked(file, text, cleaning, folder.with_suffix(".unpacked"))
-    elif recognised.input.skipped not in (None, "empty"):
+    elif recognised.input.skipped not in (None, EMPTY_FILE):
         file.is_text = False
         file.remarks.append(str(recognised.input.skipped))
     for form in dict.fromkeys((path, text) if recognised.restored else (text,)):

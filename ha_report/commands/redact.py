@@ -11,7 +11,7 @@ from collectors.archives import destination, pack
 from collectors.archives.limits import UnpackLimits
 from collectors.archives.recognise import is_archive_file
 from collectors.archives.unpack import unpack
-from collectors.redaction.clean_bundle import RECORD, BundleCleaner, files_of
+from collectors.redaction.clean_bundle import EARLIER_REPORT, RECORD, BundleCleaner, files_of
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import options
@@ -179,7 +179,7 @@ def _left_out_lines(left_out: Mapping[str, str]) -> Iterator[str]:
 def _print_summary(cleaning: BundleCleaner, out: Path, *, quiet: bool) -> None:
     masked = sum(sum(counts.values()) for counts in cleaning.redacted.values())
     if not quiet:
-        lost = sum(not why.startswith("an earlier report") for why in cleaning.left_out.values())
+        lost = sum(why != EARLIER_REPORT for why in cleaning.left_out.values())
         rest = f"; {lost} left out" if lost else ""
         click.echo(f"Wrote {out}: {masked} secrets masked in {len(cleaning.redacted)} files{rest}.")
         if cleaning.pseudonyms:
@@ -188,5 +188,5 @@ def _print_summary(cleaning: BundleCleaner, out: Path, *, quiet: bool) -> None:
         click.echo(f"ha-report: {line}", err=True)
     if cleaning.unread:
         click.echo(UNREAD_WARNING, err=True)
-    if any(not why.startswith("an earlier report") for why in cleaning.left_out.values()):
+    if any(why != EARLIER_REPORT for why in cleaning.left_out.values()):
         sys.exit(PARTIAL)

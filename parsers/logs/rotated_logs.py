@@ -16,7 +16,6 @@ from parsers.logs.clock import LineTime, timed_lines
 from parsers.logs.window import ReadWindow
 from parsers.text.plain_text import without_terminal_codes
 
-OUTSIDE_WINDOW = "outside the time that was asked for"
 _YEAR = 366 * 86_400 * SECOND
 
 

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from ha_report.files.compression import DECODE_CHUNK, DECOMPRESSION_ERRORS, compression_of, open_decompressed
+from ha_report.incident.model.core import EMPTY_FILE, NO_CONTENT
 from parsers.recognise import HEAD_BYTES, describe_unsupported, is_binary
 
 NESTED_ARCHIVE = "an archive inside an archive"
@@ -37,7 +38,7 @@ def read_beginning(path: Path, limit: int) -> tuple[bytes, str | None]:
 def _why_not_text(path: Path, data: bytes) -> str | None:
     """Return why a file that begins with `data` is not text; None if it is."""
     if not data:
-        return "empty" if path.stat().st_size == 0 else "nothing in it"
+        return EMPTY_FILE if path.stat().st_size == 0 else NO_CONTENT
     if kind := describe_unsupported(data):
         return kind
     if compression_of(data) is not None or data[257:262] == b"ustar" or data.startswith(b"PK\x03\x04"):

@@ -8,8 +8,8 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.model.core import Evidence
-from parsers.file_kinds import OWN_REPORT, recognise_file
+from ha_report.incident.model.core import OWN_REPORT, Evidence
+from parsers.file_kinds import recognise_file
 from parsers.read import ReadOptions, read
 from parsers.source_files import FoundFile
 from tests.support.paths import ROOT
