@@ -19,7 +19,7 @@ from reports.text.local_times import in_zone
 WIDE = Terminal(width=LONG_LINE)  # a model needs no wrapped lines
 _FOR_BRIEF_REPORT = Terminal(full_view_option="brief=false")
 _FOR_AUDIT = WIDE._replace(full_view_option="everything=true")
-_MOST_CITED = 3  # lines for one fact
+_MAX_CITED = 3  # lines for one fact
 
 
 def report(bundle: OpenBundle, skip: int, *, brief: bool) -> str:
@@ -77,5 +77,5 @@ def _row(bundle: OpenBundle, worded: WordedFact) -> str:
     end_us = fact.end.time_us if fact.end and fact.end != fact.begin else None
     notes = [f"ended by {bundle.written(end_us)}"] if end_us else []
     notes += [f"reason: {fact.reason}"] if fact.reason and fact.reason not in worded.text else []
-    notes += [f"{source.file}:{source.line}" for source in fact.sources[:_MOST_CITED]]
+    notes += [f"{source.file}:{source.line}" for source in fact.sources[:_MAX_CITED]]
     return cut(f"{time} {fact.kind.value}: {worded.text}" + f" [{'; '.join(notes)}]" * bool(notes), LONG_LINE)

@@ -13,7 +13,7 @@ MAX_ANSWER_LENGTH = 16_000  # characters of quoted text in an answer: some 6,000
 LONG_LINE, SHORT_LINE = 4000, 500  # characters of a line: when read directly, and in a list
 BEGIN, END = "<bundle-data>", "</bundle-data>"
 _DATA_TAG = lazy_compile(r"(?i)<(?=\s*/?\s*bundle-data)")
-_MOST_NAMED = 30
+_MAX_NAMED = 30
 
 
 class BadArgument(UserError):
@@ -24,7 +24,7 @@ def unknown(what: str, given: str, names: Iterable[str]) -> BadArgument:
     """Return the error for a name that the bundle does not have, with the closest ones first."""
     known = list(dict.fromkeys(names))
     ordered = list(dict.fromkeys((*get_close_matches(given[:SHORT_LINE], known, 5), *known)))
-    choice = f"Use one of: {visible(first_names(ordered, _MOST_NAMED))}." if known else "The bundle names none."
+    choice = f"Use one of: {visible(first_names(ordered, _MAX_NAMED))}." if known else "The bundle names none."
     return BadArgument(f"There is no {what} {cut(given, 100)!r}. {choice}")
 
 

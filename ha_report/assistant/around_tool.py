@@ -17,7 +17,7 @@ from ha_report.times import SECOND
 from parsers.logs.line_headers import fields_of
 from parsers.logs.unknown_errors import DAEMONS
 
-MOST_LINES = 50_000  # in the period
+MAX_LINES = 50_000  # in the period
 MAX_SIMILAR_LINES = 3  # lines of a file that differ only in their digits
 _WIDTH = 360  # characters of a line
 _DIGITS = lazy_compile(r"\d+")
@@ -57,9 +57,9 @@ def around(
 ) -> str:
     """Return the lines of a period; if they do not fit and no `skip` is given, those closest to the moment."""
     period = Window(moment_us - before_s * SECOND, moment_us + (after_s + 1) * SECOND - 1)
-    found = list(islice(_lines_in(bundle, bundle.chosen(node, name), period), MOST_LINES + 1))
-    if len(found) > MOST_LINES:
-        raise BadArgument(f"The period has over {MOST_LINES:,} lines. Give fewer seconds, or a node or file.")
+    found = list(islice(_lines_in(bundle, bundle.chosen(node, name), period), MAX_LINES + 1))
+    if len(found) > MAX_LINES:
+        raise BadArgument(f"The period has over {MAX_LINES:,} lines. Give fewer seconds, or a node or file.")
     lines = sorted(found if routine else _informative_lines(found, moment_us))
     if skip and skip >= len(lines):
         raise BadArgument(f"There are only {len(lines):,} lines: give a smaller skip.")

@@ -11,7 +11,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.grouping import grouped
 from reports.text.formatting import count_text
 
-MOST_COMPARED = 5000  # lines: the time for a comparison can grow with their square
+MAX_COMPARED = 5000  # lines: the time for a comparison can grow with their square
 _SCHEDULER_INPUT = lazy_compile(r"(?:^|/)pe-(?:input|warn|error)-\d+")
 _PADDING = lazy_compile(r"(?<=\S) {2,}")  # of the columns in a table
 _CONTEXT = 2  # lines around a difference
@@ -82,9 +82,9 @@ def _numbered(file: TextFile, numbers: Sequence[int]) -> Iterator[str]:
 def compare_file(bundle: OpenBundle, name: str, node: str, other_node: str, skip: int) -> str:
     """Return the lines in which the copies of a file on two nodes differ; without nodes, on the two that have it."""
     left, right = _pair(bundle, name, node, other_node)
-    if max(left.length, right.length) > MOST_COMPARED:
+    if max(left.length, right.length) > MAX_COMPARED:
         raise BadArgument(
-            f"Only files of up to {MOST_COMPARED:,} lines are compared. Use search or around on each node."
+            f"Only files of up to {MAX_COMPARED:,} lines are compared. Use search or around on each node."
         )
     rows = list(_differences(left, right))
     remarks = [f"{file.name}: {'; '.join(file.remarks)}." for file in (left, right) if file.remarks]

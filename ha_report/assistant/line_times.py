@@ -14,7 +14,7 @@ from ha_report.incident.incident import Window
 from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_of
 from ha_report.times import SECOND, instant, microseconds
 
-MOST_CONTINUED = 30  # lines without a time that belong to the line before them, as those of a stack trace do
+MAX_CONTINUED = 30  # lines without a time that belong to the line before them, as those of a stack trace do
 _HEAD_LENGTH = 60  # characters in which a line has its time
 _SAMPLE = 200  # lines that show whether a file is a log
 _FEW_PAGES = 16  # a file of up to so many may be several logs in one, in no order
@@ -39,7 +39,7 @@ class LineTimes:
     def __init__(self, file: TextFile, events: Sequence[tuple[int, int]], zone: timezone, end_us: int) -> None:
         """`events` are lines and their times, in order; a file without any is in `zone`, and ends by about `end_us`."""
         self._file, self._events, self._zone, self._end_us = file, events, zone, end_us
-        self._written = lru_cache(maxsize=4 * MOST_CONTINUED)(self._written_time)
+        self._written = lru_cache(maxsize=4 * MAX_CONTINUED)(self._written_time)
         self._zone_at = lru_cache(maxsize=16)(self._zone_of_event)
 
     @cached_property
@@ -54,7 +54,7 @@ class LineTimes:
 
     def of(self, number: int) -> int | None:
         """Return the time of a line, or of the line that it continues."""
-        for earlier in range(number, max(number - MOST_CONTINUED, 1) - 1, -1):
+        for earlier in range(number, max(number - MAX_CONTINUED, 1) - 1, -1):
             if _HEADING.match(self._file.line(earlier), 0, 2 * _HEAD_LENGTH):
                 return None
             if (time_us := self._written(earlier)) is not None:

@@ -18,10 +18,10 @@ from ha_report.incident.incident import ALL_TIMES, Window
 from parsers.logs.line_headers import fields_of
 
 TIME_LIMIT_S = 10
-MOST_COUNTED = 2000  # matches beyond those that are skipped
+MAX_COUNTED = 2000  # matches beyond those that are skipped
 _LARGEST_PROGRAM = 2000  # instructions of RE2; at worst each is run for each byte
 _LONGEST_PATTERN = 1000
-_MOST_FILES = 20  # of which the matches are counted in an answer
+_MAX_FILES = 20  # of which the matches are counted in an answer
 
 
 class _Match(NamedTuple):
@@ -44,9 +44,9 @@ def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Windo
     repeats = Repeats()
     remarks = ["With since or until, only lines of logs that have a time are searched."] * (period != ALL_TIMES)
     try:
-        for match in islice(_matches(bundle, files, regex, period, repeats), skip + MOST_COUNTED):
+        for match in islice(_matches(bundle, files, regex, period, repeats), skip + MAX_COUNTED):
             matches.append(match)  # noqa: PERF402 - those before the exception are kept
-        is_complete = len(matches) < skip + MOST_COUNTED
+        is_complete = len(matches) < skip + MAX_COUNTED
     except _OutOfTime as place:
         is_complete = False
         remarks.append(
@@ -58,7 +58,7 @@ def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Windo
     if (end := skip + len(shown)) < len(matches):
         counts = [f"{file.name} {count}" for file, count in Counter(match.file for match in matches).items()]
         remarks.append(f"Cut. Narrow the search, or repeat the call with skip={end}.")
-        remarks.append(f"Matches{'' if is_complete else ' so far'} by file: {first_names(counts, _MOST_FILES)}.")
+        remarks.append(f"Matches{'' if is_complete else ' so far'} by file: {first_names(counts, _MAX_FILES)}.")
     if repeats.count:
         remarks.append(
             f"{repeats.count:,} repeats in other logs of the same node are left out; `file` searches one log."

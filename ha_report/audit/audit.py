@@ -41,7 +41,7 @@ _OBSTACLES_BY_CHECK = {
     "on-fail-block": ("on-fail",),
     "on-fail-ignore": ("on-fail",),
 }
-_MOST_MERGED = 4  # sentences in one title
+_MAX_MERGED = 4  # sentences in one title
 _PER_ITEM_CHECKS = (
     "files-present",
     "accounts-present",
@@ -110,7 +110,7 @@ def _merged(problems: Iterable[Problem]) -> tuple[Problem, ...]:
         groups.setdefault(number if problem.scenarios else (problem.rule, problem.level, str(problem.why)), []).append(
             problem
         )
-    parts = (group[at : at + _MOST_MERGED] for group in groups.values() for at in range(0, len(group), _MOST_MERGED))
+    parts = (group[at : at + _MAX_MERGED] for group in groups.values() for at in range(0, len(group), _MAX_MERGED))
     return tuple(reduce(_joined, part) for part in parts)
 
 

@@ -15,7 +15,7 @@ from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.translation import Phrase
 
-_MOST_CAUSES, _MOST_LINES = 10, 12
+_MAX_CAUSES, _MAX_LINES = 10, 12
 _DOWN = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED, ServiceOutcome.WAITS)
 # Obstacles for which the source of the agent, or Pacemaker, gives the result.
 _WITH_KNOWN_RESULT = ("no-interface", "no-segment", "interface-down", "no-agent")
@@ -121,7 +121,7 @@ def _with_levels(outcome: ScenarioOutcome) -> Scenario:
 def _problem(incident: Incident, draft: _Draft) -> Problem:
     first = draft.troubles[0]
     distinct = list({str(cause.sentence): cause for cause in reversed(first.causes)}.values())[::-1]
-    causes = distinct[:_MOST_CAUSES]
+    causes = distinct[:_MAX_CAUSES]
     why = [_obstacle_text(cause) for cause in causes] or [Phrase("The CIB does not show why.")]
     if more := len(distinct) - len(causes):
         why.append(Phrase.counted("There is {count} more reason.", "There are {count} more reasons.", more))
@@ -133,7 +133,7 @@ def _problem(incident: Incident, draft: _Draft) -> Problem:
         Phrase.joined(why),
         tuple(draft.services),
         tuple(draft.nodes),
-        quotes(incident, (source for cause in causes for source in cause.sources))[:_MOST_LINES],
+        quotes(incident, (source for cause in causes for source in cause.sources))[:_MAX_LINES],
         tuple(step for fix in fixes.values() for step in for_this_cluster(incident, fix)),
         scenarios=tuple(dict.fromkeys(draft.scenarios)),
         causes=tuple(

@@ -33,7 +33,7 @@ from ha_report.placement.model import Node
 from ha_report.translation import Phrase
 
 _DOWN = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED)
-_MOST_WORK = 300_000  # resources times nodes, over all failures of resources: some seconds
+_MAX_WORK = 300_000  # resources times nodes, over all failures of resources: some seconds
 NO_CIB = Phrase("No failover was rehearsed: that needs the CIB as XML (cib.xml, or the output of `cibadmin --query`).")
 
 
@@ -199,7 +199,7 @@ class _Simulator:
             waiting.setdefault(service, []).append(_PlannedFailure(service, instance, reaction))
         outcomes: dict[str, list[ScenarioOutcome]] = {service: [] for service in waiting}
         work = 0
-        while waiting and work < _MOST_WORK:
+        while waiting and work < _MAX_WORK:
             batch = self._batch([queue[0] for queue in waiting.values()])
             names = {name for failing, part in batch if failing.reaction.ending is None for name in part}
             work += self._components.size(names)

@@ -23,7 +23,7 @@ from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource, ResourceKind
 from ha_report.placement.reasons.reason import SchedulerResult
 
-_MOST_ROUNDS = 8
+_MAX_ROUNDS = 8
 
 
 class SimulationResult(NamedTuple):
@@ -43,7 +43,7 @@ def simulate(
     failed: dict[str, list[FailoverObstacle]] = {}
     start_obstacles: list[FailoverObstacle] = []
     other_obstacles: dict[str, list[FailoverObstacle]] = {}
-    for _ in range(_MOST_ROUNDS):
+    for _ in range(_MAX_ROUNDS):
         after = decide(root)
         running = {top.id: instances_of(after, top) for top in after.cluster.resources if baseline.running.get(top.id)}
         known = len(start_obstacles)

@@ -12,7 +12,7 @@ from ha_report.incident.results.audit import Margin
 if TYPE_CHECKING:
     import pandas as pd
 
-_MOST_ROWS = 8  # of each table
+_MAX_ROWS = 8  # of each table
 _PLOT_END = 1.25  # as a multiple of the limit
 
 
@@ -26,7 +26,7 @@ def margins_of(incident: Incident) -> tuple[Margin, ...]:
 def _nearest(table: pd.DataFrame, *names: str) -> Iterator[Margin]:
     table = table[table["limit_s"] > 0].sort_values("share", ascending=False, kind="stable")
     groups = table.fillna({"node": "?"}).groupby(list(names), sort=False)
-    for _, (_, rows) in zip(range(_MOST_ROWS), groups, strict=False):
+    for _, (_, rows) in zip(range(_MAX_ROWS), groups, strict=False):
         worst = rows.iloc[0]
         yield Margin(
             subject=str(worst[names[0]] or "?"),

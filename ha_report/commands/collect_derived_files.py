@@ -20,7 +20,7 @@ CRM_CONFIG = "crm_configure.txt"
 CIB = "cib.xml"
 PCS_CONFIG = "pcs_config.txt"  # a cluster that has pcs needs no text for crm
 COMMAND = f"ha-report, from {CIB}; in this folder the same: CIB_file=$PWD/{CIB} crm configure show"
-MOST_LINES = 200  # of the difference between two files
+MAX_LINES = 200  # of the difference between two files
 # For each file, the part that must be identical; None means all of it.
 COMPARED_PARTS = {
     "corosync.conf": None,
@@ -84,9 +84,9 @@ def _file_differences(folder: Path, name: str, nodes: Sequence[str]) -> Iterator
                 lines_by_node[first], lines_by_node[node], f"{first}/{name}", f"{node}/{name}", lineterm="", n=1
             )
         )
-        yield from (f"    {line}\n" for line in lines[:MOST_LINES])
-        if len(lines) > MOST_LINES:
-            yield f"    ... {len(lines) - MOST_LINES} more lines\n"
+        yield from (f"    {line}\n" for line in lines[:MAX_LINES])
+        if len(lines) > MAX_LINES:
+            yield f"    ... {len(lines) - MAX_LINES} more lines\n"
 
 
 def _lines(path: Path, name: str) -> list[str]:

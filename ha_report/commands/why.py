@@ -32,7 +32,7 @@ from ha_report.times import instant
 from ha_report.translation import Phrase
 from reports.terminal.style import Terminal
 
-_MOST_NAMED = 20
+_MAX_NAMED = 20
 _NEEDS_CIB = (
     "They contain no CIB with the cluster's status. Give a bundle with cib.xml or scheduler inputs (pe-input-*.bz2),"
     " or the output of `cibadmin --query`."
@@ -216,5 +216,5 @@ def _answers(state: EvaluatedCib, resource: str, node: str | None) -> list[Place
 
 
 def _available_names(names: dict[str, None]) -> str:
-    shown = list(names)[:_MOST_NAMED]
+    shown = list(names)[:_MAX_NAMED]
     return f"it has {listed(shown)}" + (f" and {len(names) - len(shown)} more" if len(names) > len(shown) else "")

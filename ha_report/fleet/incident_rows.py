@@ -31,7 +31,7 @@ from reports.content.configuration_table import versions_of
 
 # Default names of tools, which many clusters have.
 DEFAULT_CLUSTER_NAMES = frozenset({"hacluster", "cluster", "debian", "mycluster", "my_cluster"})
-MOST_NODES = 4  # in the label of a cluster without a name
+MAX_NODES = 4  # in the label of a cluster without a name
 LONGEST_LABEL = 200  # bytes of a folder name; most file systems allow 255
 _LONGEST_REASON = 120  # characters of a reason; the rest is mostly about one cluster
 _ADDRESSES_AND_NUMBERS = lazy_compile(
@@ -80,8 +80,8 @@ def cluster_label(incident: Incident) -> str:
     name = incident.cluster.name or next(filter(None, names), None)
     if not name or name in DEFAULT_CLUSTER_NAMES:
         nodes = sorted(known_nodes(incident))
-        more = f"+{len(nodes) - MOST_NODES} more" if len(nodes) > MOST_NODES else ""
-        name = "+".join(nodes[:MOST_NODES]) + more or "unknown"
+        more = f"+{len(nodes) - MAX_NODES} more" if len(nodes) > MAX_NODES else ""
+        name = "+".join(nodes[:MAX_NODES]) + more or "unknown"
     return _short(name)
 
 

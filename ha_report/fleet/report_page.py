@@ -18,8 +18,8 @@ SCHEMA = "ha-report-fleet-page/1"
 TEMPLATES = Path(__file__).with_name("templates")
 # The absolute path stays as it is where `asset` joins it to the folder of the other styles.
 STYLES = ("page.css", "cards.css", "tables.css", "print.css", str(TEMPLATES / "fleet.css"))
-MOST_ROWS = 15  # of each table; `fleet query` shows all
-MOST_CLUSTERS = 500  # in the table to which the causes link
+MAX_ROWS = 15  # of each table; `fleet query` shows all
+MAX_CLUSTERS = 500  # in the table to which the causes link
 
 UNREADABLE = "SELECT source, error FROM chosen_bundles WHERE error IS NOT NULL ORDER BY source"
 TOTALS = """
@@ -140,10 +140,10 @@ def render(page: FleetPage, version: str) -> str:
         templates.get_template("fleet.html.j2"),
         STYLES,
         page=page,
-        most=MOST_ROWS,
-        most_clusters=MOST_CLUSTERS,
+        most=MAX_ROWS,
+        most_clusters=MAX_CLUSTERS,
         short=short_names(names),
-        anchors={name: f"cluster-{number}" for number, name in enumerate(names[:MOST_CLUSTERS], 1)},
+        anchors={name: f"cluster-{number}" for number, name in enumerate(names[:MAX_CLUSTERS], 1)},
         version=version,
     )
 

@@ -20,7 +20,7 @@ from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse, faile
 from ha_report.fleet.optional_packages import import_optional
 
 TASKS_PER_THREAD = 4  # submitted at a time, so that no worker waits for the next task
-MOST_BUNDLES = 8  # in a task
+MAX_BUNDLES = 8  # in a task
 TASK_S = 1.0  # longest time of a task with several bundles, so that all workers end at about the same time
 RECOUNT_INTERVAL = 50  # tasks between two counts of the workers
 CONNECT_TIMEOUT_S = 30  # for a scheduler, and for its first worker
@@ -92,7 +92,7 @@ def _one_by_one(client: Any, suspects: Iterable[Task]) -> Iterator[AnalysedBundl
 
 def batch_size(done: int, thread_s: float) -> int:
     """Return how many bundles the next task takes, when `done` of them took `thread_s` seconds of all threads."""
-    return max(1, min(MOST_BUNDLES, int(TASK_S * done / max(thread_s, 0.001))))
+    return max(1, min(MAX_BUNDLES, int(TASK_S * done / max(thread_s, 0.001))))
 
 
 def _submit(client: Any, batch: list[Task]) -> Any:

@@ -18,7 +18,7 @@ from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Rea
 
 NO_OWNER = ("0", "-1")
 _PERMANENT_EXCLUSIONS = ("location", "built-in-attribute", "opt-in", "discovery", "remote-node", "bundle-node")
-_MOST_RESOURCES = 100  # each takes a walk through all others
+_MAX_RESOURCES = 100  # each takes a walk through all others
 
 
 def present_state(incident: Incident) -> ServiceState:
@@ -36,7 +36,7 @@ def stopped_as_configured(incident: Incident) -> dict[str, Reason]:
     if not (any(entry.rule for entry in cluster.locations) or any(entry.tickets for entry in cluster.by_id.values())):
         return {}
     explainer, unpromoted, found = state.explainer(), promoted_nowhere(incident), {}
-    for name in sorted(impaired_resources(incident))[:_MOST_RESOURCES]:
+    for name in sorted(impaired_resources(incident))[:_MAX_RESOURCES]:
         answers = explainer.answers(name) if name in unpromoted or is_down_now(incident, name) else []
         running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS and name in unpromoted]
         if reason := _intended_reason(incident, name, running or answers):

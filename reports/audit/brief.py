@@ -14,7 +14,7 @@ from reports.terminal.style import Terminal, columns, wrapped
 
 PROBLEM_LINES, HEALTHY_LINES = 6, 10
 _MAX_NAMED_RESOURCES = 3  # if more share the same advice, they are only counted
-_MOST_SUMMARY_LINES = 24  # below the problems
+_MAX_SUMMARY_LINES = 24  # below the problems
 
 
 def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
@@ -31,7 +31,7 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
     hint = Phrase("{option} shows the details.", option=terminal.full_view_option)
     last = Phrase.joined((words.counts(audit), words.passed(audit), hint))
     footer = terminal.wrapped(last, "", "  ", "soft")
-    room = _MOST_SUMMARY_LINES if problems else HEALTHY_LINES - len(lines) - len(footer)
+    room = _MAX_SUMMARY_LINES if problems else HEALTHY_LINES - len(lines) - len(footer)
     for text in _summary(audit):
         paragraph = terminal.wrapped(text, "", "  ")
         if len(paragraph) <= min(room, PROBLEM_LINES):

@@ -30,8 +30,8 @@ DAY_US = 86_400_000_000
 CLOCK = lazy_compile(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
 LINE_HEAD = 80  # characters in which a line has its time
 # Limits that keep the page small.
-MOST_LINES = 80
-MOST_OTHER_NODES = 2
+MAX_LINES = 80
+MAX_OTHER_NODES = 2
 
 
 class Stretch(NamedTuple):
@@ -194,10 +194,10 @@ def clock_difference(clock: int, other: int) -> int:
 
 def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Evidence, LineContext]:
     """Return the context of each of the first quoted lines."""
-    first, reader = list(dict.fromkeys(quoted))[:MOST_LINES], ContextReader(incident)
+    first, reader = list(dict.fromkeys(quoted))[:MAX_LINES], ContextReader(incident)
     reader.read_ahead(range_around(line) for line in first if reader.known_lines(line.file))
     near = {line: reader.timed_lines(range_around(line), line.line) for line in first}
-    elsewhere = {line: list(islice(reader.other_stretches(lines), MOST_OTHER_NODES)) for line, lines in near.items()}
+    elsewhere = {line: list(islice(reader.other_stretches(lines), MAX_OTHER_NODES)) for line, lines in near.items()}
     reader.read_ahead(stretch for stretches in elsewhere.values() for stretch in stretches)
     contexts = {
         line: _in_log(reader, near[line], elsewhere[line])

@@ -20,8 +20,8 @@ from reports.content.report_data import Excerpt, StoryStep
 
 FENCING_STEPS = ("fenced", "fenced-alive", "not-fenced", "not-fenced-often", "fencing-confirmed")
 MINOR_STEPS = ("dc", "barred", "fencing-requested", "device-tried")
-MOST_KEY_EVENTS = 20
-MOST_SHOWN = 1_000  # rows of the plain table; with scripts the page shows all events
+MAX_KEY_EVENTS = 20
+MAX_SHOWN = 1_000  # rows of the plain table; with scripts the page shows all events
 MAX_REPEATS = 3  # a fourth failure of the same monitor is nothing new
 PROOF_RANK = (-100, 0)  # the rank of a line of the proof, before all others
 RESULT, REPEATING = "operation-result", ("action-failed", "operation-failed", "operation-ended")  # kinds
@@ -45,7 +45,7 @@ def excerpt_of(events: EventTable, failures: Iterable[datetime] = (), proof: Col
     ranks = [PROOF_RANK if number in proving else rank for number, rank in zip(order, ranks, strict=True)]
     best = {
         index: merged(events, copies.get(order[index], (order[index],)))
-        for index in heapq.nsmallest(MOST_SHOWN, range(len(order)), key=ranks.__getitem__)
+        for index in heapq.nsmallest(MAX_SHOWN, range(len(order)), key=ranks.__getitem__)
     }
     rows = [event.row for event in best.values()]
     failed = {(row.resource, row.operation) for row in rows if row.kind == RESULT and row.severity == "error"}
@@ -55,7 +55,7 @@ def excerpt_of(events: EventTable, failures: Iterable[datetime] = (), proof: Col
         if ranks[index] == PROOF_RANK or (is_key(event.row, times, failed) and ranks[index][1] < MAX_REPEATS)
     ]
     return Excerpt(
-        key=tuple(best[index] for index in sorted(key[:MOST_KEY_EVENTS])),
+        key=tuple(best[index] for index in sorted(key[:MAX_KEY_EVENTS])),
         shown=tuple(best[index] for index in sorted(best)),
         total=len(order),
         copies=tuple(copies.values()),

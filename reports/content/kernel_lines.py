@@ -8,7 +8,7 @@ from ha_report.incident.tolerances import STALL_REPORTED
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import microseconds
 
-MOST_LINES = 8
+MAX_LINES = 8
 
 
 def kernel_lines(incident: Incident, finding: Finding | None) -> tuple[Evidence, ...]:
@@ -22,4 +22,4 @@ def kernel_lines(incident: Incident, finding: Finding | None) -> tuple[Evidence,
         fields = incident.fields_of(line.text) if "kernel" in line.text else None
         if fields and fields.program == "kernel" and fields.node in hosts:
             by_message.setdefault(fields.message, line)
-    return tuple(by_message.values())[-MOST_LINES:]
+    return tuple(by_message.values())[-MAX_LINES:]

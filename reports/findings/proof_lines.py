@@ -17,7 +17,7 @@ from reports.text.formatting import message_text
 SHORTEST_PIECE = 8  # characters of a part of a message that is marked by itself
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".
 _AFTER_HEADER = lazy_compile(r"(?:: +|\[ |\] +)(?=\S)")
-_MOST_HEADERS = 8
+_MAX_HEADERS = 8
 _ATTRIBUTE = lazy_compile(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
 _WORD = lazy_compile(r"[\w./-]*\w")
 _SUBSYSTEM = lazy_compile(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
@@ -108,7 +108,7 @@ def _matches(evidence: Iterable[Evidence], symptom: Symptom | None) -> Iterator[
     """Yield the lines that have the message of a symptom, with the words that it matches."""
     for line in evidence if symptom else ():
         text = join_escaped_lines(line.text)
-        starts = [0, *(found.end() for found in _AFTER_HEADER.finditer(text))][:_MOST_HEADERS]
+        starts = [0, *(found.end() for found in _AFTER_HEADER.finditer(text))][:_MAX_HEADERS]
         matches = (symptom.search(text[start:]) for start in reversed(starts) if symptom)
         if found := next(filter(None, matches), None):
             yield line, found[0]

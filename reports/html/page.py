@@ -53,10 +53,10 @@ SCRIPTS = (
     "timeline_state.js", "timeline_moment.js", "timeline.js", "incidents.js", "time_zone.js", "picture.js", "print.js",
 )  # fmt: skip
 NODE_COLOURS = 8  # in the style sheet; the ninth node has the first colour again
-MOST_ROWS = 1_000  # of a plain table
-MOST_FINDINGS = 60  # with a card of their own
+MAX_ROWS = 1_000  # of a plain table
+MAX_FINDINGS = 60  # with a card of their own
 FEW_ROWS = 12  # events: a table as short as this needs no folding
-MOST_CARDS = 12  # of nodes, that are shown without unfolding
+MAX_CARDS = 12  # of nodes, that are shown without unfolding
 LONGEST_STORY = 14  # steps that are shown without unfolding
 
 
@@ -131,12 +131,12 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "remedy_steps": partial(remedy_steps, nodes=report.node_names),
         "risky": risky_settings(report),
         "folder": folder,
-        "most_rows": MOST_ROWS,
+        "most_rows": MAX_ROWS,
         "few_rows": FEW_ROWS,
         "in_english": in_english,
         "parts_not_in_proof": parts_not_in_proof,
         "differences": differences_table(report.differences),
-        "most_cards": MOST_CARDS,
+        "most_cards": MAX_CARDS,
     }
     return jinja
 
@@ -147,7 +147,7 @@ def findings_below(report: Report) -> FindingsBelow:
     folded = set(map(id, (*advice, *report.dormant_bugs)))
     links = set(map(id, (*report.older[:6], *(finding for tab in report.chapters for finding in tab.others[:3]))))
     below = [finding for finding in report.findings_below if id(finding) not in folded]
-    shown = [finding for number, finding in enumerate(below) if number < MOST_FINDINGS or id(finding) in links]
+    shown = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or id(finding) in links]
     return FindingsBelow(shown, advice, len(below) - len(shown))
 
 

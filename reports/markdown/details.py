@@ -17,7 +17,7 @@ from reports.text.language import Language
 MORE_STEPS = ("{count} more step, in report.json", "{count} more steps, in report.json")
 LONGEST_FINDINGS = 30_000  # characters: half of the longest text
 LONGEST_STORY = 30  # steps
-MOST_ROWS = 100
+MAX_ROWS = 100
 
 
 def other_findings(report: Report, say: Language, printed: set[str]) -> MarkdownSection:
@@ -71,7 +71,7 @@ def failures(report: Report, say: Language) -> MarkdownSection:
         say("Times"),
     )
     title = say("Failed operations ({count})", count=f"{len(report.failed_operations):,}")
-    rows = [failure_row(group, say) for group in report.failure_groups[:MOST_ROWS]]
+    rows = [failure_row(group, say) for group in report.failure_groups[:MAX_ROWS]]
     return table(title, names, rows)._replace(unmade=len(report.failure_groups) - len(rows), is_folded=True)
 
 

@@ -18,10 +18,10 @@ from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text, common_day, list_text
 from reports.text.language import Language
 
-MOST_PASSAGES = 3  # lines that are quoted with their neighbours
+MAX_PASSAGES = 3  # lines that are quoted with their neighbours
 LONGEST_LINE, LONGEST_NEIGHBOUR = 1_000, 200  # characters
-MOST_CHANGES = 10
-MOST_AGENTS = 10
+MAX_CHANGES = 10
+MAX_AGENTS = 10
 _ROUTINE = lazy_compile(r"\b(?:pacemaker-(?:based|controld|attrd)|cib|crmd|attrd)\b.{0,80}\sinfo:")
 _PARENT_KINDS = ("group", "clone", "master", "bundle")
 _AUTOMATIC_PROPERTIES = (
@@ -39,7 +39,7 @@ def evidence(report: Report, say: Language) -> MarkdownSection:
     parts = verdict.finding.parts if verdict.finding else ()
     quotations = [line for part in parts if part.aspect is Aspect.SAID for line in part.proof]
     cited = [line for part in parts for line in part.proof]
-    with_context = list(dict.fromkeys((*lines.first[:1], *quotations)))[:MOST_PASSAGES]
+    with_context = list(dict.fromkeys((*lines.first[:1], *quotations)))[:MAX_PASSAGES]
     ordered = dict.fromkeys((*with_context, *lines.first, *cited, *lines.rest))
     places = {line[:2] for line in ordered}
     printed: set[tuple[str, int]] = set()
@@ -78,7 +78,7 @@ def agents(report: Report) -> str | None:
     names = dict.fromkeys(base_name(name) for name in failed if name)
     pairs = [f"{name} ({known[name]})" for name in names if name in known]
     return (
-        Phrase.counted("Agent: {names}", "Agents: {names}", len(pairs), names=list_text(pairs, MOST_AGENTS))
+        Phrase.counted("Agent: {names}", "Agents: {names}", len(pairs), names=list_text(pairs, MAX_AGENTS))
         if pairs
         else None
     )
@@ -128,7 +128,7 @@ def changes(report: Report, say: Language) -> MarkdownSection:
     limit_us = microseconds(finding.time) + SECOND if finding and finding.time else None
     found = sorted(report.changes, key=lambda change: ((change.time_us or 0) > (limit_us or 0), -(change.time_us or 0)))
     lines = []
-    for change in found[:MOST_CHANGES]:
+    for change in found[:MAX_CHANGES]:
         when = say.text(clock_text(local(change.time_us, report.zone), day))
         where = "".join(f" ({code(f'{source.file}:{source.line}')})" for source in change.sources[:1])
         lines.append(f"- {when} {prose(change.sentence, say)}{where}")

@@ -19,11 +19,11 @@ from reports.timeline.layout import STEPS_S, duration_text
 
 Window = tuple[datetime, datetime]
 
-MOST_ROWS, MOST_IN_SECTION = 32, 8
+MAX_ROWS, MAX_IN_SECTION = 32, 8
 LONGEST_NAME = 40  # characters of a name in the chart
 SHORTEST_PART = 60  # a normal state that lasts less than 1/60 of the window is left out
-MOST_TICKS = 8
-CHARACTER_WIDTH, MARGIN, MIN_PADDING, MOST_PADDING = 7, 24, 75, 320  # pixels on the left, for the names of sections
+MAX_TICKS = 8
+CHARACTER_WIDTH, MARGIN, MIN_PADDING, MAX_PADDING = 7, 24, 75, 320  # pixels on the left, for the names of sections
 # Texts of states; "{node}" is the node that runs a resource.
 STATES = {
     "online": "online",
@@ -106,7 +106,7 @@ def gantt(report: Report, say: Language) -> list[str]:
 
 def affected(lanes: Iterable[Lane], window: Window, say: Language) -> Iterator[tuple[Lane, list[GanttRow]]]:
     """Yield the lanes that something went wrong in, each with its rows, as many as a chart can show."""
-    room = MOST_ROWS
+    room = MAX_ROWS
     for lane in lanes:
         rows = rows_of(lane, window, say)
         if any(row.is_trouble for row in rows) and len(rows) <= room:
@@ -116,7 +116,7 @@ def affected(lanes: Iterable[Lane], window: Window, say: Language) -> Iterator[t
 
 def settings(window: Window, names: Sequence[str], title: str) -> Iterator[str]:
     """Yield the lines before the first section; a chart has 75 pixels for names unless it asks for more."""
-    padding = min(max(CHARACTER_WIDTH * max(map(len, names)) + MARGIN, MIN_PADDING), MOST_PADDING)
+    padding = min(max(CHARACTER_WIDTH * max(map(len, names)) + MARGIN, MIN_PADDING), MAX_PADDING)
     yield f'%%{{init: {{"gantt": {{"leftPadding": {padding}}}}}}}%%'
     yield "gantt"
     yield f"    title {mermaid_safe(title)}"
@@ -128,7 +128,7 @@ def settings(window: Window, names: Sequence[str], title: str) -> Iterator[str]:
 
 def tick_interval(span: timedelta) -> str:
     """Return the distance between ticks, "5second", of which at most MOST_TICKS fit into a chart."""
-    step = next((step for step in STEPS_S if span.total_seconds() / step < MOST_TICKS), STEPS_S[-1])
+    step = next((step for step in STEPS_S if span.total_seconds() / step < MAX_TICKS), STEPS_S[-1])
     unit, size = next(((unit, size) for unit, size in UNITS if step >= size), ("second", step))
     return f"{round(step / size)}{unit}"
 
@@ -141,7 +141,7 @@ def rows_of(lane: Lane, window: Window, say: Language) -> list[GanttRow]:
     troubles = {row.begin for row in bars if row.is_trouble}
     marks = [row for row in mark_rows(lane.marks, window, say) if row.begin not in troubles]
     rows = sorted([*(with_duration(row, window, say) for row in bars), *marks], key=lambda row: row.begin)
-    kept = sorted(rows, key=lambda row: not row.is_trouble)[:MOST_IN_SECTION]
+    kept = sorted(rows, key=lambda row: not row.is_trouble)[:MAX_IN_SECTION]
     return [row for row in rows if row in kept]
 
 

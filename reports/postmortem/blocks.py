@@ -6,7 +6,7 @@ from ha_report.incident.wording.statements import Statement
 from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
 
-MOST_ITEMS = 12
+MAX_ITEMS = 12
 
 
 def paragraph(sentences: Iterable[str | Statement]) -> tuple[PostmortemBlock, ...]:
@@ -22,9 +22,9 @@ def bullets(sentences: Iterable[str | Statement]) -> tuple[PostmortemBlock, ...]
     items = list({_text(sentence): sentence for sentence in sentences}.values())
     if len(items) <= 1:
         return paragraph(items)
-    if rest := items[MOST_ITEMS:]:
+    if rest := items[MAX_ITEMS:]:
         more = Phrase("{count} more entries are omitted", count=f"{len(rest) + 1:,}")
-        items[MOST_ITEMS - 1 :] = [Statement(more, tuple(fact for item in rest for fact in _facts(item)), ())]
+        items[MAX_ITEMS - 1 :] = [Statement(more, tuple(fact for item in rest for fact in _facts(item)), ())]
     return (PostmortemBlock("list", tuple((_text(item),) for item in items), tuple(map(_facts, items))),)
 
 

@@ -29,7 +29,7 @@ from reports.postmortem.internal_details import without_accounts
 from reports.postmortem.scope import Subject
 from reports.postmortem.sequence import relevant_steps
 
-MOST_LINES = 14  # of the timeline
+MAX_LINES = 14  # of the timeline
 UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
 UNKNOWN_REPAIR = Phrase("As far as the records show, the cause has yet to be corrected.")
 _TRIGGERS = (FactKind.FAILED, FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.FENCING_FAILED)
@@ -140,7 +140,7 @@ def _timeline(subject: Subject, steps: Sequence[FactStep]) -> Iterator[Postmorte
     if not steps:
         return
     clock = time_formatter(subject.incident)
-    shown = [steps[number] for number in sorted(important_steps([*map(story_step, steps)], MOST_LINES))]
+    shown = [steps[number] for number in sorted(important_steps([*map(story_step, steps)], MAX_LINES))]
     rows = ((clock(step.time_us or 0), step.statement.sentence) for step in shown)
     yield PostmortemBlock(
         "table", ((Phrase("Time"), Phrase("Event")), *rows), ((), *(step.statement.facts for step in shown))

@@ -10,8 +10,8 @@ from reports.postmortem.blocks import paragraph
 from reports.postmortem.internal_details import with_full_paths, without_source_location
 from reports.postmortem.scope import Subject
 
-MOST_DETAILS = 4  # sentences
-MOST_OTHER_CAUSES = 2
+MAX_DETAILS = 4  # sentences
+MAX_OTHER_CAUSES = 2
 
 
 def has_cause(finding: Finding | None) -> bool:
@@ -28,7 +28,7 @@ def cause_blocks(subject: Subject) -> Iterator[PostmortemBlock]:
         yield from paragraph([Phrase("The records do not establish the cause."), *_triggers(subject)])
         yield from _quotation(subject, "")
         return
-    others = _other_causes(subject, finding)[:MOST_OTHER_CAUSES]
+    others = _other_causes(subject, finding)[:MAX_OTHER_CAUSES]
     details = _details(subject, finding)
     yield from paragraph(cause_statement(finding))
     yield from paragraph(details)
@@ -75,7 +75,7 @@ def _details(subject: Subject, finding: Finding) -> list[str]:
     parts = [*subject.parts(Aspect.CAUSE), *subject.parts(Aspect.DIFFERS)]
     details = [part.sentence for part in parts if part.proof and not part.facts]
     changes = _triggers(subject) or _changes_to(subject, finding.claim.faulty)[-1:]
-    return [*changes, *details[:MOST_DETAILS]]
+    return [*changes, *details[:MAX_DETAILS]]
 
 
 def _triggers(subject: Subject) -> list[str]:

@@ -19,7 +19,7 @@ from reports.summary.healthy_headline import counted_failures, no_failure_verdic
 from reports.summary.summary_data import ChapterTab, FailureGroup, Verdict
 from reports.text.formatting import list_text
 
-MOST_TABS = 6  # the errors of more incidents are among the other findings
+MAX_TABS = 6  # the errors of more incidents are among the other findings
 
 
 def verdict_of(
@@ -93,7 +93,7 @@ def chapter_tabs(incident: Incident, findings: Sequence[Finding], verdict: Verdi
         tab(verdict.finding, verdict, concurrent_errors, lead),
         *(
             tab(chapter.findings[0], error_verdict(incident, chapter.findings[0]), chapter.findings[1:], chapter)
-            for chapter in recent[: MOST_TABS - 1]
+            for chapter in recent[: MAX_TABS - 1]
         ),
     )
 

@@ -20,7 +20,7 @@ from ha_report.translation import Phrase
 from reports.summary.summary_data import AnswerPart, Verdict
 from reports.text.formatting import list_text
 
-MOST_OTHER_CAUSES = 2
+MAX_OTHER_CAUSES = 2
 
 
 def safety_parts(incident: Incident, state: ServiceState) -> tuple[AnswerPart, ...]:
@@ -37,7 +37,7 @@ def other_causes(findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding
         if not explained.issuperset(finding.claim.outages):
             explained.update(finding.claim.outages)
             found.append(finding)
-    return tuple(found[:MOST_OTHER_CAUSES])
+    return tuple(found[:MAX_OTHER_CAUSES])
 
 
 def _promoted(incident: Incident) -> list[str]:

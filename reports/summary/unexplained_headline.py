@@ -13,7 +13,7 @@ from reports.summary.summary_data import FailureGroup, Verdict
 from reports.text.formatting import message_text, operation_text, result_text
 
 UNKNOWN = Phrase("No rule in ha-report explains this yet. The log lines about the failure are the best lead.")
-MOST_LINES = 4  # of evidence where no rule knows the cause
+MAX_LINES = 4  # of evidence where no rule knows the cause
 RESULT = "operation-result"
 FAILED = {
     "start": "{resource} failed to start on {node}",
@@ -72,7 +72,7 @@ def lines_about(failed: FailedOperation, events: EventTable) -> tuple[Evidence, 
             rows[message] = max(rows.get(message, row), row, key=lambda copy: len(copy.text))
     ordered = sorted(rows.values(), key=lambda row: not row.kind.startswith("agent"))
     results = [row for row in ordered if row.kind == RESULT][:1]
-    ordered = [*[row for row in ordered if row.kind != RESULT][: MOST_LINES - len(results)], *results]
+    ordered = [*[row for row in ordered if row.kind != RESULT][: MAX_LINES - len(results)], *results]
     return tuple(Evidence(row.source.file, row.source.line, row.text) for row in ordered)
 
 

@@ -7,7 +7,7 @@ from ha_report.translation import Phrase
 from reports.content.report_data import Report
 from reports.text.formatting import list_text
 
-_MOST_FILES = 3  # that are named for each reason
+_MAX_FILES = 3  # that are named for each reason
 
 
 def unread(report: Report, folder: str = "") -> list[str]:
@@ -17,7 +17,6 @@ def unread(report: Report, folder: str = "") -> list[str]:
         if entry.skipped and not entry.skipped.startswith(HARMLESS_SKIPS):
             by_reason[entry.skipped].append(entry.path.removeprefix(folder))
     skipped = (
-        Phrase("{path}: skipped, {why}", path=list_text(paths, _MOST_FILES), why=why)
-        for why, paths in by_reason.items()
+        Phrase("{path}: skipped, {why}", path=list_text(paths, _MAX_FILES), why=why) for why, paths in by_reason.items()
     )
     return [*skipped, *(note for note in report.notes if GATHERED_BY not in note)]

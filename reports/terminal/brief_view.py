@@ -17,7 +17,7 @@ from reports.terminal.style import Terminal, columns
 ROWS = 23  # of a screen of 24, so that the prompt after them leaves the first one visible
 ANSWER_ROWS, TITLE_ROWS = 6, 3
 EXPLANATION_ROWS = 5  # reserved for the explanation, unless that leaves no room for a command
-MOST_OTHERS = 3  # findings, where there is room
+MAX_OTHERS = 3  # findings, where there is room
 _FIRST_ROWS = 2  # each part gets these before any gets more
 _IMPORTANCE = (
     Aspect.SAID,
@@ -148,7 +148,7 @@ def _step_block(shown: Iterable[RemedyStep], terminal: Terminal) -> list[str]:
 
 def _other_findings(report: Summary, terminal: Terminal) -> Iterator[list[str]]:
     """Yield the rows of the first other findings that need attention."""
-    for finding in report.pressing_findings[:MOST_OTHERS]:
+    for finding in report.pressing_findings[:MAX_OTHERS]:
         text = terminal.say("{label}: {text}", label=Phrase("Also found"), text=short_title(finding.title))
         yield _cut(text, _FIRST_ROWS, terminal, later="  ")
 

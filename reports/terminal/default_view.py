@@ -16,12 +16,12 @@ from reports.summary.unread_files import unread
 from reports.terminal.finding import answer, headline_lines, labelled_lines, place_of, quotation, steps, story_lines
 from reports.terminal.style import Terminal
 
-MOST_LINES = 40
-MOST_LINES_IF_HEALTHY = 8
-MOST_FACTS = 5
-MOST_OTHER_FINDINGS = 3
-MOST_FURTHER_OUTAGES = 20
-MOST_NOTES = 3
+MAX_LINES = 40
+MAX_LINES_IF_HEALTHY = 8
+MAX_FACTS = 5
+MAX_OTHER_FINDINGS = 3
+MAX_FURTHER_OUTAGES = 20
+MAX_NOTES = 3
 _ESSENTIAL = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
 
 
@@ -44,7 +44,7 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
     if report.verdict.is_healthy:
         return _healthy(report, len(plan), terminal)
     unmentioned, printed = _unmentioned_steps(report), []
-    most_lines = MOST_LINES + len([*_headlines(_further_outages(report), terminal)])
+    most_lines = MAX_LINES + len([*_headlines(_further_outages(report), terminal)])
     for selection in _selections(plan):
         printed = [
             *answer(report, terminal),
@@ -66,7 +66,7 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
 def _selections(plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
     """Yield shorter and shorter selections.  Steps are dropped from the end, as each may rely on those before it."""
     aspects = frozenset(Aspect) - {Aspect.RULED_OUT}
-    for facts in range(MOST_FACTS, -1, -1):
+    for facts in range(MAX_FACTS, -1, -1):
         yield _Selection(aspects, len(plan), facts)
     remedy = sum(step.kind != "verify" for step in plan)
     yield _Selection(aspects, remedy, 0)
@@ -83,7 +83,7 @@ def _healthy(report: Report, optional_steps: int, terminal: Terminal) -> list[st
     if reminder := report.verdict.reminder:
         return [*head, *terminal.wrapped(reminder.title), *foot]
     details = terminal.wrapped(report.verdict.cause or "")
-    if len(head) + len(details) + len(foot) > MOST_LINES_IF_HEALTHY:
+    if len(head) + len(details) + len(foot) > MAX_LINES_IF_HEALTHY:
         return [*head, *foot]
     return [*head, *details, *foot]
 
@@ -124,19 +124,19 @@ def _headlines(findings: Iterable[Finding], terminal: Terminal) -> Iterator[str]
 
 
 def _listed_findings(report: Report) -> list[Finding]:
-    return [*report.pressing_findings[:MOST_OTHER_FINDINGS], *_further_outages(report)]
+    return [*report.pressing_findings[:MAX_OTHER_FINDINGS], *_further_outages(report)]
 
 
 def _further_outages(report: Report) -> list[Finding]:
     """Return the findings beyond the first few that say why yet another resource is down."""
     others, found = report.pressing_findings, []
-    first = filter(None, (report.verdict.finding, *others[:MOST_OTHER_FINDINGS]))
+    first = filter(None, (report.verdict.finding, *others[:MAX_OTHER_FINDINGS]))
     explained = {name for finding in first for name in finding.claim.outages}
-    for finding in others[MOST_OTHER_FINDINGS:]:
+    for finding in others[MAX_OTHER_FINDINGS:]:
         if not (finding.claim.is_cause_unknown or explained.issuperset(finding.claim.outages)):
             explained.update(finding.claim.outages)
             found.append(finding)
-    return found[:MOST_FURTHER_OUTAGES]
+    return found[:MAX_FURTHER_OUTAGES]
 
 
 def _unmentioned_steps(report: Report) -> list[StoryStep]:
@@ -165,9 +165,9 @@ def _notes(report: Report, terminal: Terminal) -> Iterator[str]:
     if report.verdict.finding:
         gaps = (finding for finding in report.other_findings if finding.claim.topic is Topic.MISSING_DATA)
         notes[:0] = [gap.title for gap in gaps if gap not in report.pressing_findings]
-    for text in notes[:MOST_NOTES]:
+    for text in notes[:MAX_NOTES]:
         yield from terminal.wrapped(text, "! ", "  ")
-    if (more := len(notes) - MOST_NOTES) > 0:
+    if (more := len(notes) - MAX_NOTES) > 0:
         yield f"! {terminal.say.counted('{count} more note on the input', '{count} more notes on the input', more)}"
 
 

@@ -24,7 +24,7 @@ from reports.text.formatting import (
 from reports.text.language import language_of
 from reports.timeline import terminal_plot
 
-MOST_ROWS = 20  # of each list; the page has all of them
+MAX_ROWS = 20  # of each list; the page has all of them
 MORE_STEPS = ("{count} more step", "{count} more steps")
 MORE_ROWS = ("{count} more row", "{count} more rows")
 MORE_FINDINGS = ("{count} more finding", "{count} more findings")
@@ -89,7 +89,7 @@ def failures(report: Report, terminal: Terminal) -> Iterator[str]:
         return
     title = terminal.say("Failed operations ({count})", count=f"{len(report.failed_operations):,}")
     yield from terminal.heading(title)
-    for group in report.failure_groups[:MOST_ROWS]:
+    for group in report.failure_groups[:MAX_ROWS]:
         yield from failure_lines(group, report, terminal)
     yield from more_entries(len(report.failure_groups), MORE_ROWS, terminal)
 
@@ -120,7 +120,7 @@ def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
     ]
     if findings:
         yield from terminal.heading(say("Also found"))
-    for finding in findings[:MOST_ROWS]:
+    for finding in findings[:MAX_ROWS]:
         confidence = say("cause not known") if finding.claim.lacks_cause else say(finding.confidence)
         title = f"{say.text(finding.title)} ({confidence})"
         yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
@@ -129,7 +129,7 @@ def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
     advice = report.advice
     if advice:
         yield from terminal.heading(say("Configuration advice and known bugs"))
-    for finding in advice[:MOST_ROWS]:
+    for finding in advice[:MAX_ROWS]:
         yield from terminal.wrapped(say.text(finding.title), "  ", "    ")
     yield from more_entries(len(advice), MORE_FINDINGS, terminal)
 
@@ -140,7 +140,7 @@ def what_happened(report: Report, terminal: Terminal) -> Iterator[str]:
         yield from key_events(report, terminal)
         return
     yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
-    for part in shortened_story(report.story, MOST_ROWS):
+    for part in shortened_story(report.story, MAX_ROWS):
         if part.folded:
             yield terminal.paint(f"  ... {terminal.say.counted(*MORE_STEPS, len(part.steps))}", "soft")
         else:
@@ -149,7 +149,7 @@ def what_happened(report: Report, terminal: Terminal) -> Iterator[str]:
 
 def key_events(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the events that matter most."""
-    events = report.excerpt.key[-MOST_ROWS:]
+    events = report.excerpt.key[-MAX_ROWS:]
     if events:
         yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
     for event in events:
@@ -172,23 +172,21 @@ def cluster(report: Report, terminal: Terminal) -> Iterator[str]:
     if not report.snapshot_known:
         note = say("The files include no snapshot (crm_mon or CIB), so the state of nodes and resources is not known.")
         yield from terminal.wrapped(note, "  ")
-    for card in report.cards[:MOST_ROWS]:
+    for card in report.cards[:MAX_ROWS]:
         yield from terminal.wrapped(card_text(card, terminal), "  ", "    ")
         if counts := fail_count_texts(card):
-            text = say("fail counts: {counts}", counts=list_text(counts, MOST_ROWS))
+            text = say("fail counts: {counts}", counts=list_text(counts, MAX_ROWS))
             yield from terminal.wrapped(text, "    ", "      ", style="error")
     if report.unplaced:
         names = [resource.id for resource in report.unplaced]
-        yield from terminal.wrapped(
-            say("not running: {resources}", resources=list_text(names, MOST_ROWS)), "  ", "    "
-        )
+        yield from terminal.wrapped(say("not running: {resources}", resources=list_text(names, MAX_ROWS)), "  ", "    ")
     yield from more_entries(len(report.cards), MORE_NODES, terminal)
 
 
 def card_text(card: NodeCard, terminal: Terminal) -> str:
     """Return a node with its state and resources: "node01 (online, DC): r_ip"."""
     state = ", ".join([card.node.state or terminal.say("state unknown"), *card.node.roles])
-    resources = list_text([resource_with_role(resource) for resource in card.resources], MOST_ROWS)
+    resources = list_text([resource_with_role(resource) for resource in card.resources], MAX_ROWS)
     return f"{card.node.name} ({state})" + (f": {terminal.say.text(resources)}" if resources else "")
 
 
@@ -216,7 +214,7 @@ def input_text(entry: InputFile, terminal: Terminal) -> str:
     return f"{entry.path}: {', '.join(facts)}"
 
 
-def more_entries(number: int, words: tuple[str, str], terminal: Terminal, shown: int = MOST_ROWS) -> Iterator[str]:
+def more_entries(number: int, words: tuple[str, str], terminal: Terminal, shown: int = MAX_ROWS) -> Iterator[str]:
     """Yield how many of `number` entries are not shown."""
     if number > shown:
         more = Phrase.counted(*words, number - shown)

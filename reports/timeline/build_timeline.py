@@ -42,8 +42,8 @@ from reports.timeline.node_lanes import Lines, missing_lines, node_bars, node_sp
 from reports.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
 
 UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
-MOST_BARS = 3_000
-MOST_MARKS = 1_500
+MAX_BARS = 3_000
+MAX_MARKS = 1_500
 RESOLUTION = 20_000  # parts of the whole time: what is closer than one part looks the same at most zoom levels
 MAX_ITEMS_WITHOUT_FOCUS = 12  # bars and marks
 LONGEST_FOCUS = 0.6  # of the whole time
@@ -172,7 +172,7 @@ def _within(lane: Lane, begin: datetime, end: datetime) -> Lane:
 
 def _bounded(sections: list[list[Lane]], span: timedelta) -> list[list[Lane]]:
     """Merge close bars and marks until their numbers are within MOST_BARS and MOST_MARKS."""
-    for field, most, merge in (("bars", MOST_BARS, merge_bars), ("marks", MOST_MARKS, merge_marks)):
+    for field, most, merge in (("bars", MAX_BARS, merge_bars), ("marks", MAX_MARKS, merge_marks)):
         grain = timedelta(0)
         while _count(sections, field) > most and grain < span:
             grain = max(grain * 2, span / RESOLUTION)

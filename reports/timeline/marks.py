@@ -27,9 +27,9 @@ from reports.text.formatting import operation_text, result_text
 
 Rows = Mapping[Source, Event]  # the events by their lines
 
-MOST_EVIDENCE = 3  # lines of one mark
-MOST_TRANSITIONS = 3_000  # above this number, close transitions share a mark
-MOST_QUOTED_CHANGES, NEAR_LINES = 300, 10_000
+MAX_EVIDENCE = 3  # lines of one mark
+MAX_TRANSITIONS = 3_000  # above this number, close transitions share a mark
+MAX_QUOTED_CHANGES, NEAR_LINES = 300, 10_000
 LONGEST_QUOTE = 300  # characters of a line
 _KINDS = {
     FactKind.ABSENT: "lost", FactKind.FENCED: "fenced", FactKind.FENCING_CONFIRMED: "fenced", FactKind.FENCING_FAILED: "not-fenced",
@@ -59,7 +59,7 @@ def failure_marks(incident: Incident, rows: Rows) -> dict[str, list[Mark]]:
                 "reason": failed.exit_reason or "",
             }
             sources = _best_first(failed, rows)
-            evidence = tuple(_line(source, rows) for source in sources[:MOST_EVIDENCE])
+            evidence = tuple(_line(source, rows) for source in sources[:MAX_EVIDENCE])
             time = _exact_time(failed.time, sources, rows)
             marks[base_name(failed.resource)].append(
                 Mark(time, "failed", tuple(words.items()), evidence, facts=statement.facts)
@@ -129,7 +129,7 @@ def _with_lines(incident: Incident, *kinds: FactKind) -> Iterator[tuple[Fact, tu
     facts = [fact for fact in facts_of(incident, *kinds) if fact.time_us is not None]
     rows = events_at(incident, {source for fact in facts for source in fact.sources}) if facts else {}
     for fact in facts:
-        yield fact, tuple(_line(source, rows) for source in fact.sources[:MOST_EVIDENCE])
+        yield fact, tuple(_line(source, rows) for source in fact.sources[:MAX_EVIDENCE])
 
 
 def _fact_mark(incident: Incident, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
@@ -140,10 +140,10 @@ def _fact_mark(incident: Incident, fact: Fact, kind: str, evidence: tuple[Eviden
 def transition_marks(incident: Incident) -> list[Mark]:
     """Return a mark at the end of each transition; if there are too many, merge close ones with the same status."""
     ended = [event for event in distinct_events(events_of(incident, "transition-ended")) if event.time_us is not None]
-    if len(ended) <= MOST_TRANSITIONS:
+    if len(ended) <= MAX_TRANSITIONS:
         return [*map(_transition, ended)]
     times = [event.time_us or 0 for event in ended]
-    stretch_us = (times[-1] - times[0]) // MOST_TRANSITIONS + 1
+    stretch_us = (times[-1] - times[0]) // MAX_TRANSITIONS + 1
     groups: dict[tuple[int, str | None], list[Event]] = defaultdict(list)
     for event, time_us in zip(ended, times, strict=True):
         groups[time_us // stretch_us, event.status].append(event)
@@ -158,7 +158,7 @@ def _transition(event: Event) -> Mark:
 def change_marks(incident: Incident) -> list[Mark]:
     """Return the marks of changes, worded as in the story; only the latest ones quote their log line."""
     steps = change_steps(incident)
-    quoted = {step.source: _message(incident, step.source) for step in steps[-MOST_QUOTED_CHANGES:] if step.source}
+    quoted = {step.source: _message(incident, step.source) for step in steps[-MAX_QUOTED_CHANGES:] if step.source}
     return [
         Mark(
             instant(step.time_us or 0),

@@ -12,7 +12,7 @@ from reports.text.control_characters import one_line
 from reports.text.language import ENGLISH, Language
 
 COLUMNS, NAME_WIDTH = 60, 16  # on a terminal of 80 columns
-MOST_NODES, MOST_RESOURCES = 8, 10  # lines
+MAX_NODES, MAX_RESOURCES = 8, 10  # lines
 # The sign of each state, from the least to the most severe.  Capital letters stand for nodes.
 STATES = {
     "online": "▒",
@@ -78,8 +78,8 @@ class PlotRow(NamedTuple):
 def rows(timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH, columns: int = COLUMNS) -> list[PlotRow]:
     """Return the lines of the timeline, in ASCII where `encoding` lacks the blocks."""
     lines = [
-        *_failures_first([_row(lane, timeline, columns) for lane in _nodes(timeline)], MOST_NODES),
-        *_failures_first([_row(lane, timeline, columns) for lane in _resources(timeline)], MOST_RESOURCES),
+        *_failures_first([_row(lane, timeline, columns) for lane in _nodes(timeline)], MAX_NODES),
+        *_failures_first([_row(lane, timeline, columns) for lane in _resources(timeline)], MAX_RESOURCES),
         _density(timeline, say, columns),
     ]
     return lines if can_encode_plot(encoding) else [row._replace(cells=row.cells.translate(TO_ASCII)) for row in lines]
@@ -87,7 +87,7 @@ def rows(timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH, c
 
 def left_out(timeline: Timeline) -> list[int]:
     """Return the numbers of nodes and of resources that do not fit into the plot."""
-    lanes = ((_nodes(timeline), MOST_NODES), (_resources(timeline), MOST_RESOURCES))
+    lanes = ((_nodes(timeline), MAX_NODES), (_resources(timeline), MAX_RESOURCES))
     return [max(len(of_kind) - most, 0) for of_kind, most in lanes]
 
 

@@ -276,12 +276,12 @@ def test_the_shortcuts_for_large_clusters_change_no_ending(many_groups, tmp_path
         ]
 
     whole = rehearsed(tmp_path, many_groups)
-    monkeypatch.setattr(resource_components, "_SMALL", 0)
+    monkeypatch.setattr(resource_components, "_SMALL_CLUSTER_WORK", 0)
     in_parts = rehearsed(tmp_path, many_groups)
     assert endings(in_parts) == endings(whole)
     assert told(in_parts) == told(whole) != []
 
 
 def test_failures_beyond_the_limit_of_work_are_counted(many_groups, tmp_path, monkeypatch):
-    monkeypatch.setattr(rehearsal, "_MOST_WORK", 1)
+    monkeypatch.setattr(rehearsal, "_MAX_WORK", 1)
     assert rehearsed(tmp_path, many_groups).notes[0].startswith("The failures of 17 resources were not rehearsed")

@@ -48,14 +48,14 @@ STARTED, FAILED = RESULT.format("ok", 0), RESULT.format("error", 1)
 def test_progress_is_a_line_at_the_begin_and_end_and_verbose_one_for_each_item(capsys, terminal, quiet, verbose, lines):
     board = ProgressDisplay(["node01", "node02"], terminal=terminal, quiet=quiet, verbose=verbose)
     for step in STEPS:
-        board.tell(step)
+        board.update(step)
     assert capsys.readouterr().err.splitlines() == lines
 
 
 def test_a_long_wait_is_told_now_and_then(capsys):
     board = ProgressDisplay(["node01"], terminal=False, quiet=False, verbose=0)
     for seconds in range(3, 30):
-        board.tell(NodeProgress("node01", "", 0, seconds, waits_for="the login"))
+        board.update(NodeProgress("node01", "", 0, seconds, waits_for="the login"))
     assert capsys.readouterr().err.splitlines() == [f"node01: waiting for the login, 0 kB, {at}.0 s" for at in (3, 18)]
 
 

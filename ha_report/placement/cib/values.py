@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from typing_extensions import Self
 
 INFINITY = 1_000_000
-MOST_INSTANCES = 1000  # of a clone or bundle: each is an object, and people write 1000000 for "on all nodes"
+MAX_INSTANCES = 1000  # of a clone or bundle: each is an object, and people write 1000000 for "on all nodes"
 
 _TRUE = frozenset({"true", "on", "yes", "y", "1"})
 _FALSE = frozenset({"false", "off", "no", "n", "0"})
@@ -71,7 +71,7 @@ def whole_number(text: str | None) -> int | None:
 def count_of(text: str | None, default: int, least: int = 0) -> int:
     """Return a count of instances from `least` to MOST_INSTANCES; the default where there is none."""
     number = whole_number(text)
-    return default if number is None else min(max(number, least), MOST_INSTANCES)
+    return default if number is None else min(max(number, least), MAX_INSTANCES)
 
 
 def clamped(score: int) -> int:

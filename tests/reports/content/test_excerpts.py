@@ -1,7 +1,7 @@
 from datetime import timedelta
 
 from reports.content.event_importance import event_table
-from reports.content.excerpts import MAX_REPEATS, MOST_SHOWN, excerpt_of, key_steps, shortened_story
+from reports.content.excerpts import MAX_REPEATS, MAX_SHOWN, excerpt_of, key_steps, shortened_story
 from reports.content.report_data import StoryStep
 from tests.reports.incidents import BEGIN, FAILED_START, START, crowded, event, nic_none, repeating
 
@@ -12,7 +12,7 @@ def excerpt(*events):
 
 def test_a_failure_among_thousands_of_routine_lines_is_shown():
     chosen = excerpt_of(event_table(crowded().event_rows, crowded().failed_operations))
-    assert len(chosen.shown) == MOST_SHOWN
+    assert len(chosen.shown) == MAX_SHOWN
     assert chosen.total == 5_000
     assert [entry.row.resource for entry in chosen.shown if entry.row.severity == "error"] == ["r_ip"]
     assert "r_ip" in [entry.row.resource for entry in chosen.key]

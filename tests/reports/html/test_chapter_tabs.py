@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
 from reports.content.build_report import build_report
-from reports.html.page import MOST_FINDINGS, findings_below, render
+from reports.html.page import MAX_FINDINGS, findings_below, render
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, incident, log, nic_none, of_rule
 from tests.reports.samples import WEB
 
@@ -67,9 +67,9 @@ def test_a_failure_from_before_the_logs_never_leads():
 
 
 def test_the_page_has_cards_for_the_most_important_findings_only():
-    many = [WEB._replace(title=f"web died {number}", time=NO_ROUTE.time) for number in range(MOST_FINDINGS + 9)]
+    many = [WEB._replace(title=f"web died {number}", time=NO_ROUTE.time) for number in range(MAX_FINDINGS + 9)]
     html = render(report(NO_ROUTE, *many))
-    assert html.count('<details class="finding"') == MOST_FINDINGS
+    assert html.count('<details class="finding"') == MAX_FINDINGS
     assert "9 more findings are in report.json." in html
 
 
@@ -99,6 +99,6 @@ def test_older_failures_are_errors_and_listed_failures_from_before_the_logs():
 
 
 def test_an_older_failure_to_which_the_headline_links_has_a_card_however_many_findings_there_are():
-    many = [WEB._replace(title=f"web died {number}", time=NO_ROUTE.time) for number in range(MOST_FINDINGS + 2)]
+    many = [WEB._replace(title=f"web died {number}", time=NO_ROUTE.time) for number in range(MAX_FINDINGS + 2)]
     old = STILL_LISTED._replace(resource="db")
-    assert findings_below(report(NO_ROUTE, *many, old)).shown == [*many[:MOST_FINDINGS], old]
+    assert findings_below(report(NO_ROUTE, *many, old)).shown == [*many[:MAX_FINDINGS], old]

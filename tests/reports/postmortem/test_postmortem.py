@@ -13,7 +13,7 @@ from ha_report.incident.wording.times import for_how_long
 from ha_report.reading import read_incident
 from reports.content.build_report import build_report
 from reports.postmortem.as_markdown import render
-from reports.postmortem.build_postmortem import MOST_LINES
+from reports.postmortem.build_postmortem import MAX_LINES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 from tests.support.paths import ROOT
 
@@ -143,8 +143,8 @@ def test_a_long_timeline_keeps_its_first_and_last_event_and_says_that_it_is_shor
         lines.append(result(f"{minute}:02", "start", there))
     timeline = sections(lines)["Timeline"]
     times = re.findall(r"\| (\d\S+) \|", timeline)
-    assert (len(times), times[0], times[-1]) == (MOST_LINES, "02:10:00", "02:39:02")
-    assert f"the main {MOST_LINES} of" in timeline
+    assert (len(times), times[0], times[-1]) == (MAX_LINES, "02:10:00", "02:39:02")
+    assert f"the main {MAX_LINES} of" in timeline
 
 
 def test_the_summary_has_the_error_from_which_the_headline_followed():

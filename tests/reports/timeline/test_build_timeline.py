@@ -5,7 +5,7 @@ import pytest
 from ha_report.incident.model.core import NodeState, Snapshot
 from reports.content.report_data import Lane, Mark
 from reports.timeline.affected_lanes import is_quiet, number_of_resources, with_members
-from reports.timeline.build_timeline import MOST_BARS, MOST_MARKS, merge_bars
+from reports.timeline.build_timeline import MAX_BARS, MAX_MARKS, merge_bars
 from reports.timeline.marks import merge_marks
 from tests.reports.incidents import (
     BEGIN,
@@ -65,8 +65,8 @@ def test_a_small_cluster_in_which_nothing_happened_is_not_folded():
 def test_a_timeline_is_bounded_whatever_it_shows(nodes, resources, days):
     made = timeline_of(months(nodes, resources, days, events=10_000))
     lanes = list(with_members(made.lanes))
-    assert sum(len(lane.bars) for lane in lanes) <= MOST_BARS
-    assert sum(len(lane.marks) for lane in lanes) <= MOST_MARKS
+    assert sum(len(lane.bars) for lane in lanes) <= MAX_BARS
+    assert sum(len(lane.marks) for lane in lanes) <= MAX_MARKS
     failures = sum(mark.times for lane in lanes for mark in lane.marks if mark.kind == "failed")
     assert failures == len(range(0, resources, 7)) * (days - 1)
 
@@ -74,7 +74,7 @@ def test_a_timeline_is_bounded_whatever_it_shows(nodes, resources, days):
 def test_transitions_of_months_are_counted_each_once():
     made = timeline_of(months(2, 1, 90, events=20_000))
     lane = next(lane for lane in made.cluster if lane.kind == "transitions")
-    assert len(lane.marks) < MOST_MARKS
+    assert len(lane.marks) < MAX_MARKS
     assert sum(mark.times for mark in lane.marks) > 19_000
 
 

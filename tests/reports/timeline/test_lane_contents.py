@@ -9,7 +9,7 @@ from ha_report.incident.model.core import NodeState, ResourceState, Source
 from reports.content.report_data import Bar, Mark
 from reports.timeline.affected_lanes import with_members
 from reports.timeline.build_timeline import merge_bars
-from reports.timeline.marks import MOST_TRANSITIONS, failure_marks, merge_marks, node_marks, transition_marks
+from reports.timeline.marks import MAX_TRANSITIONS, failure_marks, merge_marks, node_marks, transition_marks
 from reports.timeline.node_lanes import missing_lines, node_bars, node_spans
 from reports.timeline.resource_lanes import outage_bars, uncovered
 from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, event, incident, log
@@ -99,12 +99,12 @@ def test_a_transition_is_marked_with_its_number_its_end_and_its_line(status, kin
 
 
 def test_transitions_beyond_the_limit_are_counted_in_the_marks_of_their_status():
-    seconds = range(MOST_TRANSITIONS * 3)
+    seconds = range(MAX_TRANSITIONS * 3)
     status = ("Complete", "Complete", "Stopped")
     ended = [event(at, "x", kind="transition-ended", value=str(at), status=status[at % 3]) for at in seconds]
     marks = transition_marks(incident(ended))
-    assert len(marks) <= 2 * (MOST_TRANSITIONS + 1)
-    assert sum(mark.times for mark in marks if mark.kind == "stopped") == MOST_TRANSITIONS
+    assert len(marks) <= 2 * (MAX_TRANSITIONS + 1)
+    assert sum(mark.times for mark in marks if mark.kind == "stopped") == MAX_TRANSITIONS
     assert sum(mark.times for mark in marks) == len(seconds)
     assert max(mark.last for mark in marks) == second(seconds[-1])
 

@@ -176,4 +176,4 @@ def test_a_full_section_of_a_chart_keeps_what_went_wrong():
 def test_a_chart_has_the_lanes_in_trouble_until_it_is_full():
     lanes = [node("node01"), *(web(bar(0, 60, "down"))._replace(name=f"web{number}") for number in range(40))]
     shown = [mermaid_gantt.section_name(lane, ENGLISH) for lane, _ in mermaid_gantt.affected(lanes, MINUTE, ENGLISH)]
-    assert shown == [f"web{number}" for number in range(mermaid_gantt.MOST_ROWS)]
+    assert shown == [f"web{number}" for number in range(mermaid_gantt.MAX_ROWS)]
