@@ -15,6 +15,12 @@ pytestmark = [pytest.mark.long, pytest.mark.field]
         ("samples/false-sentences/plan-told-as-move.log", "r_fs has been down", "r_fs moved"),
         ("samples/false-sentences/request-told-as-fencing.log", "The fencing of node02 failed", "node02 was fenced"),
         ("samples/false-sentences/restart-told-as-move.log", "db started again on node02", "db moved"),
+        ("samples/false-sentences/later-link-of-another-node.log", "up again between 02:00:00", "01:59:50"),
+        (
+            "whole/crmreport-corosync-restart-not-fenced/in",
+            "was stopped at 15:43:55 while Pacemaker was running, and the fence",
+            "until it is repaired",
+        ),
         ("recorded/05/in", "db is banned from node02", "cannot open its link"),
         ("recorded/06/in", "on node02: health check", "node03: health check"),
         ("recorded/10/in", "node03 went silent at about 12:39:06", "after it crashed"),

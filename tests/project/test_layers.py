@@ -144,15 +144,19 @@ def test_a_wrong_import_is_found(module, source):
     assert len(wrong_imports(module, source)) == 1
 
 
-TIME_FORMATS = {"clock", "date_and_clock", "TimeWord", "strftime", "isoformat"}
+TIME_FORMATS = {"format_time", "format_date_time", "TimeWord", "strftime", "isoformat"}
 WINDOW_SEARCHES = {"between", "any_between", "logged_by", "logged_about", "failures_between", "lines_between"}
 TAKE_A_SPAN = {"during", "logged_during", "episodes_during"}
-# Their subject is the times of the files themselves, for which there are no facts.
-ABOUT_TIMES = ("nodes/clock_skew.py", "setup/missing_logs.py")
+# This rule says which times the log files cover.  That is a property of the files, not a fact about the cluster.
+ABOUT_FILES = "setup/missing_logs.py"
+# A title takes these words from the wording of a fact.
+HISTORY_WORDS = re.compile(
+    r"\{(?:nodes?|name|resources?|daemon)\} (?:(?:was|were) (?:fenced|lost|frozen|rebooted)|is banned|moved|died|hung)"
+)
 
 
 def own_history_in(source):
-    """Yield where a rule formats a time, searches by a window of its own, or words an impact itself."""
+    """Yield where a rule formats a time, searches by a window of its own, or words what happened itself."""
     for name in imports_of(source):
         if name.rpartition(".")[2] in TIME_FORMATS | WINDOW_SEARCHES or ".wording.times." in name:
             yield name
@@ -160,25 +164,32 @@ def own_history_in(source):
         function = getattr(call.func, "attr", None) or getattr(call.func, "id", None)
         is_widened = function in TAKE_A_SPAN and any(isinstance(node, ast.BinOp) for node in ast.walk(call))
         is_impact = function == "Part" and "Aspect.IMPACT" in ast.unparse(call)
-        if is_widened or is_impact or function in TIME_FORMATS | WINDOW_SEARCHES:
+        titles = (ast.unparse(argument.value) for argument in call.keywords if argument.arg == "title")
+        if (
+            any(map(HISTORY_WORDS.search, titles))
+            or is_widened
+            or is_impact
+            or function in TIME_FORMATS | WINDOW_SEARCHES
+        ):
             yield ast.unparse(call)
 
 
 def test_rules_leave_times_and_impact_to_the_facts():
     folder = ROOT / "ha_report/diagnosis/rules"
     found = {path.relative_to(folder).as_posix(): [*own_history_in(path.read_text())] for path in folder.rglob("*.py")}
-    assert all(found.pop(name) for name in ABOUT_TIMES)
+    assert {"format_time" in place for place in found.pop(ABOUT_FILES)} == {True}
     assert {name: places for name, places in found.items() if places} == {}
 
 
 @pytest.mark.parametrize(
     "source",
     [
-        "from ha_report.incident.wording.phrases import clock as at",
+        "from ha_report.incident.wording.phrases import format_time as at",
         "finding.time.strftime('%T')",
         "event_lookups.between(events, first, last)",
         "logged_during(incident, node, (time_us - SOON, time_us), 'quorum')",
         "Part(Aspect.IMPACT, Phrase('It moved.'))",
+        "Finding(title=Phrase('{node} was fenced', node=node))",
     ],
 )
 def test_a_rule_with_a_history_of_its_own_is_found(source):

@@ -3,6 +3,8 @@
 from ha_report.diagnosis.claims.subjects import affected_resources
 from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended_outages
 from ha_report.diagnosis.why.remedies import is_after_failure
+from ha_report.incident.facts.all_facts import facts_of_resource
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.downtime import is_history
 from ha_report.incident.history.remaining_effects import starts_under_way
 from ha_report.incident.incident import Incident, per_incident
@@ -27,7 +29,14 @@ def with_outages(incident: Incident, finding: Finding) -> Finding:
     names.update(name for subject in subjects for name in _waiting_for(incident).get(subject, ()))
     if claim.topic == Topic.LOST_NODE:
         names |= _queued_behind(incident, names)
-    return finding._replace(claim=claim._replace(outages=tuple(sorted(names & down))))
+    outages = tuple(sorted(names & down))
+    last = (
+        fact
+        for name in outages
+        for fact in facts_of_resource(incident, name, FactKind.DOWN, FactKind.NOT_PROMOTED)[-1:]
+    )
+    stated = (fact.id for fact in last if fact.lasts and claim.topic == Topic.HELD_BACK)  # their titles name the outage
+    return finding._replace(claim=claim._replace(outages=outages, stated=(*claim.stated, *stated)))
 
 
 def _queued_behind(incident: Incident, names: set[str]) -> set[str]:

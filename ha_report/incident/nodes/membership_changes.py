@@ -126,7 +126,7 @@ def _name_of_lost_node(event: Event, states: list[Event]) -> dict[str, str]:
 
 
 @per_incident
-def joint_memberships(incident: Incident, node: str, other: str) -> list[Event]:
+def _joint_memberships(incident: Incident, node: str, other: str) -> list[Event]:
     """Return the new memberships that two nodes logged at the same time: their clocks agreed then."""
     others = written_by(incident, other, ("membership",))
     return [
@@ -138,6 +138,12 @@ def joint_memberships(incident: Incident, node: str, other: str) -> list[Event]:
             same.value == event.value for same in between(others, event.time_us - ROUNDING, event.time_us + ROUNDING)
         )
     ]
+
+
+def joined_between(incident: Incident, first: Event, second: Event) -> bool:
+    """Say whether the nodes that logged two lines formed a new membership between them."""
+    memberships = _joint_memberships(incident, first.writer or "", second.writer or "")
+    return bool(between(memberships, *sorted((first.time_us or 0, second.time_us or 0))))
 
 
 def other_names(incident: Incident, node: str) -> frozenset[str]:

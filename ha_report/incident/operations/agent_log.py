@@ -3,26 +3,29 @@
 import re
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.event_lookups import between, events_about
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, FailedOperation, Source, base_name
-from ha_report.incident.tolerances import UNKNOWN_TIMEOUT
+from ha_report.incident.tolerances import LOG_LAG, UNKNOWN_TIMEOUT
 
 _LINES_BEFORE = 400  # how far above the result the agent's lines are searched for
 _LEVEL = lazy_compile(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
-_BEGAN = ("operation-started", "operation-requested")
+_RUN_EVENTS = ("operation-started", "operation-requested", "operation-result")
 
 
 def begin_of_run(incident: Incident, operation: FailedOperation, end_us: int) -> int | None:
-    """Return when the run that ended at `end_us` began, according to the executor or the controller."""
-    begun = [
-        event.time_us
-        for event in between(events_of(incident, *_BEGAN), end_us - UNKNOWN_TIMEOUT, end_us)
-        if base_name(event.resource or "") == base_name(operation.resource)
-        and event.operation == operation.operation
-        and operation.node in (event.node, event.writer)
-    ]
-    return begun[-1] if begun else None
+    """Return when the run that ended at `end_us` began; None if the last logged request already has an earlier result."""
+    events = between(
+        events_about(incident, [base_name(operation.resource)], *_RUN_EVENTS), end_us - UNKNOWN_TIMEOUT, end_us
+    )
+    for event in reversed(events):
+        if event.operation != operation.operation or operation.node not in (event.node, event.writer):
+            continue
+        if event.kind != "operation-result":
+            return event.time_us
+        if (event.time_us or 0) < end_us - LOG_LAG:
+            break
+    return None
 
 
 def agent_lines_before_result(incident: Incident, resource: str, result: Source) -> tuple[Evidence, ...]:

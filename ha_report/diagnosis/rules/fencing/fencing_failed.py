@@ -13,7 +13,7 @@ from ha_report.diagnosis.advice import (
     fencing_history,
 )
 from ha_report.diagnosis.advice.fencing import is_online
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of, until_fenced, with_reason
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, until_fenced, with_reason
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.device_attempts import (
@@ -59,7 +59,7 @@ from ha_report.incident.nodes.fence_devices import has_worked, program_of
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
+from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import began
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, finding_rank
@@ -111,10 +111,14 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
     for fencing in fencings(incident):
         lines = [event for event in fencing.agent_lines if "waiting to power ON" in event.text]
         if fencing.done and lines and not is_online(incident, fencing.node):
+            fenced = fact_of_fencing(incident, fencing)
             yield Finding(
                 severity="warning",
                 confidence=LIKELY,
-                title=Phrase("{node} was fenced but not powered back on: it may still be off", node=fencing.node),
+                title=Phrase(
+                    "{fencing} but not powered back on: it may still be off", fencing=headline(incident, fenced)
+                ),
+                claim=Claim(stated=ids_of(fenced)),
                 cause=Phrase("The device did not confirm in time that the machine was back on."),
                 node=fencing.node,
                 time=utc(fencing.end_us),

@@ -38,8 +38,9 @@ from ha_report.incident.cluster_config.lookups import (
     resource_of,
 )
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.facts.episodes import end_of_wait, fact_of_fencing, lasting_absence
+from ha_report.incident.facts.episodes import end_of_wait, episodes, fact_of_fencing, lasting_absence
 from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.last_state import is_disabled_or_unmanaged, stopped_everywhere
 from ha_report.incident.history.periods import history_of
@@ -60,6 +61,7 @@ from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.incident.wording.statements import began
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -233,16 +235,13 @@ def _remedy(incident: Incident, *, has_no_devices: bool) -> Iterator[str]:
 
 
 def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
-    nodes = listed(departure.node for departure in lost)
+    absences = [episodes(incident)[departure].fact for departure in lost]
+    loss = began(incident, [fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
     return Finding(
         severity="warning",
         confidence=CERTAIN,
-        title=Phrase.counted(
-            "{nodes} was lost, and fencing is off: resources may have run on two nodes at once",
-            "{nodes} were lost, and fencing is off: resources may have run on two nodes at once",
-            len({departure.node for departure in lost}),
-            nodes=nodes,
-        ),
+        title=Phrase("{loss}, and fencing is off: resources may have run on two nodes at once", loss=loss),
+        claim=Claim(stated=ids_of(*absences)),
         cause=Phrase(
             "Without fencing, the cluster assumes that a lost node runs nothing. But a node that only lost its"
             " network keeps running its resources."

@@ -10,7 +10,7 @@ from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import sbd_settings
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.facts.episodes import fact_of_fencing
+from ha_report.incident.facts.episodes import fact_of_fencing, lasting_absence
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.remaining_effects import outside_cluster
 from ha_report.incident.incident import Incident
@@ -46,7 +46,7 @@ def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
             message=slots[0].message,
         )
         if refuses
-        else Phrase("{node} was fenced through the sbd disk and has not rejoined the cluster", node=node)
+        else Phrase("The slot of {node} on the sbd disk still holds the message that fenced it", node=node)
     )
     mode = (
         Phrase("sbd clears the slot when it starts, so it has not started there since.")
@@ -60,6 +60,7 @@ def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
     return Finding(
         confidence=LIKELY,
         title=title,
+        claim=Claim(stated=ids_of(lasting_absence(incident, node))),
         cause=Phrase.joined([Phrase("{sender} fenced it.", sender=slots[0].sender or Phrase("Another node")), mode]),
         node=node,
         evidence=quotes(incident, [*(slot.source for slot in slots), *modes]),

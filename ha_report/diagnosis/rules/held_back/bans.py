@@ -15,6 +15,7 @@ from ha_report.diagnosis.advice import (
     show_scores,
     storage,
 )
+from ha_report.diagnosis.findings.fact_sentences import ids_of, state_headline
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import (
     BANS,
@@ -42,14 +43,17 @@ from ha_report.incident.cluster_config.lookups import (
     property_source,
     states_of,
 )
-from ha_report.incident.event_lookups import distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.facts.all_facts import facts_of_resource
+from ha_report.incident.facts.at_the_end import lasting
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.waiting_resources import roots_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Source, base_name
 from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Finding
+from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.placement.reasons.pasted import state_of
@@ -157,6 +161,11 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
                 name=name,
                 what=listed(clauses),
             ),
+            claim=Claim(
+                stated=ids_of(
+                    *(ban for ban in facts_of_resource(incident, name, FactKind.BANNED) if ban.lasts and ban.detail)
+                )
+            ),
             cause=_effect_of(name, rows, is_banned=bool(banned_from)),
             resource=name,
             evidence=quotes(incident, [row.source for row in rows]),
@@ -195,24 +204,21 @@ def banned_by_failures(incident: Incident) -> Iterator[Finding]:
     """Report the resources that the scheduler bans from a node for failures that are in no file."""
     failed = {failure.resource for failure in failures(incident)}
     known = failed | {holder.id for name in failed for holder in parents_of(incident, name)}
-    seen: set[tuple[str, str]] = set()
-    for event in distinct_events(events_of(incident, "banned-by-failures")):
-        name = base_name(event.resource or "")
-        if not name or not event.node or name in known or (name, event.node) in seen or states_of(incident, name):
+    for ban in lasting(incident, FactKind.BANNED) if events_of(incident, "banned-by-failures") else ():
+        name = ban.resource or ""
+        if ban.how != "failures" or name in known or states_of(incident, name):
             continue
-        seen.add((name, event.node))
         yield Finding(
             severity="warning",
             confidence=CAUSE_UNKNOWN,
-            title=Phrase("{name} is banned from {node} because it failed there too often", name=name, node=event.node),
-            cause=Phrase(
-                "The cluster will not start it there until a clean-up. These files do not show how it failed."
-            ),
+            title=state_headline(incident, [ban]),
+            cause=Phrase("It failed there too often. These files do not show how."),
+            claim=Claim(stated=ids_of(ban)),
             resource=name,
-            node=event.node,
-            time=utc(event.time_us),
-            evidence=quotes(incident, [event]),
-            remedy=(CLEAN_UP, cleanup(incident, name, event.node)),
+            node=ban.node,
+            time=utc(ban.time_us),
+            evidence=quotes(incident, ban.sources),
+            remedy=(CLEAN_UP, cleanup(incident, name, ban.node)),
             verify=(show_scores(incident),),
         )
 

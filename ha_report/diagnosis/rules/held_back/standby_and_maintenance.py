@@ -6,11 +6,13 @@ Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-defaul
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
+from ha_report.diagnosis.findings.fact_sentences import ids_of
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
 from ha_report.incident.cluster_config.lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of_node
+from ha_report.incident.facts.at_the_end import lasting
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of
@@ -129,7 +131,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         )
     yield Finding(
         severity="error" if down else "notice",
-        claim=Claim(resources=tuple(down)),
+        claim=Claim(resources=tuple(down), stated=ids_of(*lasting(incident, FactKind.MAINTENANCE))),
         confidence=CERTAIN,
         title=title,
         cause=Phrase(

@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import collected_nodes
-from ha_report.incident.event_lookups import between, distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import CollectedNode
 from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.membership_changes import joint_memberships
+from ha_report.incident.nodes.membership_changes import joined_between
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
 from ha_report.incident.wording.phrases import plural
@@ -81,7 +81,7 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
     lines: dict[tuple[str, str], tuple[Event, Event]] = {}
     for request, done in _request_pairs(incident):
         pair, times = (request.writer or "", done.writer or ""), (request.time_us or 0, done.time_us or 0)
-        if not between(joint_memberships(incident, *pair), *sorted(times)):  # else the operation had another request
+        if not joined_between(incident, request, done):  # else the operation had another request
             differences[pair].append(times[1] - times[0])
             lines.setdefault(pair, (request, done))
     for (dc, node), offsets in differences.items():

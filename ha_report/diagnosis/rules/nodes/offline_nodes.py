@@ -3,12 +3,15 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
-from ha_report.diagnosis.findings.fact_sentences import ids_of, until_fenced
+from ha_report.diagnosis.findings.fact_sentences import headline, ids_of, until_fenced
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.episodes import lasting_absence
+from ha_report.incident.facts.model import Fact, FactKind
+from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.remaining_effects import outside_cluster
+from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
 from ha_report.incident.model.core import Evidence, NodeState, Snapshot
@@ -122,10 +125,11 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
         depth = Depth.FAILURE
     else:
         depth = Depth.STATE
+    loss = Fact(FactKind.ABSENT, Bounds(), None, node=name, how=Onset.LOST.value)  # its lines have no times
     finding = Finding(
         severity="warning",
         confidence=LIKELY if lost else POSSIBLE,
-        title=Phrase("{name} was lost", name=name) if lost else Phrase("{name} is offline", name=name),
+        title=headline(incident, loss) if lost else Phrase("{name} is offline", name=name),
         parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),),
         claim=Claim(
             depth=depth,
@@ -150,7 +154,7 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
             severity="error" if unclean_leaves else "notice", confidence=CERTAIN, title=title, cause=cause
         )
     elif unclean_leaves:
-        title = Phrase("{name} was lost: it crashed, froze, or lost power or its network", name=name)
+        title = headline(incident, loss, Phrase("it crashed, froze, or lost power or its network"))
         cause = Phrase("It did not send the leave message that a node sends when it shuts down.")
     else:
         return finding

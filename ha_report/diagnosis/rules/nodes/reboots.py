@@ -19,7 +19,7 @@ from ha_report.diagnosis.rules.nodes.machine_endings import (
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.all_facts import facts_during
-from ha_report.incident.facts.episodes import fact_of_boot
+from ha_report.incident.facts.episodes import fact_of_boot, lasting_absence
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.history.absences import absence_at
@@ -169,7 +169,9 @@ def _not_rejoined(incident: Incident, node: str, outside: NodeOutsideCluster) ->
         evidence=quotes(incident, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
         remedy=(*rejoin(incident, node), *(job_steps if job else ())),
         verify=(watch(incident),),
-        claim=Claim(depth=Depth.CAUSE if outside.disabled else Depth.STATE),
+        claim=Claim(
+            depth=Depth.CAUSE if outside.disabled else Depth.STATE, stated=ids_of(lasting_absence(incident, node))
+        ),
     )
 
 

@@ -186,7 +186,7 @@ _AGENT_MEANINGS = {
     ("apache", "monitor", OcfRc.UNKNOWN_ERROR): SilentResultMeaning(
         Phrase("its status page did not answer as expected"),
         Phrase(
-            "The server is running. The agent requests server-status locally, so mod_status must be enabled and the"
+            "The agent requests server-status locally, so mod_status must be enabled and the"
             " page allowed for localhost. A server that only speaks HTTPS needs an https address in statusurl."
         ),
         _PAGE,

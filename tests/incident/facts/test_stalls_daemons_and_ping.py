@@ -1,0 +1,59 @@
+"""The facts on stalls, dead daemons and lost ping targets, and what belongs to the loss of a node."""
+
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.episodes import episodes, quorum_lost_in
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.wording.statements import began, recurred
+from tests.incident.excerpts import controller, corosync, fenced, line, lost, seconds, stack_started, stack_stopped
+
+
+def paused(second, length_ms):
+    return corosync(second, "red", f"[TOTEM ] Process pause detected for {length_ms} ms, flushing membership messages.")
+
+
+def lost_corosync(second):
+    return line(second, "red", "pacemaker-based", "error: Connection to the CPG API failed: Library error (2)")
+
+
+def ping(second, before, after):
+    return line(second, "red", "pacemaker-attrd", f"notice: Setting pingd[red]: {before} -> {after}")
+
+
+def periods(incident, kind):
+    return [(seconds(fact.time_us), fact.end and seconds(fact.end.latest_us)) for fact in facts_of(incident, kind)]
+
+
+def test_overlapping_reports_are_one_stall_that_began_before_they_were_logged(read):
+    incident = read(paused(20, 5000), paused(23, 8000), paused(60, 900), paused(90, 2000))
+    assert periods(incident, FactKind.STALLED) == [(15, 23), (88, 90)]
+
+
+def test_a_stall_can_have_no_known_length(read):
+    incident = read(lost(0, "blue"), line(5, "red", "kernel", "rcu: INFO: rcu_sched self-detected stall on CPU"))
+    assert began(incident, facts_of(incident, FactKind.STALLED), None).text == "red was frozen for a while"
+
+
+def test_corosync_can_die_again_after_each_start(read):
+    incident = read(lost_corosync(10), lost_corosync(14), stack_started(30, "red"), lost_corosync(50))
+    assert periods(incident, FactKind.DAEMON_DIED) == [(10, 10), (50, 50)]
+
+
+def test_a_clean_stop_before_the_last_start_does_not_hide_a_death(read):
+    incident = read(stack_stopped(10, "red"), stack_started(30, "red"), lost_corosync(50))
+    assert periods(incident, FactKind.DAEMON_DIED) == [(50, 50)]
+
+
+def test_a_ping_target_is_lost_while_the_attribute_is_zero_but_not_by_its_initial_value(read):
+    incident = read(ping(0, "(unset)", 0), ping(10, 0, 1), ping(20, 1, 0), ping(30, 0, 1), ping(40, 1, 0))
+    assert periods(incident, FactKind.PING_LOST) == [(20, 30), (40, None)]
+
+
+def test_the_loss_of_quorum_belongs_to_the_last_node_that_left(read):
+    incident = read(lost(10, "blue"), lost(16, "green"), controller(16, "red", "Quorum lost"))
+    assert [each.node for each in episodes(incident).values() if quorum_lost_in(incident, each)] == ["green"]
+
+
+def test_repeated_attempts_to_fence_do_not_share_one_time(read):
+    incident = read(lost(0, "blue"), *(fenced(second, "blue", "Timer expired") for second in (10, 30, 50)))
+    text = recurred(facts_of(incident, FactKind.FENCING_FAILED)).text
+    assert text == "The fencing of blue failed 3 times, first at 10:00:10"
