@@ -115,7 +115,9 @@ def _only_quotes(draft: Finding, explanation: Explanation) -> bool:
         return False
     if cause.basis is Basis.RULE:
         return draft.claim.only_quotes
-    return bool(cause.basis is Basis.ROW and cause.row and cause.row.restates and explanation.headline)
+    if cause.basis is not Basis.ROW or not (cause.row and cause.row.restates):
+        return False
+    return bool(explanation.headline or (unit_name(explanation.trouble.agent) and not cause.cause))
 
 
 def _is_same(hypothesis: Hypothesis, cause: Hypothesis) -> bool:
@@ -179,6 +181,8 @@ def _caveat(explanation: Explanation) -> str:
             "That message is from the same time, but it may have nothing to do with {resource}.",
             resource=trouble.resource,
         )
+    if headline.origin is MessageOrigin.SERVICE and trouble.operation == "start":
+        return ""
     node = trouble.node or Phrase("the node")
     return Phrase("The quoted error was logged on {node} at that time. It is a lead, not a proven cause.", node=node)
 
@@ -263,7 +267,7 @@ def _facts(explanation: Explanation) -> Iterator[Part]:
     cause, fault = explanation.cause, explanation.fault
     yield from cause.parts
     yield from fault.parts if fault and fault is not cause else ()
-    yield from [part for other in explanation.other_faults for part in other.parts][:_MOST_OTHER_FAULTS]
+    yield from [part for other in explanation.other_faults for part in _beside_cause(other)][:_MOST_OTHER_FAULTS]
     candidates = [each for each in explanation.hypotheses if each.basis is Basis.CANDIDATE and cause.basis is Basis.ROW]
     for each in candidates:
         for fact in each.parts if each.confidence == RULED_OUT else ():  # without a fact it does not apply at all
@@ -278,6 +282,22 @@ def _facts(explanation: Explanation) -> Iterator[Part]:
         yield from (fact for each in still_open for fact in each.parts)
 
 
+def _beside_cause(other: Hypothesis) -> Iterator[Part]:
+    """Yield the facts of a further fault.  Unless a message proves that fault, they are not labelled as the cause."""
+    for part in other.parts:
+        is_unproved = part.aspect is Aspect.CAUSE and other.confidence != CERTAIN
+        yield part._replace(aspect=Aspect.OPEN) if is_unproved else part
+
+
+def _obstacle_steps(explanation: Explanation) -> tuple[str, ...]:
+    """Return the step for a fault that would block a start, although no message points to it."""
+    obstacles = [each for each in explanation.other_faults if each.blocks_start and each.clause]
+    if explanation.fault or not obstacles:
+        return ()
+    words = {"node": explanation.trouble.node, "fault": obstacles[0].clause}
+    return (Phrase("On {node}, {fault}. Correct that, as it can prevent a start.", **words),)
+
+
 def _remedy(
     incident: Incident, explanation: Explanation, frame: FindingFrame, draft: Finding, alike: Sequence[Explanation]
 ) -> tuple[str, ...]:
@@ -289,7 +309,7 @@ def _remedy(
     advice, rule_steps = _advice(explanation), draft.remedy
     if fault and fault.fix and (fault is explanation.cause or known is None):
         changes_something = any(isinstance(step, Command) and step.effect != "reads" for step in fault.fix)
-        return *frame.before, *(() if changes_something else advice), *fault.fix, *frame.after
+        return *frame.before, *(fault.fix if changes_something else _with_advice(advice, fault)), *frame.after
     steps = (
         (*frame.before, *known.fix, *(rule_steps if known.longer_timeout_may_help else frame.after))
         if known
@@ -302,7 +322,7 @@ def _remedy(
     )
     if trouble.resource and is_log_available:
         steps = _without_log_search(agent_log(incident, trouble.resource), steps)
-    first = (*advice, *(fault.fix if fault else ()))
+    first = (*advice, *(fault.fix if fault else ()), *_obstacle_steps(explanation))
     reason = headline or explanation.reason
     if trouble.resource and reason and reason.origin <= MessageOrigin.AGENT and reason.weight is Weight.REASON:
         if known is None:  # the files have the reason, so nobody needs to search for it
@@ -321,6 +341,12 @@ def _remedy(
     kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
     kept = kept or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
     return *steps[:kept], *first, *steps[kept:]
+
+
+def _with_advice(advice: tuple[str, ...], fault: Hypothesis) -> tuple[str, ...]:
+    """Return a program's advice and the fix of a fault.  A program knows best how to create its own data."""
+    is_data = fault.is_missing_path and is_below(fault.thing or "", "/var/lib", "/var/spool", "/var/cache")
+    return advice if advice and is_data else (*advice, *fault.fix)
 
 
 def _advice(explanation: Explanation) -> tuple[str, ...]:
@@ -347,7 +373,7 @@ def _correction_steps(
     """Return the step for an error message about which the files reveal nothing more."""
     files = [file.path for file in _service_config_files(incident, trouble)]
     nodes = listed(each.trouble.node for each in alike if each.trouble.node)
-    return (correction(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files),)
+    return correction(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files)
 
 
 def _service_config_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:

@@ -71,6 +71,11 @@ def is_file_change(activity: Activity) -> bool:
     return activity.change is not None and activity.change.kind == FILE
 
 
+def edits_accounts(activity: Activity) -> bool:
+    """Say whether an activity is a run of a program that changes or deletes users or groups."""
+    return activity.name in ("usermod", "userdel", "groupmod", "groupdel", "gpasswd", "deluser")
+
+
 def was_running(activity: Activity, time_us: int) -> bool:
     """Say whether an activity was under way in the second of a time."""
     usual = PACKAGE_INSTALLED if activity.change and activity.change.kind == PACKAGE else SECOND
@@ -93,7 +98,10 @@ def _of_change(change: Change) -> Activity:
             else Phrase("{name} was changed", name=name)
         )
     elif name in FILE_UTILITIES and (target := (change.command or "").split()[-1]).startswith("/"):
+        moved = [word for word in (change.command or "").split()[1:-1] if name == "mv" and word.startswith("/")]
         clause = Phrase("{user} changed {name}", user=change.user, name=target)
+        if moved:
+            clause = Phrase("{user} moved {name}", user=change.user, name=moved[0])
     else:
         clause = Phrase("{user} ran {name}", user=change.user, name=name)
     text = change.command if change.kind == COMMAND else change.subject

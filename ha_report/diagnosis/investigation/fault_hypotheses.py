@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.connections import connection_faults
 from ha_report.diagnosis.investigation.faults.full_file_systems import space_faults
-from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry, closest
+from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, OF_SETTING, Fault, Inquiry, closest
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import software_faults
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, lowered_timeout, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
@@ -33,7 +33,8 @@ from ha_report.incident.history.last_state import cluster_nodes, whereabouts
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error, Message
-from ha_report.incident.nodes.node_paths import status_of
+from ha_report.incident.nodes.node_paths import is_below, status_of
+from ha_report.incident.nodes.service_needs import needs_of
 from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.results.finding import Part
 from ha_report.incident.troubles import from_failures
@@ -43,7 +44,8 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
 _ERRORS_OF_FAULTS = {
-    "no-path": (Error.MISSING,),
+    "no-path": (Error.MISSING, Error.LIBRARY),
+    "other-mount": (Error.MISSING, Error.DENIED, Error.READ_ONLY),
     "no-access": (Error.DENIED, Error.MISSING, Error.READ_ONLY),
     "no-space": (Error.NO_SPACE,),
 }
@@ -89,6 +91,8 @@ def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothe
         thing=fault.thing,
         also_on=tuple(others),
         only_locates=fault.only_locates,
+        is_missing_path=fault.kind == "no-path",
+        blocks_start=fault.rc is not None,
     )
 
 
@@ -142,7 +146,7 @@ def _elsewhere(first: Inquiry, cause: Fault) -> Iterator[tuple[str, Fault]]:
         if node != first.node and node not in whereabouts(incident, first.resource).running:
             inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
             own = _lasting(incident, first.resource).get(node)
-            is_of_unit = cause.kind.startswith("unit-")  # its own journal decides
+            is_of_unit = cause.kind in (OF_SETTING, OF_RUN, "unit-masked")  # its own journal decides
             is_alike = own and (is_of_unit or any(cause.thing in line.words for line in leads_of(incident, own)))
             faults = _faults(inquiry._replace(trouble=own) if own and is_alike else inquiry)
             yield from ((node, fault) for fault in faults if (fault.thing, fault.title) == (cause.thing, cause.title))
@@ -188,5 +192,14 @@ def _as_far_as_named(inquiry: Inquiry, fault: Fault) -> Fault:
     errors = _ERRORS_OF_FAULTS.get(fault.kind)
     if errors is None or fault.confidence != LIKELY or inquiry.reports(*errors):
         return fault
-    is_named = any(posixpath.basename(fault.thing) in each.words and not each.errors for each in inquiry.messages)
+    names = _file_names(inquiry, fault)
+    is_named = any(name in each.words for name in names for each in inquiry.messages if not each.errors)
     return fault if is_named else fault._replace(confidence=POSSIBLE)
+
+
+def _file_names(inquiry: Inquiry, fault: Fault) -> set[str]:
+    """Return the name of a faulty path, and the names of the files below it that the service writes or reads."""
+    needs = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "names", "writes")
+    below = (need.word(0) for need in needs if fault.thing != "/" and is_below(need.word(0), fault.thing))
+    words = {word for message in inquiry.messages for word in message.names} - inquiry.service_names
+    return {posixpath.basename(fault.thing) or "/", *words.intersection(map(posixpath.basename, below))}

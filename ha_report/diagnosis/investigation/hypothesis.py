@@ -40,6 +40,8 @@ class Hypothesis(NamedTuple):
     key: tuple[str, ...] = ()  # is equal for the same cause on another node
     thing: str | None = None  # what is faulty, such as a path or a port
     also_on: tuple[str, ...] = ()  # other nodes on which the same cause waits
+    blocks_start: bool = False  # the service cannot start until it is fixed, even if it is not the cause
+    is_missing_path: bool = False
     only_locates: bool = False  # it says where to look, so a row that says what is wrong stays the cause
     longer_timeout_may_help: bool = False  # the operation timed out, and may only have needed longer
 

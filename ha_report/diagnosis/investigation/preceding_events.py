@@ -4,20 +4,23 @@ import posixpath
 from bisect import bisect_left, bisect_right
 
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.incident.changes.model import FILE, Change
+from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
+from ha_report.incident.nodes.node_paths import rights_of, status_of
 from ha_report.incident.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
 from ha_report.incident.operations.folded_failures import failures_at, failures_of_resource
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_periods import last_good_run
+from ha_report.incident.operations.run_periods import last_good_run, last_good_start
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.tolerances import SERVICE_WORKED, STOP_FOLLOWS_MONITOR
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import shortened
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
-from ha_report.times import microseconds
+from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
 
 
@@ -85,3 +88,17 @@ def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], 
     starts = (stay.begin_us for stay in stays if stay.end_us is None or stay.end_us - stay.begin_us > SERVICE_WORKED)
     failed = (each for each in failures_of_resource(incident, resource) if not each.is_probe)
     return sorted(starts), sorted(time_us for each in failed for time_us in _times(each))
+
+
+def has_worked_with(incident: Incident, resource: str, change: Change) -> bool:
+    """Say whether a resource has started successfully on another node with an identical copy of a changed file."""
+    changed = status_of(incident, change.node or "", change.subject) if change.kind == FILE else None
+    if changed is None or changed.checksum is None:
+        return False
+    for node in cluster_nodes(incident):
+        copy = status_of(incident, node, change.subject) if node != change.node else None
+        if copy and copy.changed_us and (copy.checksum, rights_of(copy)) == (changed.checksum, rights_of(changed)):
+            started_us = last_good_start(incident, resource, node, None)
+            if started_us and copy.changed_us + SECOND < started_us:
+                return True
+    return False

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
-from ha_report.diagnosis.advice import is_command
-from ha_report.diagnosis.investigation.preceding_events import onset_of
+from ha_report.diagnosis.advice import CLEAN_UP, is_command
+from ha_report.diagnosis.investigation.preceding_events import has_worked_with, onset_of
 from ha_report.diagnosis.investigation.symptom_match import names_a_cause
 from ha_report.diagnosis.investigation.triggered_finding import with_trigger
 from ha_report.files.safe_regex import lazy_compile
@@ -142,6 +142,11 @@ def _with_check(finding: Finding, touching: Sequence[Sequence[Change]], *, has_f
     """Return the steps of a failure whose cause is open, with the check of the last edit before those that search on."""
     claim, steps = finding.claim, finding.remedy
     edits = [same for same in touching if same[-1].kind in (FILE, PACKAGE) and same[-1].effect != CHANGED]
+    has_no_fix = steps[:1] == (CLEAN_UP,) and any(same[-1].kind not in (BOOT, KERNEL) for same in touching)
+    if has_no_fix and not edits:
+        return Phrase(
+            'Check whether the error comes from what is listed under "What changed". If so, undo that.'
+        ), *steps
     is_known = finding.confidence == CERTAIN or names_a_cause(finding.symptom)
     is_open = not (claim.faulty or is_known or claim.over_us)
     if not (edits and is_open and finding.resource and claim.topic is Topic.FAULT):
@@ -170,6 +175,8 @@ def _touching(incident: Incident, finding: Finding, time_us: int) -> list[list[C
     ]
     edits = {change.command for change in recent if change.kind == FILE}  # these tell their command
     for change in net_changes(recent):
+        if finding.resource and has_worked_with(incident, base_name(finding.resource), change):
+            continue
         if not (change.kind == COMMAND and change.command in edits) and (touch := _touch(subject, change, time_us)):
             key = change.kind, change.effect, change.subject, change.name, change.user, change.command
             alike[key].append(change)

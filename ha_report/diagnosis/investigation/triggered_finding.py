@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CLEAN_UP
-from ha_report.diagnosis.investigation.activities import is_file_change
+from ha_report.diagnosis.investigation.activities import edits_accounts, is_file_change
+from ha_report.diagnosis.investigation.error_classes import class_row, classified
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.investigation.preceding_events import job_before
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
@@ -23,18 +24,23 @@ def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Find
     """Return a finding with what set its failure off; None if the files do not show that, or it is the cause already."""
     if any(each.is_chosen and each.basis == Basis.COINCIDENCE.value for each in finding.claim.tested):
         return None
-    said = next((part.words for part in finding.parts if part.aspect is Aspect.SAID and part.words), "")
+    quoted = [part.words for part in finding.parts if part.aspect is Aspect.SAID and part.words]
+    said = next(iter(quoted), "")
+    if not classified(said).errors and not classified(said).paths:
+        said = next(filter(class_row, quoted), said)
     trigger = trigger_of(incident, trouble, said, finding.claim.faulty)
     if trigger is None or _is_told_by_cause(trigger, finding):
         return None
     coincidence = job_before(incident, trouble)
     parts = [part for part in finding.parts if not (coincidence and part in coincidence.parts)]
     parts += [_part(incident, Trigger(trigger.within), trouble)] if trigger.within else []
+    touches_named_path = trigger.is_named and bool(classified(said).paths)
     titles = (with_occasion(finding.title, occasion) for occasion in _occasions(trigger) if trigger.is_named)
     return finding._replace(
         title=next((title for title in titles if len(fitted(incident, title)) <= LONGEST_HEADLINE), finding.title),
         parts=(*parts, _part(incident, trigger, trouble)),
         remedy=_steps(incident, finding, trouble, trigger),
+        claim=finding.claim._replace(only_quotes=finding.claim.only_quotes and not touches_named_path),
     )
 
 
@@ -75,7 +81,7 @@ def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
             name=activity.name,
             **words,
         )
-    elif trigger.words and trigger.source != first:
+    elif trigger.words and (trigger.source != first or edits_accounts(activity)):
         sentence = Phrase(
             "On {node}, {occasion} at {time}: {words}.",
             occasion=activity.clause,
@@ -95,11 +101,16 @@ def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trig
             "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
         )
         return steps if actor.change else (step, *steps[place:])
-    if finding.confidence in (CAUSE_UNKNOWN, POSSIBLE) and trouble.operation != "stop":
-        return Phrase(
+    if finding.confidence in (CAUSE_UNKNOWN, POSSIBLE) or not (finding.symptom or finding.claim.faulty):
+        step = Phrase(
             "The failure began after {occasion}. Review that change, and undo it on the affected nodes.",
             occasion=next(_occasions(trigger)),
-            **words,
-        ), *steps
+        )
+        place = place if trouble.operation == "stop" else 0  # the steps after a failed stop protect the data
+        return *steps[:place], step, *steps[place:]
+    if actor.is_stop and not finding.claim.faulty:
+        return Phrase("If {resource} needs {name}, start that unit again on {node}.", **words), *steps
+    if actor.change or edits_accounts(actor) or (finding.claim.faulty or "").isdecimal():
+        return steps  # it does not recur, or the step that frees the port disables it
     step = Phrase("Review what {name} did on {node}. Correct or disable it on all nodes before it runs again.", **words)
-    return steps if actor.change else (*steps[:place], step, *steps[place:])
+    return *steps[:place], step, *steps[place:]

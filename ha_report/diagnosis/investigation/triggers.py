@@ -8,8 +8,15 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.activities import Activity, activities_before, is_file_change, was_running
+from ha_report.diagnosis.investigation.activities import (
+    Activity,
+    activities_before,
+    edits_accounts,
+    is_file_change,
+    was_running,
+)
 from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, class_row, classified, subjects_of
+from ha_report.diagnosis.investigation.faults.paths import missing_link_target
 from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.service_endings import service_end, was_ended_from_outside
 from ha_report.files.safe_regex import lazy_compile
@@ -32,7 +39,6 @@ from ha_report.translation import Phrase
 
 _ENDS = lazy_compile(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
 _OF_SYSTEM = lazy_compile(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
-_EDITS_ACCOUNT = lazy_compile(r"usermod|userdel|groupmod|groupdel|gpasswd|deluser")
 _WRITES = lazy_compile(
     r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
     r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
@@ -65,6 +71,8 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
     """Return the trigger of a failed operation, given its deciding line and the thing that the facts show to be faulty."""
     message = classified(words)
     things = [faulty] if faulty and faulty.startswith("/") else [*filter(None, [faulty]), *subjects_of(message)]
+    if link := missing_link_target(incident, trouble.node or "", faulty or ""):
+        things.append(link[0])
     search = _Search(incident, trouble, trouble.node or "", _since_it_worked(incident, trouble), message, things)
     if was_ended_from_outside(incident, trouble) and not (faulty or "").startswith("/"):
         finders = [_ending_the_service, _just_before_the_end]
@@ -151,7 +159,9 @@ def _holding_the_port(search: _Search) -> Iterator[Trigger]:
     ports = (int(thing) for thing in search.things if thing.isdecimal() and Error.IN_USE in search.message.errors)
     for holder in filter(None, (listener_on(search.incident, search.node, port) for port in ports)):
         for each in search.activities:
-            if any(f"[{holder.pid}]: " in search.incident.quotes.evidence(source).text for _, source in each.texts[:2]):
+            lines = " ".join(search.incident.quotes.evidence(source).text for _, source in each.texts[:2])
+            is_named = has_name(lines, str(holder.port)) and (holder.process or "") in lines
+            if not each.is_stop and (f"[{holder.pid}]: " in lines or is_named):
                 yield Trigger(each)
 
 
@@ -224,7 +234,7 @@ def _typical_of_the_class(search: _Search) -> Iterator[Trigger]:
 
 def _changing_the_account(search: _Search) -> Iterator[Trigger]:
     for each in _texts(search) if Error.DENIED in search.message.errors else ():
-        if _EDITS_ACCOUNT.match(each.activity.name) and _names_service(search, each.words):
+        if edits_accounts(each.activity) and _names_service(search, each.words):
             yield each
 
 
@@ -269,6 +279,8 @@ def _with_parent(search: _Search, trigger: Trigger) -> Trigger:
     if own.change and (own.change.user or not is_file_change(own)):
         return trigger
     parent = _only_one_running(search, own.begin_us, own)
+    if parent is None and own.change and (installed_us := _edited_us(search, own.change.subject)):
+        parent = _only_one_running(search, installed_us, own)  # a package's files keep the mtime of its build
     is_package = parent is not None and parent.change is not None and parent.change.kind == PACKAGE
     return trigger._replace(within=parent) if is_package or not own.is_job else trigger
 

@@ -63,7 +63,7 @@ def test_a_setting_is_found_by_the_words_of_its_name(tmp_path):
 
 def test_without_such_a_line_the_step_names_the_configuration(tmp_path):
     finding = first_finding(tmp_path, "licence has expired", "a 1", "a 1")
-    assert finding.remedy[0] == "On blue, look in /etc/shop/shop.conf for the setting behind the message."
+    assert finding.remedy[0] == "On blue, check whether a setting in /etc/shop/shop.conf causes this error."
 
 
 def findings_on(folder, *results):

@@ -77,7 +77,7 @@ def _how_to_tie(incident: Incident, name: str, provider: str) -> dict[str, str]:
     return {"first": first, "then": then, **{kind: kind for kind in kinds}}
 
 
-def _not_mounted(inquiry: Inquiry) -> TestResult:
+def not_mounted(inquiry: Inquiry) -> TestResult:
     """Test whether the file system that /etc/fstab has for the path was not mounted when the files were gathered."""
     system = system_of(inquiry.incident, inquiry.node)
     if not (inquiry.subject and system.fstab and system.mounts):
@@ -172,7 +172,7 @@ TESTS = {
     "provider_not_first": NamedTest(
         _provider_not_first, ("provider", "first", "then", "order", "colocation", "misordered")
     ),
-    "not_mounted": NamedTest(_not_mounted, ("mount",)),
+    "not_mounted": NamedTest(not_mounted, ("mount",)),
     "fails_everywhere": NamedTest(_fails_everywhere),
     "mounted_at_boot": NamedTest(_mounted_at_boot, ("mount",)),
     "enabled_at_boot": NamedTest(_enabled_at_boot, ("unit",)),

@@ -20,6 +20,8 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.times import SECOND
 
 Result = TypeVar("Result")
+# Kinds of a unit's faults: one that any node with the same setting has, and one of a single run.
+OF_SETTING, OF_RUN = "unit-setting", "unit-run"
 
 
 class Fault(NamedTuple):

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs, set_parameter, system
 from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, classified
+from ha_report.diagnosis.investigation.faults.candidate_cause_tests import not_mounted
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.permissions import (
     closed_to_service,
@@ -15,6 +16,7 @@ from ha_report.diagnosis.investigation.faults.permissions import (
 )
 from ha_report.diagnosis.investigation.faults.service_config import SHARED_FOLDERS, service_lines
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.incident import Incident
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message
@@ -32,6 +34,7 @@ from ha_report.incident.nodes.node_paths import (
     status_of,
     statuses_of,
 )
+from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_config_differences import config_files
 from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.wording.phrases import listed
@@ -165,6 +168,8 @@ def missing_path(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault |
         return None
     if link := _dangling_link(inquiry, gap.path, confidence):
         return link
+    if unmounted := _unmounted(inquiry, gap.path, confidence):
+        return unmounted
     found = path_on_peer(inquiry, gap.path)
     is_folder, is_output = gap.path != path, is_log(path) or (is_volatile(path) and not is_below(path, "/dev"))
     if is_output and not (is_folder and (confidence == CERTAIN or not is_volatile(path))):
@@ -208,11 +213,7 @@ def _copied(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
     if is_below(path, "/dev"):
         return (Phrase("Attach the disk to {node}, under the name {path}.", **words),)
     if not has_fixed_content(path):
-        return (
-            Phrase(
-                "Find out why {path} is missing on {node}: it may be on a file system that is not mounted.", **words
-            ),
-        )
+        return (Phrase("Restore or create {path} on {node}, with the same owner and mode as on {peer}.", **words),)
     copy = repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}"))
     return inquiry.here(Phrase("Copy {path} from {peer} to {node}:", **words), copy)
 
@@ -291,8 +292,8 @@ def _read_only(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | N
     return Fault(confidence, mount.directory, title, (inquiry.fact(fact, mount.source),), ())
 
 
-def correction(node: str, error: str, files: Sequence[str] = ()) -> Phrase:
-    """Return the step for an error of which the facts show no more; `files` are those of the service's configuration."""
+def correction(node: str, error: str, files: Sequence[str] = ()) -> tuple[str, ...]:
+    """Return the step, if any, for an error that no fact explains; `files` are those of the service's configuration."""
     message = classified(error)
     words = {"node": node}
     paths = [
@@ -301,26 +302,48 @@ def correction(node: str, error: str, files: Sequence[str] = ()) -> Phrase:
         if has_fixed_content(path) and not is_program(path) and "/usr/lib/python" not in path
     ]
     if len(paths) == 1 and message.errors == {Error.MISSING}:
-        return Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=node)
+        return (Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=node),)
     if paths and Error.EXHAUSTED not in message.errors:
-        return Phrase("On {node}, correct what the message reports about {paths}.", paths=listed(paths), **words)
+        return (Phrase("On {node}, correct what the message reports about {paths}.", paths=listed(paths), **words),)
     if message.errors == {Error.MISSING}:
-        return Phrase("On {node}, restore what the message reports as missing.", **words)
+        return (Phrase("On {node}, restore what the message reports as missing.", **words),)
     if files:
-        return Phrase("On {node}, look in {paths} for the setting behind the message.", paths=listed(files), **words)
-    return Phrase("On {node}, correct the setting or file behind the message.", **words)
+        return (
+            Phrase("On {node}, check whether a setting in {paths} causes this error.", paths=listed(files), **words),
+        )
+    return ()
 
 
 def _dangling_link(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
-    """Return that a path which seems to be missing is a symbolic link without a target."""
-    for line in gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get("links", ()):
-        link, _, target = line.text.partition("\t")
-        if link == path:
-            words = {"path": path, "target": target, "node": inquiry.node}
-            fact = Phrase("On {node}, {path} is a link to {target}, which does not exist.", **words)
-            step = Phrase("On {node}, restore {target}, or point {path} to what has replaced it.", **words)
-            title = Phrase("the target of the link {path} is missing", **words)
-            return Fault(
-                confidence, path, title, (inquiry.fact(fact, Source(line.file, line.line)),), (step,), kind="no-path"
-            )
+    """Return a fault if a path that seems to be missing is a symbolic link without a target."""
+    link = missing_link_target(inquiry.incident, inquiry.node, path)
+    if link is None:
+        return None
+    target, source = link
+    words = {"path": path, "target": target, "node": inquiry.node}
+    fact = Phrase("On {node}, {path} is a link to {target}, which does not exist.", **words)
+    step = Phrase("On {node}, restore {target}, or point {path} to what has replaced it.", **words)
+    title = Phrase("the target of the link {path} is missing", **words)
+    return Fault(confidence, path, title, (inquiry.fact(fact, source),), (step,), kind="no-path")
+
+
+def missing_link_target(incident: Incident, node: str, path: str) -> tuple[str, Source] | None:
+    """Return the absolute target of a dangling link, and the line that shows it; None for any other path."""
+    lines = gathered_sections(incident, node, "culprits.txt").get("links", ())
+    links = [(*line.text.partition("\t")[::2], Source(line.file, line.line)) for line in lines]
+    links += [(row.word(0), row.word(1), row.source) for row in system_of(incident, node).needs if row.kind == "link"]
+    for link, target, source in links:
+        if link == path and first_missing(incident, node, path):
+            return posixpath.normpath(posixpath.join(posixpath.dirname(path), target)), source
     return None
+
+
+def _unmounted(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+    """Return the file system that /etc/fstab lists for a missing path, if it is not mounted."""
+    result = not_mounted(inquiry._replace(named={"subject": path}))
+    if not result.holds:
+        return None
+    words = {"path": path, "mount": result.names["mount"], "node": inquiry.node}
+    title = Phrase("{path} is missing, because {mount} is not mounted", **words)
+    step = Phrase("Mount {mount} on {node}.", **words)
+    return Fault(confidence, path, title, (inquiry.fact(result.fact, *result.sources),), (step,), kind="no-path")

@@ -1,15 +1,17 @@
 """Finds the owner or mode that keeps a service from a path: one that differs from the other node, or denies its account."""
 
 import posixpath
+from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import repairs, system
+from ha_report.diagnosis.investigation.activities import activities_before, edits_accounts
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.service_config import service_lines
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.lines.named_things import Error
-from ha_report.incident.model.core import OcfRc
+from ha_report.incident.model.core import OcfRc, has_name
 from ha_report.incident.model.node_system import Account, PathStatus
 from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
 from ha_report.incident.nodes.node_paths import (
@@ -210,10 +212,41 @@ def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: in
         if own.owner != account.name:
             step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
         fix = step, *_opened(account, own, letters)
+        if is_allowed(account._replace(groups=(own.group or "",)), own, bits) and (
+            lost := lost_group(inquiry, account.name, own.group or "", own.path)
+        ):
+            return lost._replace(confidence=confidence, parts=(inquiry.fact(fact, own.source), *lost.parts))
         if own.owner != account.name and (unlike := _other_uid(inquiry, account, own.path)):
             fault = _fault(inquiry, own, confidence, unlike.title, inquiry.fact(fact, own.source), unlike.fix)
             return fault._replace(parts=(*fault.parts, *unlike.parts))
     return _fault(inquiry, own, confidence, title, inquiry.fact(fact, own.source), fix)
+
+
+def lost_group(inquiry: Inquiry, name: str, group: str, path: str) -> Fault | None:
+    """Return a fault if an account lacks the group of a path, but has it on a peer or was removed from it."""
+    account = account_of(inquiry.incident, inquiry.node, name)
+    if account is None or not account.groups or group in account.groups:
+        return None
+    proof = next(_signs_of_membership(inquiry, account, group), None)
+    if proof is None:
+        return None
+    words = {"account": name, "group": group, "path": path, "node": inquiry.node}
+    title = Phrase("{account} is not in the group {group}, so it may not use {path}", **words)
+    step = Phrase("Add {account} to the group {group} on {node}:", **words)
+    fix = inquiry.here(step, repairs.ADD_TO_GROUP.given(group=group, name=name))
+    return Fault(POSSIBLE, path, title, (proof,), fix, kind="no-access")
+
+
+def _signs_of_membership(inquiry: Inquiry, account: Account, group: str) -> Iterator[Part]:
+    words = {"account": account.name, "group": group, "node": inquiry.node}
+    for peer in inquiry.peers:
+        if (other := account_of(inquiry.incident, peer, account.name)) and group in other.groups:
+            sentence = Phrase("{account} is in the group {group} on {peer}, but not on {node}.", peer=peer, **words)
+            yield inquiry.difference(sentence, account.source, other.source)
+    for activity in activities_before(inquiry.incident, inquiry.node, inquiry.trouble.time_us or 0):
+        for text, source in activity.texts if edits_accounts(activity) else ():
+            if has_name(text, account.name) and has_name(text.partition(" from group ")[2], group):
+                yield inquiry.fact(Phrase("{account} was removed from the group {group} on {node}.", **words), source)
 
 
 def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:

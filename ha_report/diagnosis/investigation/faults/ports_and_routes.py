@@ -10,17 +10,21 @@ from ha_report.diagnosis.investigation.faults.service_config import service_line
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import is_tied
 from ha_report.incident.cluster_config.lookups import configurations, resource_of
+from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.configuration import ListeningPort, Route
 from ha_report.incident.model.core import has_name
-from ha_report.incident.nodes.node_lookups import host_entry, listener_on, sysctl_of
+from ha_report.incident.nodes.node_lookups import host_entry, listener_on, listeners_on, sysctl_of
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, ip_of, network_at, route_to, routes_to_others
 from ha_report.incident.nodes.node_system import system_of
+from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, weakest
 from ha_report.translation import Phrase
 
-_LISTENS = lazy_compile(r"(?i)listen|bind|port\b")
+_LISTENS = lazy_compile(r"(?i)listen|bind|port\b|socket|accept")
+_NUMBER = lazy_compile(r"(?:(?<![\w./-])|(?<= -p))\d{2,5}(?![\w./-])")
+_CANNOT_LISTEN = lazy_compile(r"(?i)(?:not|n't|unable to|failed to) (?:bind|listen)|\b(?:bind|listen)\S* failed")
 _OF_CLIENT = lazy_compile(r"(?i)connect|reach|answer|respond|repl[yi]|peer|remote|upstream")
 _UNREACHABLE = lazy_compile(r"(?i)network is unreachable|no route to host|E(?:NET|HOST)UNREACH")
 _DEAD_ENDS = ("unreachable", "blackhole", "prohibit")
@@ -50,12 +54,43 @@ def _ports(inquiry: Inquiry) -> Iterator[Fault | None]:
         for port in text.ports
         if confidence == CERTAIN or (confidence == LIKELY and not _OF_CLIENT.search(text.words))
     }
-    if not named and inquiry.reports(Error.IN_USE):
-        own = (value for name, value in inquiry.parameters.items() if name.endswith("port") and value.isdecimal())
-        settings = (Message(line.text) for line in service_lines(inquiry) if _LISTENS.match(line.text))
-        others = (port for text in (*inquiry.context, *settings) for port in text.ports)
-        named = dict.fromkeys((*map(int, own), *others), LIKELY)
-    return (_port_taken(inquiry, port, confidence) for port, confidence in named.items())
+    if named:
+        yield from (_port_taken(inquiry, port, confidence) for port, confidence in named.items())
+    elif inquiry.reports(Error.IN_USE) or any(map(_is_about_listening, inquiry.messages)):
+        taken = [fault for port in _configured_ports(inquiry) if (fault := _port_taken(inquiry, port, LIKELY))]
+        yield from taken or _listeners_only_here(inquiry)
+
+
+def _is_about_listening(message: Message) -> bool:
+    return not message.errors and bool(_CANNOT_LISTEN.search(message.words)) and not _OF_CLIENT.search(message.words)
+
+
+def _configured_ports(inquiry: Inquiry) -> list[int]:
+    """Return the possible ports in the parameters, the configuration and the command line of the service."""
+    texts = [value for name, value in inquiry.parameters.items() if name.endswith(("port", "options"))]
+    texts += [line.text for line in service_lines(inquiry) if _LISTENS.search(line.text)]
+    if unit := unit_name(inquiry.trouble.agent):
+        texts += [command.value for command in unit_on(inquiry.incident, inquiry.node, unit).all("ExecStart")]
+    ports = [int(number) for text in texts for number in _NUMBER.findall(text)]
+    ports += [port for text in inquiry.context for port in text.ports]
+    # If the service has run beside a listener on another node, that listener is a server which it uses.
+    shared = {(row.port, row.process) for peer in inquiry.peers for row in listeners_on(inquiry.incident, peer)}
+    holders = filter(None, (listener_on(inquiry.incident, inquiry.node, port) for port in dict.fromkeys(ports)))
+    return [row.port for row in holders if (row.port, row.process) not in shared or _is_same_program(inquiry, row)]
+
+
+def _is_same_program(inquiry: Inquiry, listener: ListeningPort) -> bool:
+    return matches_program_name((listener.process or "").lower(), inquiry.service_names)
+
+
+def _listeners_only_here(inquiry: Inquiry) -> Iterator[Fault]:
+    """Yield the listeners that the first peer lacks, for a service whose port is in none of the files."""
+    on_peer = {row.process for peer in inquiry.peers[:1] for row in listeners_on(inquiry.incident, peer)}
+    for row in listeners_on(inquiry.incident, inquiry.node) if on_peer and inquiry.reports(Error.IN_USE) else ():
+        if row.process and row.process not in on_peer:
+            words = {"process": row.process, "port": str(row.port), "node": inquiry.node, "peer": inquiry.peers[0]}
+            sentence = Phrase("{process} listens on port {port} on {node}, but not on {peer}.", **words)
+            yield Fault(POSSIBLE, str(row.port), "", (inquiry.difference(sentence, row.source),), ())
 
 
 def _port_taken(inquiry: Inquiry, port: int, confidence: Confidence) -> Fault | None:

@@ -103,7 +103,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         severity=problem.severity,
         confidence=found.proof,
         parts=(
-            *([Part(Aspect.CAUSE, Phrase("Most likely cause: {why}.", why=card.fault), card.lines)] if card else ()),
+            *([Part(Aspect.CAUSE, Phrase("At that time, {why}.", why=card.fault), card.lines)] if card else ()),
             *concurrent_errors,
             *_history_parts(incident, problem),
         ),

@@ -12,17 +12,22 @@ from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connec
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import agent_type, configurations
 from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.history.remaining_effects import end_of_failures
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import DrbdConnection
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.operations.folded_failures import sources_of
+from ha_report.incident.operations.folded_failures import failures, sources_of
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _BEHIND = ("Outdated", "Inconsistent")
+_CHECK_AGAIN = Phrase(
+    "DRBD has started again since it failed, so this status may be out of date. Check it on both nodes. Only if a node"
+    " is still StandAlone, follow the manual split brain recovery in the DRBD User's Guide:"
+)
 _Side = tuple[str | None, DrbdConnection]
 
 
@@ -46,6 +51,9 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
     name = failed[0].resource if failed else None
     current = [side for side in sides if side[1].disk == "UpToDate"]
     behind = [side for side in sides if side[1].disk in _BEHIND]
+    steps = (*_reconnect(resource, show_state, current, behind), *(cleanup_steps(incident, failed) if failed else ()))
+    if _may_be_outdated(incident, sides):
+        steps = _CHECK_AGAIN, show_state
     return Finding(
         confidence=CERTAIN if detected else LIKELY,
         title=Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
@@ -65,13 +73,19 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
             quotes(incident, [sources_of(failure)[0] for failure in failed]),
         ),
         remedy=(
-            *_reconnect(resource, show_state, current, behind),
-            *(cleanup_steps(incident, failed) if failed else ()),
+            *steps,
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
         ),
         verify=(Phrase("Both nodes must be connected, and both disks UpToDate:"), show_state, watch(incident)),
         references=("DRBD User's Guide: manual split brain recovery",),
     )
+
+
+def _may_be_outdated(incident: Incident, sides: list[_Side]) -> bool:
+    """Say whether DRBD has recovered from its failures, and its undated status may be from before that."""
+    failed = [failure for failure in failures(incident) if failure.agent_type == "drbd"]
+    is_collected = any(connection.source.file in incident.gathered for _, connection in sides)
+    return bool(failed) and not is_collected and end_of_failures(incident, failed) is not None
 
 
 def _parts(current: list[_Side], behind: list[_Side], *, seems_missing: bool) -> Iterator[Part]:

@@ -5,12 +5,13 @@ import posixpath
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.paths import full_disk
+from ha_report.diagnosis.investigation.faults.permissions import lost_group
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
 from ha_report.files.needed_paths import with_parents
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import Need
 from ha_report.incident.nodes.need_tests import DIRECTORY, NOT_EMPTY, Ownership
-from ha_report.incident.nodes.node_lookups import account_of, mount_of
+from ha_report.incident.nodes.node_lookups import mount_of
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import Unit, unit_name, unit_on
@@ -93,13 +94,15 @@ def _closed(service: SpareComparison, path: str, account: str, letter: str) -> F
         sentence = Phrase.joined((sentence, Phrase("That matters unless root reads it for the service.")))
     sources = [service.spare.source(path, account), own.source]
     fix = _opened(service, path, account, own)
-    return service.fault("no-access", path, sentence, sources, *fix, is_certain=not may_be_root)
+    fault = service.fault("no-access", path, sentence, sources, *fix, is_certain=not may_be_root)
+    if lost := lost_group(service.inquiry, account, own.group, path):
+        return fault._replace(title=lost.title, fix=lost.fix)
+    return fault._replace(title=Phrase("the permissions of {path} deny {account} access", **words))
 
 
 def _opened(service: SpareComparison, path: str, account: str, own: Ownership) -> tuple[str, ...]:
     """Return the steps that give an account the access that it has at home."""
     good, words = service.home.ownership(path), {"account": account, **service.nodes}
-    member, other = (account_of(service.incident, node, account) for node in service.nodes.values())
     fix: tuple[str, ...] = (Phrase("Give {account} access to it.", **words),)
     if good and good.owner != "root" and path in _OF_ALL_SERVICES:
         fix = (Phrase("Other services use {path}, too, so give this one a directory of its own.", path=path),)
@@ -109,8 +112,6 @@ def _opened(service: SpareComparison, path: str, account: str, own: Ownership) -
             fix += (repairs.SET_OWNER.given(owner=good.owner, group=good.group, path=path),)
         if good.mode != own.mode and not (own.owner != good.owner == account and own.mode[-3:-2] == good.mode[-3:-2]):
             fix += (repairs.SET_MODE.given(mode=good.mode, path=path),)
-    elif member and other and own.group in other.groups and own.group not in member.groups:
-        fix = (Phrase("Add {account} to the group {group}, as on {peer}.", group=own.group, **words),)
     elif good:
         fix = (
             Phrase(
@@ -147,7 +148,8 @@ def unmounted(service: SpareComparison, path: str) -> Fault | None:
     words = {"mount": good.directory, **service.nodes}
     sentence = Phrase("{mount} is mounted on {peer}, but not on {node}.", **words)
     step = Phrase("Mount it on {node}, and check /etc/fstab.", **words)
-    return service.fault("other-mount", good.directory, sentence, [good.source], step)
+    fault = service.fault("other-mount", good.directory, sentence, [good.source], step)
+    return fault._replace(title=Phrase("{mount} is not mounted", **words))
 
 
 def unwritable_storage(service: SpareComparison, need: Need) -> Fault | None:

@@ -50,7 +50,7 @@ def _title(fault: Fault) -> str:
         "no-address": Phrase("it is set to listen on {address}, which this node does not have", address=fault.thing),
         "kernel-setting": Phrase("{name} keeps it from listening", name=fault.thing),
     }
-    return titles.get(fault.kind, fault.title)
+    return fault.title or titles.get(fault.kind, "")
 
 
 def _unmet_needs(inquiry: Inquiry) -> Iterator[Fault | None]:

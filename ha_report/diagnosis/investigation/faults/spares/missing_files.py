@@ -171,7 +171,8 @@ def _absent(service: SpareComparison, need: Need, gap: str, *, is_certain: bool 
     if not is_certain:
         sentence = Phrase.joined((sentence, Phrase("That matters unless the service creates it or does without it.")))
     sources = [link.source if link else service.spare.source(gap), need.source]
-    return service.fault("no-path", gap, sentence, sources, *fix, is_certain=is_certain)
+    fault = service.fault("no-path", gap, sentence, sources, *fix, is_certain=is_certain)
+    return fault._replace(title=Phrase("the target of the link {path} is missing", **words)) if link else fault
 
 
 def _provide(service: SpareComparison, need: Need, gap: str) -> tuple[str, ...]:

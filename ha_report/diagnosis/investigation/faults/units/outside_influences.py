@@ -8,10 +8,9 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import Fault, closest
+from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault, closest
 from ha_report.diagnosis.investigation.faults.paths import correction, path_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
-    OF_RUN,
     JournalLine,
     UnitInquiry,
     first_match,
@@ -72,7 +71,7 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
     if reason:
         text = clause_of(reason.words)
         title = Phrase("{title}: {why}", title=title, why=text)
-        fix = (correction(case.node, text),)
+        fix = correction(case.node, text)
         deeper = closest(path_faults(case.inquiry._replace(messages=(classified(text),), context=())))
         if deeper and deeper[0].confidence == CERTAIN and case.inquiry.trouble.lasts is not False:
             parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix

@@ -9,12 +9,12 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import repairs, system, units
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import Fault
+from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import create_group, masked_unit, missing_account
 from ha_report.diagnosis.investigation.faults.paths import missing_path, no_exec, other_content, path_on_peer
 from ha_report.diagnosis.investigation.faults.permissions import closed_program, wrong_rights
 from ha_report.diagnosis.investigation.faults.units.sandbox import hidden_path
-from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, JournalLine, UnitInquiry
+from ha_report.diagnosis.investigation.faults.units.unit_inquiry import JournalLine, UnitInquiry
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import UnitSetting

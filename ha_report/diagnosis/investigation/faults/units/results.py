@@ -7,9 +7,8 @@ import re
 
 from ha_report.diagnosis.advice import set_timeout, system, units
 from ha_report.diagnosis.investigation.deciding_line import has_given_up
-from ha_report.diagnosis.investigation.faults.inquiry import Fault
+from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
-    OF_RUN,
     UnitInquiry,
     first_match,
     is_drop_in,

@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping
 
 from ha_report.diagnosis.advice import units
 from ha_report.diagnosis.investigation.error_classes import words_of_class
-from ha_report.diagnosis.investigation.faults.inquiry import Fault
-from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, UnitInquiry, is_on
+from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault
+from ha_report.diagnosis.investigation.faults.units.unit_inquiry import UnitInquiry, is_on
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_lookups import first_missing, mount_of

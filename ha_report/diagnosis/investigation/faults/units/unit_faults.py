@@ -3,10 +3,10 @@
 import re
 from collections.abc import Iterator
 
-from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.units import outside_influences, prerequisites, results
 from ha_report.diagnosis.investigation.faults.units.sandbox import sandbox_faults
-from ha_report.diagnosis.investigation.faults.units.unit_inquiry import OF_RUN, UnitInquiry, journal_of
+from ha_report.diagnosis.investigation.faults.units.unit_inquiry import UnitInquiry, journal_of
 from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_name, unit_on
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import SECOND

@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, OF_SETTING, Fault, Inquiry
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
@@ -26,7 +26,6 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-OF_SETTING, OF_RUN = "unit-setting", "unit-run"  # kinds of faults: one that follows the setting to any node, or not
 _NEUTRAL = (
     (r"Limit[A-Z]+|TasksMax|RuntimeMaxSec", "infinity"),
     (r"WatchdogSec", "0"),
