@@ -65,32 +65,49 @@ usual_configuration() {
 
 # Prints the agents, and what they and the units run or read.
 program_paths() {
-    agents_in_use | while read -r program_class program_provider program_type; do
-        find_agent "$program_class" "$program_provider" "$program_type"
-        [ -z "$agent_file" ] || echo "$agent_file"
-        case $program_class:$program_provider in
-        stonith:*) continue ;;
-        systemd:* | service:*)
-            unit_needs "$program_type" ExecStart | cut -d ';' -f 1 | paths_among ''
-            unit_needs "$program_type" FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles PIDFile | paths_among '?'
-            unit_needs "$program_type" Requires BindsTo | required_units '' | while read -r program_required; do
-                unit_needs "$program_required" ExecStartPre ExecStart EnvironmentFiles
-            done | paths_among '?'
-            unit_prerequisites "$program_type" | paths_among '' ;;
-        esac
-        command -v "$program_type" | paths_among '?'
-        # A site's own script has its paths in its text.
-        case $program_class:$program_provider in
-        ocf:heartbeat | ocf:pacemaker | systemd:*) ;;
-        *) lines_with '^[^#]*/' "$agent_file" | head -n 200 | paths_among '?' | sort -u | head -n 30 ;;
-        esac
-    done
+    # One pipeline for all agents: a busy node takes long to start a process.
+    for_each_agent required_by_agent | paths_among ''
+    for_each_agent mentioned_by_agent | paths_among '?'
     defaults | while read -r _ program_key program_value; do
         case $program_key:$program_value in
         *:/*) printf '%s\n' "$program_value" ;;
         *bin*:[a-z]*) command -v "$program_value" ;;
         esac
     done | paths_among '?'
+}
+
+# Runs the function $1 with the class, provider and type of each agent, and with agent_file set.
+for_each_agent() {
+    agents_in_use | while read -r program_class program_provider program_type; do
+        find_agent "$program_class" "$program_provider" "$program_type"
+        "$1" "$program_class" "$program_provider" "$program_type" </dev/null
+    done
+}
+
+# Prints text with the paths without which the agent $1 $2 $3 cannot start its service.
+required_by_agent() {
+    printf '%s\n' "$agent_file"
+    case $1 in systemd | service) ;; *) return 0 ;; esac
+    unit_needs "$3" ExecStart | cut -d ';' -f 1
+    unit_prerequisites "$3"
+}
+
+# Prints text with the other paths that the agent $1 $2 $3 may use.
+mentioned_by_agent() {
+    case $1 in
+    stonith) return 0 ;;
+    systemd | service)
+        unit_needs "$3" FragmentPath DropInPaths ExecStartPre ExecStart EnvironmentFiles PIDFile
+        unit_needs "$3" Requires BindsTo | required_units '' | while read -r program_required; do
+            unit_needs "$program_required" ExecStartPre ExecStart EnvironmentFiles
+        done ;;
+    esac
+    command -v "$3"
+    # A site's own script has its paths in its text.
+    case $1:$2 in
+    ocf:heartbeat | ocf:pacemaker | systemd:*) ;;
+    *) lines_with '^[^#]*/' "$agent_file" | head -n 200 | paths_among '' | sort -u | head -n 30 | tr -d '?' ;;
+    esac
 }
 
 # Prints the settings of the unit $1 that name paths without which systemd does not start it.
@@ -169,13 +186,14 @@ is_remote() { is_below "$1" $remote_folders $automatic_folders; }
 # shellcheck disable=SC2031  # see list_folder
 service_paths() {
     note_mounts
+    max_seconds=$((max_seconds + $(agents_in_use | wc -l)))  # a second more for each agent
     {
         parameter_paths "$work/with-blanks"
         while IFS= read -r whole_value; do printf '?%s\n' "$whole_value"; done <"$work/with-blanks"
         paths_of_failures
         printf '?%s\n' /etc/corosync/authkey /etc/pacemaker/authkey
-        program_paths
         configured_paths
+        program_paths
         configuration_paths
     } 2>/dev/null | statuses
 }

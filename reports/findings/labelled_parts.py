@@ -45,7 +45,7 @@ def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
     if isinstance(subject, Verdict) and subject.is_healthy and finding is None and subject.cause:
         return [LabelledParts(Aspect.CAUSE, Phrase("Details"), (Part(Aspect.CAUSE, subject.cause),))]
     parts = finding.parts if finding and finding.parts else (Part(Aspect.CAUSE, subject.cause or ""),)
-    runs = groupby((part for part in parts if part.sentence), lambda part: (part.aspect, _label(part)))
+    runs = groupby((part for part in parts if part.sentence), lambda part: (part.aspect, _label(part, finding)))
     return [LabelledParts(aspect, label, tuple(run)) for (aspect, label), run in runs]
 
 
@@ -73,7 +73,9 @@ def _without_parts(groups: list[LabelledParts], is_redundant: Callable[[Part], b
     return [group for group in trimmed if group.parts]
 
 
-def _label(part: Part) -> str:
+def _label(part: Part, finding: Finding | None) -> str:
+    if part.aspect is Aspect.CAUSE and finding and finding.claim.lacks_cause:
+        return Phrase("Details")
     if part.aspect is Aspect.SAID and part.speaker and part.words:
         return Phrase("{speaker} said", speaker=part.speaker)
     return LABELS[part.aspect]

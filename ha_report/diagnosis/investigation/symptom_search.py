@@ -138,7 +138,10 @@ def _tells_more(own: FoundSymptom, of_agent: FoundSymptom) -> bool:
 
 def _in_lines(incident: Incident, trouble: Trouble, lines: Iterable[ProgramMessage]) -> FoundSymptom | None:
     """Return the row for lines of a service; systemd:nginx says what the agent nginx does."""
-    texts = [text for line in lines for text in (incident.fields_of(line.text).message, line.text)]
+    texts = []
+    for line in lines:
+        has_header = line.text != line.words
+        texts += [incident.fields_of(line.text).message, line.text] if has_header else [line.text]
     agents = dict.fromkeys((trouble.agent, trouble.agent_type))
     found = _best(filter(None, (_about(trouble, agent, texts) for agent in agents)))
     return found and found._replace(of_service=True)

@@ -13,6 +13,7 @@ from ha_report.diagnosis.investigation.triggers import Trigger, trigger_of
 from ha_report.incident.changes.model import FILE
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
+from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import format_time
@@ -106,7 +107,8 @@ def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trig
             "The failure began after {occasion}. Review that change, and undo it on the affected nodes.",
             occasion=next(_occasions(trigger)),
         )
-        place = place if trouble.operation == "stop" else 0  # the steps after a failed stop protect the data
+        operations = {failure.operation for failure in failures_of_resource(incident, trouble.resource or "")}
+        place = place if "stop" in operations else 0  # the steps after a failed stop protect the data
         return *steps[:place], step, *steps[place:]
     if actor.is_stop and not finding.claim.faulty:
         return Phrase("If {resource} needs {name}, start that unit again on {node}.", **words), *steps
