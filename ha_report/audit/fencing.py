@@ -35,7 +35,7 @@ from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.resources import parameters_on, target_role
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Node, Role
-from ha_report.placement.reasons.limits import locations_of
+from ha_report.placement.reasons.banned_from_node import locations_of
 from ha_report.placement.reasons.reason import configured_id
 from ha_report.translation import Phrase
 

@@ -29,8 +29,8 @@ def with_last_run(incident: Incident, fate: ServiceImpact) -> ServiceImpact:
 
 
 def _last_ran(incident: Incident, name: str, node: str) -> int | None:
-    if stay := last_good_run(incident, name, node, None):
-        return stay.end_us or stay.begin_us
+    if run := last_good_run(incident, name, node, None):
+        return run.end_us or run.begin_us
     # The CIB keeps the last stop long after the logs have lost it.  A failed start is followed by a stop, too.
     periods = history_of(incident).periods.get(name, {}).get(node, ())
     stops = [period.begin_us for period in periods if period.state is State.STOPPED and period.operation == "stop"]
@@ -50,7 +50,7 @@ def last_success_of_device(incident: Incident, device: str) -> str:
     )
     good_monitors = (row for row in results_of(incident, device) if row.rc == OcfRc.OK and row.operation == "monitor")
     passed = [(row.time_us, row.node) for row in good_monitors if row.time_us and row.node and row.interval_ms]
-    passed += [(stay.begin_us, stay.node) for stay in run_intervals_of(incident, device) if stay.first.is_exact]
+    passed += [(run.begin_us, run.node) for run in run_intervals_of(incident, device) if run.first.is_exact]
     if not passed:
         return fenced
     time_us, node = max(passed)

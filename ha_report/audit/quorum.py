@@ -78,6 +78,7 @@ def _votes(incident: Incident) -> Votes:
     device = _device_votes(running[0]) if running else None
     breaks_ties = (row := settings.get("quorum.auto_tie_breaker")) is not None and row.value == "1"
     chosen = settings.get("quorum.auto_tie_breaker_node")
+    tie_breaker = chosen.value if chosen else "lowest"
     sources = [counting.sources.get("expected_votes") if counting else None]
     sources += [running[0].sources.get("device_votes") if running else None, provider.source if provider else None]
     sources += [row.source] if row and breaks_ties else []
@@ -87,7 +88,7 @@ def _votes(incident: Incident) -> Votes:
         two_node=bool(pair and pair.two_node) and model is None and not breaks_ties,  # corosync then turns it off
         device=None if model is not None and not running else device or 0,
         has_device=model is not None or device is not None,
-        tie_breaker=(chosen.value if chosen else "lowest") if breaks_ties else None,
+        tie_breaker=tie_breaker if breaks_ties else None,
         sources=tuple(sources),
     )
 

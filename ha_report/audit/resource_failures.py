@@ -20,7 +20,7 @@ from ha_report.placement.cib.values import boolean, line_of, milliseconds
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import ResourceKind, Role
 from ha_report.placement.reasons.nodes import node_reasons
-from ha_report.placement.reasons.settings import setting_reasons
+from ha_report.placement.reasons.stopped_everywhere import setting_reasons
 from ha_report.translation import Phrase
 
 _NO_RECOVERY = {OnFail.IGNORE: "ignore", OnFail.BLOCK: "block", OnFail.STOP: "stop"}

@@ -83,7 +83,7 @@ class Baseline:
 
     @classmethod
     def at(cls, before: SchedulerResult, *, is_assumed: bool = False) -> Baseline:
-        """Return the cluster at a moment that is evaluated already."""
+        """Return the baseline for an existing scheduler result."""
         cluster, root = before.cluster, before.cluster.document.root
         running = {top.id: instances_of(before, top) for top in cluster.resources if is_service(top)}
         return cls(what_if.without_idle_probes(root, cluster), cluster.document, before, running, is_assumed)

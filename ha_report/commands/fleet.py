@@ -197,8 +197,8 @@ def query(
     ha-report fleet query index similar hb_report-Mon-23-Nov-2026.tar.bz2
     ha-report fleet query index --sql 'SELECT cluster, count(*) FROM bundles GROUP BY cluster'
     """  # noqa: D301 - click needs a literal backspace
-    from ha_report.fleet.answer_formats import format_answer  # noqa: PLC0415 - loads duckdb
     from ha_report.fleet.query import Filters, ready_queries  # noqa: PLC0415 - loads duckdb
+    from ha_report.fleet.query_output import format_answer  # noqa: PLC0415 - loads duckdb
 
     if (question is None) == (sql is None):
         if sql is not None:

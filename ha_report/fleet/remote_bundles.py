@@ -91,9 +91,9 @@ def _remote_bundle(filesystem: Any, url: str, root: str, files: list[_RemoteFile
     # Of a chain ("zip://a::s3://b") only the first part is replaced; the rest locates the archive.
     chain = url.partition("::")[2]
     full_url = filesystem.unstrip_protocol(root) + (f"::{chain}" if chain else "")
-    same = root == filesystem._strip_protocol(url)  # noqa: SLF001 - fsspec has no public method for it
+    is_given_url = root == filesystem._strip_protocol(url)  # noqa: SLF001 - fsspec has no public method for it
     return RemoteBundle(
-        url if same else _with_login(url, full_url), digest.hexdigest() if shows_changes else None, size or None
+        url if is_given_url else _with_login(url, full_url), digest.hexdigest() if shows_changes else None, size or None
     )
 
 

@@ -154,7 +154,7 @@ def day(time: datetime | None) -> str:
 
 
 def as_json(page: FleetPage, version: str) -> str:
-    """Return the text of fleet.json: all rows, also those beyond MOST_ROWS."""
+    """Return the text of fleet.json: all rows, also those beyond MAX_ROWS."""
     document = {
         "schema": SCHEMA,
         "generator": {"name": "ha-report", "version": version},

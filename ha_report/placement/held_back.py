@@ -7,7 +7,7 @@ from ha_report.placement.cib.values import INFINITY, is_true
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Resource, ResourceKind, with_ancestors
 from ha_report.placement.reasons.reason import configured_id
-from ha_report.placement.reasons.settings import setting_reasons
+from ha_report.placement.reasons.stopped_everywhere import setting_reasons
 
 _FOR_ALL_RESOURCES = ("stop-all", "maintenance-mode", "no-fence-device")
 

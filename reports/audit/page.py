@@ -38,7 +38,7 @@ class ServiceRow(NamedTuple):
 
     service: AuditedService
     losses: list[Cell | None]
-    own: Cell | None
+    resource_failure: Cell | None
 
 
 def rows_of(audit: Audit) -> list[ServiceRow]:
@@ -72,7 +72,9 @@ def rows_of(audit: Audit) -> list[ServiceRow]:
         for service in audit.services
         if service.nodes
     ]
-    return sorted(rows, key=lambda row: min(min(map(_rank, filter(None, (*row.losses, row.own))), default=2), 2))
+    return sorted(
+        rows, key=lambda row: min(min(map(_rank, filter(None, (*row.losses, row.resource_failure))), default=2), 2)
+    )
 
 
 def _rank(cell: Cell) -> int:

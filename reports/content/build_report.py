@@ -56,7 +56,7 @@ def build_report(
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
     report.events, report.answers = table_of(incident), answers
     report.placement = tuple(
-        Placement(stay.resource, stay.node, stay.role, stay.begin, stay.end) for stay in all_run_intervals(incident)
+        Placement(run.resource, run.node, run.role, run.begin, run.end) for run in all_run_intervals(incident)
     )
     report.downtime, report.facts = downtime(incident), all_facts(incident)
     report.settings, report.changes = settings_of(incident), changes_of(incident)

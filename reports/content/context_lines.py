@@ -34,7 +34,7 @@ MAX_LINES = 80
 MAX_OTHER_NODES = 2
 
 
-class Stretch(NamedTuple):
+class LineRange(NamedTuple):
     """Neighbouring lines of a file."""
 
     file: str
@@ -51,7 +51,7 @@ class TimedLine(NamedTuple):
 
 
 class ContextReader:
-    """Reads lines of the inputs again, with their times, until MOST_SCANNED bytes are read."""
+    """Reads lines of the inputs again, with their times, until MAX_SCANNED_BYTES are read."""
 
     def __init__(self, incident: Incident) -> None:
         self._quotes = incident.quotes
@@ -66,11 +66,11 @@ class ContextReader:
         self._known_by_number = cache(lambda file: {known.line: known for known in self.known_lines(file)})
         self._known_by_time = cache(lambda file: sorted(self.known_lines(file), key=attrgetter("time_us")))
 
-    def timed_lines(self, stretch: Stretch, quoted: int | None = None) -> list[TimedLine]:
+    def timed_lines(self, stretch: LineRange, quoted: int | None = None) -> list[TimedLine]:
         """Return a range of log lines with their times; [] if the file is not a log.  `quoted` is a line number."""
         return list(self._timed(self._read(stretch), quoted)) if self.known_lines(stretch.file) else []
 
-    def other_stretches(self, near: list[TimedLine]) -> Iterator[Stretch]:
+    def other_stretches(self, near: list[TimedLine]) -> Iterator[LineRange]:
         """Yield what the other nodes logged at the time of the quoted line in `near`, each from its longest log."""
         for moment in (line.time_us for line in near if line.context.quoted):
             covered = {line.node for line in near if abs(line.time_us - moment) <= ROUNDING}
@@ -78,7 +78,7 @@ class ContextReader:
                 numbers = sorted({line.line for line in nearest_by_time(self._known_by_time(file), moment)})
                 if numbers and node not in covered:
                     following = takewhile(numbers.__contains__, count(numbers[0]))
-                    yield Stretch(file, numbers[0], max(following))
+                    yield LineRange(file, numbers[0], max(following))
 
     def _longest_logs(self) -> dict[str, str]:
         """Return for each node the log with the most events."""
@@ -89,12 +89,12 @@ class ContextReader:
                 longest[entry.node] = file
         return longest
 
-    def read_ahead(self, wanted: Iterable[Stretch]) -> None:
+    def read_ahead(self, wanted: Iterable[LineRange]) -> None:
         """Prefetch line ranges of compressed logs in one pass per file, since seeking back decompresses it again."""
         for file, stretches in groupby(sorted(set(wanted)), key=lambda stretch: stretch.file):
             numbers = ((first, last) for _, first, last in stretches)
             missing = self._quotes.ranges_needing_full_read(file, numbers)
-            if missing and self._can_afford(Stretch(file, 1, max(last for _, last in missing))):
+            if missing and self._can_afford(LineRange(file, 1, max(last for _, last in missing))):
                 self._quotes.read_ahead(file, missing)
 
     def lines_in_document(self, quoted: Evidence) -> tuple[ContextLine, ...]:
@@ -102,14 +102,14 @@ class ContextReader:
         lines = self._read(range_around(quoted))
         return tuple(context_line(line, quoted=line.line == quoted.line) for line in lines if line.text.strip())
 
-    def _read(self, stretch: Stretch) -> list[Evidence]:
+    def _read(self, stretch: LineRange) -> list[Evidence]:
         """Return the lines of a stretch; none where the budget is spent."""
         file, first, last = stretch
         if not (self._quotes.is_cached(file, first, last) or self._can_afford(stretch)):
             return []
         return self._quotes.stretch(file, first, last)
 
-    def _can_afford(self, stretch: Stretch) -> bool:
+    def _can_afford(self, stretch: LineRange) -> bool:
         """Return whether the budget allows reading to the end of a stretch, and subtract the bytes if it does."""
         file, first, last = stretch
         entry = self._inputs.get(file)
@@ -154,9 +154,9 @@ def context_line(line: Evidence, *, quoted: bool) -> ContextLine:
     return ContextLine(Evidence(line.file, line.line, f"{beginning} …"), quoted)
 
 
-def range_around(line: Evidence) -> Stretch:
+def range_around(line: Evidence) -> LineRange:
     """Return the range of a line and its neighbours."""
-    return Stretch(line.file, max(line.line - CONTEXT_LINES, 1), line.line + CONTEXT_LINES)
+    return LineRange(line.file, max(line.line - CONTEXT_LINES, 1), line.line + CONTEXT_LINES)
 
 
 def nearest_by_line(events: list[Event], line: int) -> Event:
@@ -208,7 +208,7 @@ def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Eviden
     return {line: context for line, context in contexts.items() if context.lines}
 
 
-def _in_log(reader: ContextReader, near: list[TimedLine], elsewhere: Iterable[Stretch]) -> LineContext:
+def _in_log(reader: ContextReader, near: list[TimedLine], elsewhere: Iterable[LineRange]) -> LineContext:
     """Return the lines `near` a quoted one in their order, with those of other nodes between them."""
     others = sorted((line for stretch in elsewhere for line in reader.timed_lines(stretch)), key=attrgetter("time_us"))
     quoted = next((line for line in near if line.context.quoted), near[0])

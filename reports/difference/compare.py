@@ -24,7 +24,7 @@ RESOURCES, PLACEMENT = "Resources", "Placement"
 NOWHERE, UNKNOWN_STATE, UNKNOWN_ROLE = "no node", "not known", "role not known"
 FAIL_COUNT = "fail count"
 SEVERITIES = {"error": 2.0, "warning": 1.0}
-# In the order in which changes make the headline; a finding that is no error comes after them.
+# In the order in which changes make the headline; a finding that is not an error comes after them.
 PARTS = (FINDINGS, PLACEMENT, NODES, RESOURCES)
 
 NEW, GONE, CHANGED = "new", "gone", "changed"

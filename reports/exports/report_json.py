@@ -100,13 +100,13 @@ def without_events(report: Report) -> dict[str, Any]:
         "timeline": None,
         "placement": [
             {
-                "resource": stay.resource,
-                "node": stay.node,
-                "role": stay.role,
-                "from": iso(stay.begin),
-                "to": iso(stay.end),
+                "resource": run.resource,
+                "node": run.node,
+                "role": run.role,
+                "from": iso(run.begin),
+                "to": iso(run.end),
             }
-            for stay in report.placement
+            for run in report.placement
         ],
         "downtime": [gap_entry(gap) for gap in report.downtime],
         "inputs": [input_entry(entry) for entry in report.inputs],

@@ -22,10 +22,10 @@ from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report
 from reports.findings.labelled_parts import further_reading, parts_not_in_proof, short_title
 from reports.findings.remedy_steps import has_alternatives, plan_of, remedy_steps, sections
-from reports.html.answers_table import AnswersTable
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.environment import environment, escaped, rendered
 from reports.html.markup import event_table_rows, marked, number, path_printer, time_element
+from reports.html.placement_table import PlacementTable
 from reports.markdown import ticket
 from reports.postmortem.as_markdown import text_of
 from reports.text.formatting import (
@@ -119,7 +119,7 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
     jinja.globals |= {
         "operation": operation_text,
         "layout": layout,
-        "answers": AnswersTable(report.answers) if report.answers and report.answers.resources else None,
+        "answers": PlacementTable(report.answers) if report.answers and report.answers.resources else None,
         "svg": SvgWriter(layout, colour, printed, day, in_english, folder=folder) if layout else None,
         "event_table_rows": partial(event_table_rows, printed=printed, path=path_printer(folder), day=day),
         "fail_counts": partial(counts_by_node, counts=counts_by_resource(report.fail_counts)),

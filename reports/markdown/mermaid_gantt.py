@@ -127,7 +127,7 @@ def settings(window: Window, names: Sequence[str], title: str) -> Iterator[str]:
 
 
 def tick_interval(span: timedelta) -> str:
-    """Return the distance between ticks, "5second", of which at most MOST_TICKS fit into a chart."""
+    """Return the distance between ticks, "5second", of which at most MAX_TICKS fit into a chart."""
     step = next((step for step in STEPS_S if span.total_seconds() / step < MAX_TICKS), STEPS_S[-1])
     unit, size = next(((unit, size) for unit, size in UNITS if step >= size), ("second", step))
     return f"{round(step / size)}{unit}"

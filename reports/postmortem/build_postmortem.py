@@ -26,7 +26,7 @@ from reports.postmortem import impact
 from reports.postmortem.blocks import bullets, paragraph
 from reports.postmortem.cause import as_sentence, cause_blocks, cause_statement, has_cause
 from reports.postmortem.internal_details import without_accounts
-from reports.postmortem.scope import Subject
+from reports.postmortem.scope import PostmortemScope
 from reports.postmortem.sequence import relevant_steps
 
 MAX_LINES = 14  # of the timeline
@@ -55,91 +55,91 @@ _GLOSSARY = {
 
 def postmortem_of(incident: Incident, report: Report, story: Sequence[FactStep]) -> Postmortem:
     """Return the postmortem of the incident that the headline of the report is about."""
-    subject = Subject(incident, report)
-    if report.verdict.severity != "error" and not (report.state.has_trouble or subject.finding):
-        summary = paragraph([as_sentence(report.verdict.sentence), *_period(subject)])
-        return Postmortem(_title(subject, None), ((Phrase("Summary"), without_accounts(incident, summary)),))
-    steps = relevant_steps(subject, story)
+    scope = PostmortemScope(incident, report)
+    if report.verdict.severity != "error" and not (report.state.has_trouble or scope.finding):
+        summary = paragraph([as_sentence(report.verdict.sentence), *_period(scope)])
+        return Postmortem(_title(scope, None), ((Phrase("Summary"), without_accounts(incident, summary)),))
+    steps = relevant_steps(scope, story)
     sections = {
-        Phrase("Summary"): (*paragraph(_summary(subject)), *paragraph(_period(subject))),
-        Phrase("Impact"): bullets(_impact(subject)),
-        Phrase("Timeline"): tuple(_timeline(subject, steps)),
-        Phrase("Cause"): tuple(cause_blocks(subject)),
-        Phrase("What was done"): bullets(_actions_taken(subject, steps)),
-        Phrase("What remains"): bullets(_remaining(subject, steps)),
+        Phrase("Summary"): (*paragraph(_summary(scope)), *paragraph(_period(scope))),
+        Phrase("Impact"): bullets(_impact(scope)),
+        Phrase("Timeline"): tuple(_timeline(scope, steps)),
+        Phrase("Cause"): tuple(cause_blocks(scope)),
+        Phrase("What was done"): bullets(_actions_taken(scope, steps)),
+        Phrase("What remains"): bullets(_remaining(scope, steps)),
     }
     filled = tuple((heading, without_accounts(incident, blocks)) for heading, blocks in sections.items() if blocks)
-    return Postmortem(_title(subject, subject.onset_us), filled)
+    return Postmortem(_title(scope, scope.onset_us), filled)
 
 
-def _title(subject: Subject, onset_us: int | None) -> str:
-    name = subject.report.cluster.name
+def _title(scope: PostmortemScope, onset_us: int | None) -> str:
+    name = scope.report.cluster.name
     title = Phrase("Incident report for the cluster {name}", name=name) if name else Phrase("Incident report")
     return Phrase("{title}, {time}", title=title, time=TimeWord(onset_us, dated=True)) if onset_us else title
 
 
-def _summary(subject: Subject) -> Iterator[str | Statement]:
+def _summary(scope: PostmortemScope) -> Iterator[str | Statement]:
     """Yield what went wrong first and why, how long service was interrupted, and whether it is over."""
-    state = subject.report.state
-    yield from _opening(subject)
-    if outages := impact.outages(subject) or subject.of_kind(FactKind.NOT_PROMOTED):
-        yield service_interruption(subject.incident, outages)
+    state = scope.report.state
+    yield from _opening(scope)
+    if outages := impact.outages(scope) or scope.of_kind(FactKind.NOT_PROMOTED):
+        yield service_interruption(scope.incident, outages)
     elif state.outages:
         yield Phrase("The incident is not known to be over.")
-    running = impact.running_services(subject)
+    running = impact.running_services(scope)
     is_impaired = state.outages or state.hidden or state.disabled or state.flapping or state.degraded
     if running and state.has_status and not (is_impaired or state.resources_unknown):
         yield statement_of(Phrase("The cluster now reports all services as running"), running)
 
 
-def _opening(subject: Subject) -> Iterator[str | Statement]:
+def _opening(scope: PostmortemScope) -> Iterator[str | Statement]:
     """Yield the first thing that went wrong and the cause; only the cause if its sentence covers both."""
-    finding, first = subject.origin or subject.finding, _first_trouble(subject)
+    finding, first = scope.origin or scope.finding, _first_trouble(scope)
     if finding is None or not has_cause(finding):
-        yield first or as_sentence(subject.report.verdict.sentence)
+        yield first or as_sentence(scope.report.verdict.sentence)
         return
     if first and first.facts[0] not in finding.claim.facts:
         yield first
     yield from cause_statement(finding)
 
 
-def _first_trouble(subject: Subject) -> Statement | None:
+def _first_trouble(scope: PostmortemScope) -> Statement | None:
     """Return the first thing that went wrong; the failures of one operation are counted over all nodes."""
-    unplanned = [fact for fact in subject.of_kind(*_TRIGGERS) if fact.how != "request"]
+    unplanned = [fact for fact in scope.of_kind(*_TRIGGERS) if fact.how != "request"]
     outages = [
-        fact._replace(end=None) for fact in subject.of_kind(FactKind.DOWN, FactKind.NOT_PROMOTED, FactKind.RAN_TWICE)
+        fact._replace(end=None) for fact in scope.of_kind(FactKind.DOWN, FactKind.NOT_PROMOTED, FactKind.RAN_TWICE)
     ]
-    if not (troubles := unplanned or outages or subject.of_kind(FactKind.ABSENT)):
+    if not (troubles := unplanned or outages or scope.of_kind(FactKind.ABSENT)):
         return None
-    first, clock = troubles[0], time_formatter(subject.incident)
+    first, clock = troubles[0], time_formatter(scope.incident)
     failure = FactKind.FAILED, first.resource, first.detail, first.how
     repeats = [fact for fact in troubles if (fact.kind, fact.resource, fact.detail, fact.how) == failure]
     return (
         describe_recurrence(repeats, clock)
         if len(repeats) > 1
-        else began(subject.incident, group_similar(troubles)[0], clock)
+        else began(scope.incident, group_similar(troubles)[0], clock)
     )
 
 
-def _period(subject: Subject) -> Iterator[str]:
-    if end_us := subject.report.state.time_us:
-        words = {"time": TimeWord(end_us, dated=True), "zone": subject.report.zone.tzname(None)}
+def _period(scope: PostmortemScope) -> Iterator[str]:
+    if end_us := scope.report.state.time_us:
+        words = {"time": TimeWord(end_us, dated=True), "zone": scope.report.zone.tzname(None)}
         yield Phrase("This report describes the state at {time}. All times are in {zone}.", **words)
 
 
-def _impact(subject: Subject) -> Sequence[str | Statement]:
-    if statements := list(impact.impact_statements(subject)):
+def _impact(scope: PostmortemScope) -> Sequence[str | Statement]:
+    if statements := list(impact.impact_statements(scope)):
         return statements
-    if impact.is_uninterrupted(subject):
-        return [statement_of(Phrase("No service was interrupted"), impact.running_services(subject))]
+    if impact.is_uninterrupted(scope):
+        return [statement_of(Phrase("No service was interrupted"), impact.running_services(scope))]
     return [UNKNOWN_IMPACT]
 
 
-def _timeline(subject: Subject, steps: Sequence[FactStep]) -> Iterator[PostmortemBlock]:
+def _timeline(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[PostmortemBlock]:
     """Yield the table of the main steps, and what its terms mean."""
     if not steps:
         return
-    clock = time_formatter(subject.incident)
+    clock = time_formatter(scope.incident)
     shown = [steps[number] for number in sorted(important_steps([*map(story_step, steps)], MAX_LINES))]
     rows = ((clock(step.time_us or 0), step.statement.sentence) for step in shown)
     yield PostmortemBlock(
@@ -153,31 +153,31 @@ def _timeline(subject: Subject, steps: Sequence[FactStep]) -> Iterator[Postmorte
     yield from paragraph(notes)
 
 
-def _actions_taken(subject: Subject, steps: Sequence[FactStep]) -> Iterator[Statement]:
+def _actions_taken(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[Statement]:
     """Yield what people and the cluster did after the onset: changes, fencing, and the starts that restored a service."""
-    first_failure_us = next((fact.time_us for fact in subject.of_kind(*_TRIGGERS)), None)
-    later = [step for step in steps if (step.time_us or 0) > (first_failure_us or subject.onset_us or subject.end_us)]
+    first_failure_us = next((fact.time_us for fact in scope.of_kind(*_TRIGGERS)), None)
+    later = [step for step in steps if (step.time_us or 0) > (first_failure_us or scope.onset_us or scope.end_us)]
     last_steps = {fact.resource: step for step in later for fact in step.facts if fact.kind in _RUN_KINDS}
-    has_recovered = not any(fact.lasts for fact in subject.of_kind(*OUTAGES))
+    has_recovered = not any(fact.lasts for fact in scope.of_kind(*OUTAGES))
     for step in later:
         final = [fact._replace(follows=None) for fact in step.facts if last_steps.get(fact.resource) is step]
         if step.facts[0].kind in _ACTION_KINDS:
             yield step.statement
         elif final and has_recovered and step.kind in ("started", "restarted", "moved", "promoted"):
-            yield began(subject.incident, final, None)
+            yield began(scope.incident, final, None)
 
 
-def _remaining(subject: Subject, steps: Sequence[FactStep]) -> Iterator[str | Statement]:
+def _remaining(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[str | Statement]:
     """Yield what is still wrong when the files end; bans are listed only for services that are running."""
-    incident, finding = subject.incident, subject.origin or subject.finding
-    troubles = list(subject.lasting_outages())
-    running = subject.resources - {fact.resource for fact in troubles}
-    bans = [fact for fact in subject.of_kind(FactKind.BANNED) if fact.lasts and fact.resource in running]
-    holds = lasting_of_services(incident, sorted(subject.resources), FactKind.HELD)
+    incident, finding = scope.incident, scope.origin or scope.finding
+    troubles = list(scope.lasting_outages())
+    running = scope.resources - {fact.resource for fact in troubles}
+    bans = [fact for fact in scope.of_kind(FactKind.BANNED) if fact.lasts and fact.resource in running]
+    holds = lasting_of_services(incident, sorted(scope.resources), FactKind.HELD)
     certain = [fact for fact in troubles if fact.kind is not FactKind.UNSEEN]
     links = [] if lasting(incident, FactKind.ABSENT, FactKind.SPLIT) else lasting(incident, FactKind.LINK_DOWN)
     yield from describe_facts(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_UNRESOLVED_KINDS)], None)
-    last_us = max((fact.span[1] for fact in subject.of_kind(FactKind.FAILED)), default=subject.onset_us or 0)
+    last_us = max((fact.span[1] for fact in scope.of_kind(FactKind.FAILED)), default=scope.onset_us or 0)
     was_changed = any(step.facts[0].kind is FactKind.CHANGED and (step.time_us or 0) > last_us for step in steps)
-    if (troubles or bans or subject.report.state.flapping) and has_cause(finding) and not was_changed:
+    if (troubles or bans or scope.report.state.flapping) and has_cause(finding) and not was_changed:
         yield UNKNOWN_REPAIR

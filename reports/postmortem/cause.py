@@ -8,7 +8,7 @@ from reports.content.report_data import PostmortemBlock
 from reports.findings.labelled_parts import with_predicate, without_quotation
 from reports.postmortem.blocks import paragraph
 from reports.postmortem.internal_details import with_full_paths, without_source_location
-from reports.postmortem.scope import Subject
+from reports.postmortem.scope import PostmortemScope
 
 MAX_DETAILS = 4  # sentences
 MAX_OTHER_CAUSES = 2
@@ -21,19 +21,19 @@ def has_cause(finding: Finding | None) -> bool:
     return not finding.claim.only_restates
 
 
-def cause_blocks(subject: Subject) -> Iterator[PostmortemBlock]:
+def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
     """Yield the cause with its details, and related errors; if the cause is unknown, what is known instead."""
-    finding = subject.origin or subject.finding
+    finding = scope.origin or scope.finding
     if finding is None or not has_cause(finding):
-        yield from paragraph([Phrase("The records do not establish the cause."), *_triggers(subject)])
-        yield from _quotation(subject, "")
+        yield from paragraph([Phrase("The records do not establish the cause."), *_triggers(scope)])
+        yield from _quotation(scope, "")
         return
-    others = _other_causes(subject, finding)[:MAX_OTHER_CAUSES]
-    details = _details(subject, finding)
+    others = _other_causes(scope, finding)[:MAX_OTHER_CAUSES]
+    details = _details(scope, finding)
     yield from paragraph(cause_statement(finding))
     yield from paragraph(details)
     if not (finding.claim.faulty and details):
-        yield from _quotation(subject, without_quotation(finding.title))
+        yield from _quotation(scope, without_quotation(finding.title))
     for other in others:
         label = Phrase("Also found") if other.confidence == "certain" else Phrase("Also likely")
         yield from paragraph([Phrase("{label}: {text}", label=label, text=_cause_sentence(other))])
@@ -67,42 +67,42 @@ def _title_without_recovery(finding: Finding) -> str:
     return title
 
 
-def _details(subject: Subject, finding: Finding) -> list[str]:
+def _details(scope: PostmortemScope, finding: Finding) -> list[str]:
     """Return the changes that led to the cause, then what the files show of it.
 
     Sentences without proof would fit any incident of the kind, and those that state facts are in the timeline.
     """
-    parts = [*subject.parts(Aspect.CAUSE), *subject.parts(Aspect.DIFFERS)]
+    parts = [*scope.parts(Aspect.CAUSE), *scope.parts(Aspect.DIFFERS)]
     details = [part.sentence for part in parts if part.proof and not part.facts]
-    changes = _triggers(subject) or _changes_to(subject, finding.claim.faulty)[-1:]
+    changes = _triggers(scope) or _changes_to(scope, finding.claim.faulty)[-1:]
     return [*changes, *details[:MAX_DETAILS]]
 
 
-def _triggers(subject: Subject) -> list[str]:
-    return [part.sentence for part in subject.parts(Aspect.CHANGED) if part.is_trigger]
+def _triggers(scope: PostmortemScope) -> list[str]:
+    return [part.sentence for part in scope.parts(Aspect.CHANGED) if part.is_trigger]
 
 
-def _changes_to(subject: Subject, faulty: str | None) -> list[str]:
+def _changes_to(scope: PostmortemScope, faulty: str | None) -> list[str]:
     """Return the changes whose evidence names the faulty path or setting."""
-    changes = subject.parts(Aspect.CHANGED)
+    changes = scope.parts(Aspect.CHANGED)
     return [part.sentence for part in changes if faulty and any(faulty in line.text for line in part.proof)]
 
 
-def _quotation(subject: Subject, title: str) -> Iterator[PostmortemBlock]:
+def _quotation(scope: PostmortemScope, title: str) -> Iterator[PostmortemBlock]:
     """Yield the deciding message, unless the title has it."""
-    for part in subject.parts(Aspect.SAID)[:1]:
+    for part in scope.parts(Aspect.SAID)[:1]:
         if part.words and part.words not in title:
             yield from paragraph([Phrase("The error message was:")])
             yield PostmortemBlock("quotation", ((without_source_location(part.words),),))
 
 
-def _other_causes(subject: Subject, first: Finding) -> list[Finding]:
+def _other_causes(scope: PostmortemScope, first: Finding) -> list[Finding]:
     """Return the errors that explain other facts of the incident by another cause."""
-    unexplained = {fact.id for fact in subject.facts} - {*first.claim.facts}
+    unexplained = {fact.id for fact in scope.facts} - {*first.claim.facts}
     found = {_cause_key(first): first}
-    for other in subject.report.findings:
+    for other in scope.report.findings:
         is_specific = other.symptom or other.claim.faulty or other.claim.topic is not Topic.FAULT
-        is_part = other is subject.finding or (is_specific and not unexplained.isdisjoint(other.claim.facts))
+        is_part = other is scope.finding or (is_specific and not unexplained.isdisjoint(other.claim.facts))
         if is_part and other.severity == "error" and has_cause(other):
             found.setdefault(_cause_key(other), other)
     return list(found.values())[1:]

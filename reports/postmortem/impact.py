@@ -9,55 +9,55 @@ from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.grouping import grouped
 from ha_report.incident.wording.statements import Statement, describe_facts, total_downtime
 from ha_report.incident.wording.times import time_formatter
-from reports.postmortem.scope import Subject
+from reports.postmortem.scope import PostmortemScope
 from reports.summary.healthy_headline import has_logs
 
 
-def outages(subject: Subject) -> list[Fact]:
+def outages(scope: PostmortemScope) -> list[Fact]:
     """Return the outages of the incident; a service that was switched off on purpose has none."""
-    return [fact for fact in subject.of_kind(FactKind.DOWN) if fact.how not in ON_PURPOSE]
+    return [fact for fact in scope.of_kind(FactKind.DOWN) if fact.how not in ON_PURPOSE]
 
 
-def impact_statements(subject: Subject) -> Iterator[Statement]:
+def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
     """Yield how long each service was down, those with the same length together, then what else affected it."""
-    by_service = grouped(outages(subject), lambda fact: fact.resource)
+    by_service = grouped(outages(scope), lambda fact: fact.resource)
     ongoing = {
         name: service_outages[-1]
         for name, service_outages in by_service.items()
         if service_outages[-1].lasts and service_outages[-1].begin.earliest_us
     }
-    yield from describe_facts(subject.incident, ongoing.values(), time_formatter(subject.incident))
+    yield from describe_facts(scope.incident, ongoing.values(), time_formatter(scope.incident))
     summed = filter(
         None,
         (service_outages[:-1] if name in ongoing else service_outages for name, service_outages in by_service.items()),
     )
-    for group in grouped(summed, lambda service_outages: _downtime_key(subject, service_outages)).values():
-        yield total_downtime(subject.incident, [fact for service_outages in group for fact in service_outages])
-    doubts = {fact.resource: fact for fact in subject.of_kind(FactKind.UNSEEN) if fact.resource not in by_service}
-    others = [*subject.of_kind(FactKind.NOT_PROMOTED, FactKind.RAN_TWICE), *doubts.values()]
-    yield from describe_facts(subject.incident, others, time_formatter(subject.incident))
+    for group in grouped(summed, lambda service_outages: _downtime_key(scope, service_outages)).values():
+        yield total_downtime(scope.incident, [fact for service_outages in group for fact in service_outages])
+    doubts = {fact.resource: fact for fact in scope.of_kind(FactKind.UNSEEN) if fact.resource not in by_service}
+    others = [*scope.of_kind(FactKind.NOT_PROMOTED, FactKind.RAN_TWICE), *doubts.values()]
+    yield from describe_facts(scope.incident, others, time_formatter(scope.incident))
 
 
-def _downtime_key(subject: Subject, service_outages: Sequence[Fact]) -> str:
+def _downtime_key(scope: PostmortemScope, service_outages: Sequence[Fact]) -> str:
     """Return a key that is equal for services whose downtime sentences differ only in the name."""
-    return total_downtime(subject.incident, [fact._replace(resource="") for fact in service_outages]).text
+    return total_downtime(scope.incident, [fact._replace(resource="") for fact in service_outages]).text
 
 
-def running_services(subject: Subject) -> list[Fact]:
+def running_services(scope: PostmortemScope) -> list[Fact]:
     """Return the RAN facts of the services that are still running when the files end."""
-    runs = facts_of(subject.incident, FactKind.RAN)
-    return [run for run in runs if run.lasts and is_user_service(subject.incident, run.resource or "")]
+    runs = facts_of(scope.incident, FactKind.RAN)
+    return [run for run in runs if run.lasts and is_user_service(scope.incident, run.resource or "")]
 
 
-def is_uninterrupted(subject: Subject) -> bool:
+def is_uninterrupted(scope: PostmortemScope) -> bool:
     """Return whether logs and status together show that the services ran throughout."""
-    incident, state, finding = subject.incident, subject.report.state, subject.finding
-    is_seen = state.has_status and running_services(subject) and not state.resources_unknown and has_logs(incident)
+    incident, state, finding = scope.incident, scope.report.state, scope.finding
+    is_seen = state.has_status and running_services(scope) and not state.resources_unknown and has_logs(incident)
     kinds = (*OUTAGES, FactKind.FAILED, FactKind.SPLIT, FactKind.NO_QUORUM)
-    troubles = facts_during(incident, (subject.onset_us or 0, subject.end_us), *kinds)
+    troubles = facts_during(incident, (scope.onset_us or 0, scope.end_us), *kinds)
     is_disturbed = any(is_user_service(incident, fact.resource or "") and fact.how != "disabled" for fact in troubles)
     is_faulty = (
         finding and finding.severity == "error" and finding.resource and is_user_service(incident, finding.resource)
     )
-    lacks_quorum = subject.report.cluster.quorum is False
+    lacks_quorum = scope.report.cluster.quorum is False
     return bool(is_seen) and not (state.outages or state.hidden or is_disturbed or is_faulty or lacks_quorum)

@@ -19,7 +19,7 @@ _TROUBLES = (FactKind.FAILED, FactKind.ABSENT, FactKind.SPLIT, FactKind.FENCING_
 
 
 @dataclass(eq=False, repr=False)
-class Subject:
+class PostmortemScope:
     """The incident of the headline."""
 
     incident: Incident

@@ -15,7 +15,7 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import began
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
-from reports.postmortem.scope import Subject
+from reports.postmortem.scope import PostmortemScope
 
 _INTERNAL = (FactKind.DC, FactKind.BANNED, FactKind.DEVICE_TRIED, FactKind.UNSEEN)
 _DECISIONS = (FactKind.CHANGED, FactKind.STANDBY)
@@ -29,82 +29,81 @@ _CLUSTER_WIDE_KINDS = (
 )
 
 
-def relevant_steps(subject: Subject, story: Sequence[FactStep]) -> list[FactStep]:
+def relevant_steps(scope: PostmortemScope, story: Sequence[FactStep]) -> list[FactStep]:
     """Return the steps on the incident's trigger, its facts, and other events of its services and nodes."""
-    relevant_ids = {fact.id for fact in subject.facts}
-    hidden = (*_INTERNAL, FactKind.FENCING_REQUESTED) if subject.of_kind(*FENCING_RESULTS) else _INTERNAL
+    relevant_ids = {fact.id for fact in scope.facts}
+    hidden = (*_INTERNAL, FactKind.FENCING_REQUESTED) if scope.of_kind(*FENCING_RESULTS) else _INTERNAL
     timed = [step for step in story if step.time_us and step.facts[0].kind not in hidden]
-    shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_half_joined(subject, step)]
-    relevant_ids |= {fact.id for step in _triggers(subject, shown) for fact in step.facts}
-    relevant_ids |= _repairs(subject)
+    shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_half_joined(scope, step)]
+    relevant_ids |= {fact.id for step in _triggers(scope, shown) for fact in step.facts}
+    relevant_ids |= _repairs(scope)
     steps = [
-        _with_outcome(subject, step)
+        _with_outcome(scope, step)
         for step in shown
         if any(
-            fact.id in relevant_ids or (subject.covers(step.time_us) and _concerns(subject, fact))
-            for fact in step.facts
+            fact.id in relevant_ids or (scope.covers(step.time_us) and _concerns(scope, fact)) for fact in step.facts
         )
     ]
-    return sorted([*_missing_cause_steps(subject, steps), *steps], key=lambda step: step.time_us or 0)
+    return sorted([*_missing_cause_steps(scope, steps), *steps], key=lambda step: step.time_us or 0)
 
 
-def _missing_cause_steps(subject: Subject, steps: Sequence[FactStep]) -> list[FactStep]:
+def _missing_cause_steps(scope: PostmortemScope, steps: Sequence[FactStep]) -> list[FactStep]:
     """Return a step for each change that belongs to the cause and is in none of `steps`."""
     covered_ids = {fact.id for step in steps for fact in step.facts}
-    missing = (fact for fact in subject.causing_changes if fact.id not in covered_ids)
-    return [FactStep(fact.time_us, fact.kind.value, (fact,), began(subject.incident, [fact], None)) for fact in missing]
+    missing = (fact for fact in scope.causing_changes if fact.id not in covered_ids)
+    return [FactStep(fact.time_us, fact.kind.value, (fact,), began(scope.incident, [fact], None)) for fact in missing]
 
 
-def _with_outcome(subject: Subject, step: FactStep) -> FactStep:
+def _with_outcome(scope: PostmortemScope, step: FactStep) -> FactStep:
     """Reword a clean-up that was followed by another failure as a failed retry, so that it does not read as a repair."""
     cleaned = {fact.resource for fact in step.facts if fact.kind is FactKind.CLEANED_UP}
-    failures = subject.of_kind(FactKind.FAILED) if cleaned else []
+    failures = scope.of_kind(FactKind.FAILED) if cleaned else []
     later = (fact for fact in failures if ((fact.end or fact.begin).time_us or 0) > (step.time_us or 0))
     names = sorted({fact.resource for fact in later if fact.resource and fact.resource in cleaned})
     text = Phrase("The cluster was allowed to retry {resources}, which failed again", resources=listed(names))
     return step._replace(statement=step.statement._replace(text=text)) if names else step
 
 
-def _triggers(subject: Subject, story: Sequence[FactStep]) -> list[FactStep]:
+def _triggers(scope: PostmortemScope, story: Sequence[FactStep]) -> list[FactStep]:
     """Return the last change that the explanation cites, a request that stopped a service, and standbys that keep it down."""
-    named = {(line.file, line.line) for part in subject.parts(Aspect.CHANGED) for line in part.proof}
-    onset_us = subject.onset_us or subject.end_us
+    named = {(line.file, line.line) for part in scope.parts(Aspect.CHANGED) for line in part.proof}
+    onset_us = scope.onset_us or scope.end_us
     changes = [step for step in story if step.facts[0].kind in _DECISIONS and (step.time_us or 0) <= onset_us]
     found = [step for step in changes if any(not named.isdisjoint(fact.sources) for fact in step.facts)][-1:]
-    is_shutdown = any(absence.how == "request" and absence.lasts for absence in subject.of_kind(FactKind.ABSENT))
-    if not is_shutdown and any(outage.how == "request" for outage in subject.of_kind(FactKind.DOWN)[:1]):
+    is_shutdown = any(absence.how == "request" and absence.lasts for absence in scope.of_kind(FactKind.ABSENT))
+    if not is_shutdown and any(outage.how == "request" for outage in scope.of_kind(FactKind.DOWN)[:1]):
         requests = (step for step in changes if step.facts[0].how in (*CONFIGURATION_KINDS, "request"))
         found += [step for step in requests if onset_us - (step.time_us or 0) <= BRIEF_OUTAGE][-1:]
-    if any(outage.lasts for outage in subject.of_kind(FactKind.DOWN)):
-        standby_times = {fact.time_us for fact in lasting(subject.incident, FactKind.STANDBY)}
+    if any(outage.lasts for outage in scope.of_kind(FactKind.DOWN)):
+        standby_times = {fact.time_us for fact in lasting(scope.incident, FactKind.STANDBY)}
         found += [step for step in changes if step.time_us in standby_times]
     return found
 
 
-def _is_half_joined(subject: Subject, step: FactStep) -> bool:
+def _is_half_joined(scope: PostmortemScope, step: FactStep) -> bool:
     """Return whether a node's rejoin was incomplete: corosync can join while Pacemaker fails to start."""
-    finding = subject.finding
+    finding = scope.finding
     if step.kind != "back" or finding is None or finding.time is None or finding.resource or finding.claim.over_us:
         return False
     return finding.node == step.node and microseconds(finding.time) >= (step.time_us or 0) - ROUNDING
 
 
-def _repairs(subject: Subject) -> set[str]:
+def _repairs(scope: PostmortemScope) -> set[str]:
     """Return the ids of the edits and package changes during an outage that then ended; a new ctime does not count."""
-    end_us = max((fact.span[1] for fact in subject.of_kind(*OUTAGES) if not fact.lasts), default=0)
+    end_us = max((fact.span[1] for fact in scope.of_kind(*OUTAGES) if not fact.lasts), default=0)
     return {
         fact.id
-        for change, fact in change_facts(subject.incident).items()
+        for change, fact in change_facts(scope.incident).items()
         if change.kind in NODE_KINDS
         and change.effect != CHANGED
-        and subject.covers(change.time_us)
+        and scope.covers(change.time_us)
         and change.time_us <= end_us
     }
 
 
-def _concerns(subject: Subject, fact: Fact) -> bool:
+def _concerns(scope: PostmortemScope, fact: Fact) -> bool:
     if fact.kind is FactKind.CHANGED and fact.how in NODE_KINDS:
         return False
     if fact.resource:
-        return not subject.resources.isdisjoint(primitives_in(subject.incident, fact.resource))
+        return not scope.resources.isdisjoint(primitives_in(scope.incident, fact.resource))
     return fact.kind is FactKind.CHANGED or fact.kind in _CLUSTER_WIDE_KINDS

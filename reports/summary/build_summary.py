@@ -15,7 +15,7 @@ from reports.summary.headline import chapter_tabs, verdict_of
 from reports.summary.healthy_headline import has_logs
 from reports.summary.remaining_risks import other_causes, safety_parts
 from reports.summary.state_lines import state_lines_of
-from reports.summary.summary_data import AnswerPart, FailureGroup, Summary, Verdict
+from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
 
 
 def build_summary(incident: Incident, findings: Sequence[Finding], *, version: str, quotes: bool = True) -> Summary:
@@ -52,7 +52,7 @@ def summary_as_read(incident: Incident, findings: Sequence[Finding], version: st
         version=version,
         zone=incident.zone,
         window=window,
-        answer=(*answer, *(AnswerPart("source", None, caveat) for caveat in incident.caveats)),
+        answer=(*answer, *(StateLine("source", None, caveat) for caveat in incident.caveats)),
         state=state,
         verdict=verdict,
         cluster=incident.cluster,

@@ -17,13 +17,13 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import PROMOTED, base_name
 from ha_report.incident.results.finding import Finding
 from ha_report.translation import Phrase
-from reports.summary.summary_data import AnswerPart, Verdict
+from reports.summary.summary_data import StateLine, Verdict
 from reports.text.formatting import list_text
 
 MAX_OTHER_CAUSES = 2
 
 
-def safety_parts(incident: Incident, state: ServiceState) -> tuple[AnswerPart, ...]:
+def safety_parts(incident: Incident, state: ServiceState) -> tuple[StateLine, ...]:
     """Return which services still run in a cluster with trouble, and which further failure it would not survive."""
     if not state.has_status or state.members.is_split:
         return ()
@@ -44,7 +44,7 @@ def _promoted(incident: Incident) -> list[str]:
     return sorted({base_name(row.id) for row in incident.resources if row.role in PROMOTED and not row.failed})
 
 
-def _still_running(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+def _still_running(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
     if not state.has_trouble or any(outage.trouble == "not monitored" for outage in state.outages):
         return
@@ -57,10 +57,10 @@ def _still_running(incident: Incident, state: ServiceState) -> Iterator[AnswerPa
         group.id if (group := group_of(incident, name)) else name for name in running if is_user_service(incident, name)
     )
     if unaffected := [name for name in dict.fromkeys(services) if name not in affected]:
-        yield AnswerPart("good", Phrase("Still running"), list_text(unaffected))
+        yield StateLine("good", Phrase("Still running"), list_text(unaffected))
 
 
-def _fencing(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+def _fencing(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     down = {node.name for node in state.members.down}
     failed = (
         [fact for fact in facts_of(incident, FactKind.FENCING_FAILED) if fact.lasts and fact.node in down]
@@ -69,14 +69,14 @@ def _fencing(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
     )
     if failed:
         nodes = list_text(sorted({fact.node or "" for fact in failed}))
-        yield AnswerPart("doubtful", Phrase("Cannot fence"), nodes, tuple(fact.id for fact in failed))
+        yield StateLine("doubtful", Phrase("Cannot fence"), nodes, tuple(fact.id for fact in failed))
     elif state.is_fencing_down:
-        yield AnswerPart("doubtful", Phrase("Fencing may not work"), Phrase("no fence device is running"))
+        yield StateLine("doubtful", Phrase("Fencing may not work"), Phrase("no fence device is running"))
 
 
-def _replicas(incident: Incident) -> Iterator[AnswerPart]:
+def _replicas(incident: Incident) -> Iterator[StateLine]:
     if names := [name for name in _promoted(incident) if _lacks_replica(incident, name)]:
-        yield AnswerPart("doubtful", Phrase("No replica to take over"), list_text(names))
+        yield StateLine("doubtful", Phrase("No replica to take over"), list_text(names))
 
 
 def _lacks_replica(incident: Incident, name: str) -> bool:
@@ -87,10 +87,10 @@ def _lacks_replica(incident: Incident, name: str) -> bool:
     return len(instances) > 1 and sum(row.role in PROMOTED or not score.startswith("-") for row, score in scores) == 1
 
 
-def _quorum(incident: Incident) -> Iterator[AnswerPart]:
+def _quorum(incident: Incident) -> Iterator[StateLine]:
     """Yield a warning if votes are missing and the loss of one more would cost quorum."""
     for facts in [stack for stack in stack_facts(incident) if stack.quorate and stack.total_votes][-1:]:
         votes, expected = facts.total_votes or 0, facts.expected_votes or 0
         if votes < expected and votes == expected // 2 + 1:
             text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
-            yield AnswerPart("doubtful", Phrase("Quorum at risk"), text)
+            yield StateLine("doubtful", Phrase("Quorum at risk"), text)

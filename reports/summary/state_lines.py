@@ -23,7 +23,7 @@ from ha_report.incident.wording.of_resources import how_often
 from ha_report.incident.wording.times import duration_text, for_how_long, since, since_all, time_formatter
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
-from reports.summary.summary_data import AnswerPart
+from reports.summary.summary_data import StateLine
 from reports.text.formatting import list_text
 
 LABELS = {
@@ -57,7 +57,7 @@ def state_lines_of(
     has_incidents: bool = False,
     has_logs: bool = True,
     has_reminder: bool = False,
-) -> tuple[AnswerPart, ...]:
+) -> tuple[StateLine, ...]:
     """Return the state lines, the most severe first.
 
     A healthy cluster gets no counts, as its headline has them.  `is_sure` is false if the headline reports an error of
@@ -66,7 +66,7 @@ def state_lines_of(
     if is_healthy:
         is_done = not (has_reminder or state.members.standby)
         text = Phrase("Nothing is down, nothing to do") if is_done else nothing_down(state, is_sure=True)
-        nothing = AnswerPart("good", text, None, _running_fact_ids(incident))
+        nothing = StateLine("good", text, None, _running_fact_ids(incident))
         interrupted = recovered_parts(incident, state, Phrase("Interrupted"))
         return (nothing, *disabled_parts(incident, state), *interrupted, *source_parts(incident, state))
     return (
@@ -81,7 +81,7 @@ def state_lines_of(
     )
 
 
-def outage_parts(incident: Incident, outages: Sequence[Outage]) -> Iterator[AnswerPart]:
+def outage_parts(incident: Incident, outages: Sequence[Outage]) -> Iterator[StateLine]:
     """Yield the services in trouble, a part for each kind of trouble."""
     for trouble, label in LABELS.items():
         if facts := {outage.name: _facts_of(incident, outage) for outage in outages if outage.trouble == trouble}:
@@ -95,7 +95,7 @@ def _facts_of(incident: Incident, outage: Outage) -> list[Fact]:
     return found or facts_of_services(incident, [outage.name], FactKind.FAILED)[-1:]
 
 
-def node_parts(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[AnswerPart]:
+def node_parts(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
     """Yield the nodes that are known to be down, then those that the other nodes lost contact with."""
     for label, is_known in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
         names = (node.name for node in nodes if node.is_known is is_known)
@@ -103,7 +103,7 @@ def node_parts(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[Answ
             yield _with_times(incident, "bad", label, facts)
 
 
-def degraded_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+def degraded_parts(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield the services that are flapping, and the clones that lack instances."""
     flapping = [
         Phrase("{name} (fails every {length})", name=service.name, length=duration_text(service.every_us // SECOND))
@@ -115,15 +115,15 @@ def degraded_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPa
     ]
     if flapping:
         failures = facts_of_services(incident, (service.name for service in state.flapping), FactKind.FAILED)
-        yield AnswerPart("bad", Phrase("Flapping"), list_text(flapping), ids_of(failures))
+        yield StateLine("bad", Phrase("Flapping"), list_text(flapping), ids_of(failures))
     if degraded:
         clones = [clone.name for clone in state.degraded]
         instances = (base_name(row.id) for row in incident.resources if row.parent in clones)
         runs = facts_of_services(incident, (*clones, *instances), FactKind.RAN)
-        yield AnswerPart("bad", Phrase("Degraded"), list_text(degraded), ids_of(runs))
+        yield StateLine("bad", Phrase("Degraded"), list_text(degraded), ids_of(runs))
 
 
-def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> AnswerPart:
+def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
     """Return a line that lists the names in `facts` with their start times; a common time is given once."""
     begins = {name: begin for name, name_facts in facts.items() if (begin := _begin_of(incident, name_facts))}
     times = sorted(begin.latest_us or 0 for begin in begins.values())
@@ -140,7 +140,7 @@ def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, S
     else:
         first = min(begins.values(), key=lambda begin: begin.latest_us or 0)
         text = Phrase("{names}, some {since}", names=names, since=since(first, clock))
-    return AnswerPart(kind, label, text, ids_of(fact for name_facts in facts.values() for fact in name_facts))
+    return StateLine(kind, label, text, ids_of(fact for name_facts in facts.values() for fact in name_facts))
 
 
 def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
@@ -159,26 +159,26 @@ def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
     return Bounds(first.begin.earliest_us or 0, first.time_us)
 
 
-def overall_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> Iterator[AnswerPart]:
+def overall_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
     """Yield the line on the cluster as a whole: it is split, nothing is down, or its state is unknown."""
     if state.members.is_split:
         sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
-        yield AnswerPart(
+        yield StateLine(
             "bad", Phrase("The nodes cannot see each other"), sides, ids_of(lasting(incident, FactKind.SPLIT))
         )
     if state.has_trouble:
         return
     if is_state_unknown(state):
-        yield AnswerPart("doubtful", UNKNOWN_STATE, None)
+        yield StateLine("doubtful", UNKNOWN_STATE, None)
     elif state.hidden:
         text = Phrase.counted("{count} resource that the status does not name",
                               "{count} resources that the status does not name", state.hidden)  # fmt: skip
-        yield AnswerPart("doubtful", LABELS["down"], text)
+        yield StateLine("doubtful", LABELS["down"], text)
     elif state.fence_devices_down:
         yield _stopped_part(incident, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
-        yield AnswerPart("good", Phrase("No service is down"), None, _running_fact_ids(incident))
+        yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(incident))
     else:
-        yield AnswerPart("good", nothing_down(state, is_sure=is_sure), None, _running_fact_ids(incident))
+        yield StateLine("good", nothing_down(state, is_sure=is_sure), None, _running_fact_ids(incident))
 
 
 def is_state_unknown(state: ServiceState) -> bool:
@@ -192,12 +192,12 @@ def nothing_down(state: ServiceState, *, is_sure: bool) -> str:
     return Phrase("Nothing is down") if is_sure and is_watched else Phrase("Nothing is reported down")
 
 
-def count_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+def count_parts(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield how many nodes are online and how many resources run, where the files show any of that."""
     members = state.members
     if members.is_counted and (members.online or members.down):
         facts = lasting(incident, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
-        yield AnswerPart("plain", None, nodes_text(members, state.in_maintenance), ids_of(facts))
+        yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(facts))
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
         text = (
@@ -205,11 +205,11 @@ def count_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]
             if state.resources_unknown or any(outage.trouble not in CERTAIN_TROUBLES for outage in state.outages)
             else Phrase("{count} of {all} resources running", **resources)
         )
-        yield from () if members.is_split else [AnswerPart("plain", None, text, _running_fact_ids(incident))]
+        yield from () if members.is_split else [StateLine("plain", None, text, _running_fact_ids(incident))]
     yield from disabled_parts(incident, state)
 
 
-def disabled_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+def disabled_parts(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield the resources that are stopped on purpose."""
     if state.disabled:
         yield _stopped_part(incident, "plain", Phrase("Disabled"), state.disabled)
@@ -217,8 +217,8 @@ def disabled_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPa
         yield _stopped_part(incident, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
 
 
-def _stopped_part(incident: Incident, kind: str, label: str, names: Sequence[str]) -> AnswerPart:
-    return AnswerPart(
+def _stopped_part(incident: Incident, kind: str, label: str, names: Sequence[str]) -> StateLine:
+    return StateLine(
         kind, label, list_text(names), ids_of(lasting_of_services(incident, names, FactKind.DOWN, FactKind.HELD))
     )
 
@@ -248,7 +248,7 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
     return text
 
 
-def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iterator[AnswerPart]:
+def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iterator[StateLine]:
     """Yield the services that were down and run again; requested interruptions get a separate line."""
     unplanned: dict[str, list[Interruption]] = {}
     requested: dict[str, list[Interruption]] = {}
@@ -258,7 +258,7 @@ def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iter
             (requested if is_requested else unplanned).setdefault(recovery.name, []).append(interruption)
     for heading, by_name in ((label, unplanned), (Phrase("Interrupted on request"), requested)):
         if facts := ids_of(fact for of_service in by_name.values() for each in of_service for fact in each.outages):
-            yield AnswerPart("plain", heading, _with_lengths(incident, by_name), facts)
+            yield StateLine("plain", heading, _with_lengths(incident, by_name), facts)
 
 
 def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruption]]) -> str:
@@ -299,22 +299,22 @@ def _likely_length(interruption: Interruption) -> int:
     return ((least_us or 0) + (most_us or least_us or 0)) // 2
 
 
-def nothing_failed(state: ServiceState, *, has_logs: bool) -> Iterator[AnswerPart]:
+def nothing_failed(state: ServiceState, *, has_logs: bool) -> Iterator[StateLine]:
     """Yield "nothing failed", provided that the state of some node or resource is known."""
     if state.members.online or state.resources > state.resources_unknown:
-        yield AnswerPart("plain", None, NOTHING_FAILED if has_logs else NONE_LISTED)
+        yield StateLine("plain", None, NOTHING_FAILED if has_logs else NONE_LISTED)
 
 
-def source_parts(incident: Incident, state: ServiceState) -> Iterator[AnswerPart]:
+def source_parts(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield the time of the reported state, with a caveat if it was derived from logs alone."""
     if state.time_us is None:
         return
     # With its date, as nobody knows how old a report is when it is read.
     time = TimeWord(state.confirmed_us or state.time_us, dated=True)
     if state.has_status:
-        yield AnswerPart("source", None, Phrase("as of {time} {zone}", time=time, zone=incident.zone.tzname(None)))
+        yield StateLine("source", None, Phrase("as of {time} {zone}", time=time, zone=incident.zone.tzname(None)))
     else:
-        yield AnswerPart(
+        yield StateLine(
             "source",
             None,
             Phrase(

@@ -44,7 +44,7 @@ class Verdict(NamedTuple):
     reminder: Finding | None = None  # of a healthy cluster: what an administrator may want to end, such as a standby
 
 
-class AnswerPart(NamedTuple):
+class StateLine(NamedTuple):
     """One of the state lines above the headline: "Down: web, since 21:16:49"."""
 
     kind: str  # "bad", "doubtful", "good", "plain"; "source" for the time and the source of the answer
@@ -96,7 +96,7 @@ class Summary:
     version: str  # of the program that made it
     zone: timezone  # of the cluster's logs
     window: tuple[datetime | None, datetime | None]
-    answer: tuple[AnswerPart, ...]
+    answer: tuple[StateLine, ...]
     state: ServiceState
     verdict: Verdict
     cluster: ClusterFacts
@@ -104,7 +104,7 @@ class Summary:
     findings: tuple[Finding, ...]
     proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or verdict
     chapters: tuple[ChapterTab, ...]  # the incidents, if there are several; the first has the verdict
-    safety: tuple[AnswerPart, ...] = ()  # what still runs, and what protection is gone
+    safety: tuple[StateLine, ...] = ()  # what still runs, and what protection is gone
     other_causes: tuple[Finding, ...] = ()  # of outages that the verdict does not explain
     running: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs
 

@@ -11,7 +11,7 @@ from ha_report.translation import Phrase
 from reports.findings.labelled_parts import LabelledParts, labelled_parts, short_title
 from reports.findings.remedy_steps import RemedyStep, first_steps, plan_of
 from reports.summary.summary_data import Summary, Verdict
-from reports.terminal.finding import answer, confidence_of, quotation, quoted_line, steps
+from reports.terminal.finding import confidence_of, quotation, quoted_line, state_lines, steps
 from reports.terminal.style import Terminal, columns
 
 ROWS = 23  # of a screen of 24, so that the prompt after them leaves the first one visible
@@ -59,7 +59,7 @@ def lines(report: Summary, terminal: Terminal) -> list[str]:
 
 
 def _state(report: Summary, terminal: Terminal) -> list[str]:
-    state = list(answer(report, terminal))
+    state = list(state_lines(report, terminal))
     return state if len(state) <= ANSWER_ROWS else [*state[: ANSWER_ROWS - 1], "  …"]
 
 

@@ -13,7 +13,15 @@ from reports.content.report_data import Report, StoryStep
 from reports.findings.labelled_parts import parts_not_in_state_lines, short_title
 from reports.findings.remedy_steps import RemedyStep, plan_of
 from reports.summary.unread_files import unread
-from reports.terminal.finding import answer, headline_lines, labelled_lines, place_of, quotation, steps, story_lines
+from reports.terminal.finding import (
+    headline_lines,
+    labelled_lines,
+    place_of,
+    quotation,
+    state_lines,
+    steps,
+    story_lines,
+)
 from reports.terminal.style import Terminal
 
 MAX_LINES = 40
@@ -34,7 +42,7 @@ class _Selection(NamedTuple):
 
 
 def lines(report: Report, terminal: Terminal) -> list[str]:
-    """Return as much as fits into MOST_LINES; the cause and the steps up to the first command are always there.
+    """Return as much as fits into MAX_LINES; the cause and the steps up to the first command are always there.
 
     The headlines of further outages come on top of that, so that they do not displace the steps.
     """
@@ -47,7 +55,7 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
     most_lines = MAX_LINES + len([*_headlines(_further_outages(report), terminal)])
     for selection in _selections(plan):
         printed = [
-            *answer(report, terminal),
+            *state_lines(report, terminal),
             "",
             *headline_lines(report.verdict, terminal),
             *_explanation(report, terminal, selection.aspects),
@@ -78,7 +86,7 @@ def _selections(plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
 
 def _healthy(report: Report, optional_steps: int, terminal: Terminal) -> list[str]:
     """Return the lines for a healthy cluster, with details if there is room."""
-    head = [*answer(report, terminal), *headline_lines(report.verdict, terminal)]
+    head = [*state_lines(report, terminal), *headline_lines(report.verdict, terminal)]
     foot = [*_other_findings(report, terminal), *_notes(report, terminal), *_footer(optional_steps, terminal)]
     if reminder := report.verdict.reminder:
         return [*head, *terminal.wrapped(reminder.title), *foot]

@@ -22,7 +22,7 @@ COMMAND_INDENT = "     "
 _RUNNING_TEXT = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their parts are one paragraph
 
 
-def answer(report: Summary, terminal: Terminal) -> Iterator[str]:
+def state_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield what is down now; a line for each kind of trouble, then the rest."""
     for part in (*report.answer, *report.safety):
         if part.kind in ANSWER_STYLES:

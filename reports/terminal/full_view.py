@@ -9,7 +9,7 @@ from reports.content.excerpts import shortened_story
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import MergedEvent, Report
 from reports.summary.summary_data import FailureGroup
-from reports.terminal.finding import answer, explanation, story_lines, verdict
+from reports.terminal.finding import explanation, state_lines, story_lines, verdict
 from reports.terminal.style import WIDTH, Terminal, padded
 from reports.text.formatting import (
     clock_text,
@@ -45,7 +45,7 @@ def lines(
     """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
     report, terminal = report.in_local_time, Terminal(colour, language_of(language), width)
     return [
-        *answer(report, terminal),
+        *state_lines(report, terminal),
         "",
         *verdict(report, terminal),
         *timeline(report, terminal, encoding),

@@ -133,7 +133,7 @@ def _node_lanes(incident: Incident, spans: Mapping[str, Sequence[Span]], lines: 
 
 def _lines(incident: Incident, spans: Mapping[str, Sequence[Span]]) -> Lines:
     """Return the lines that report where resources ran and failed, and the states of the nodes."""
-    wanted: set[Source | None] = {stay.source for stay in all_run_intervals(incident)}
+    wanted: set[Source | None] = {run.source for run in all_run_intervals(incident)}
     wanted |= {source for failed in incident.failed_operations for source in failed.sources}
     wanted |= {period.source for periods in history_of(incident).nodes.values() for period in periods}
     wanted |= {span.source for of_node in spans.values() for span in of_node}
@@ -171,7 +171,7 @@ def _within(lane: Lane, begin: datetime, end: datetime) -> Lane:
 
 
 def _bounded(sections: list[list[Lane]], span: timedelta) -> list[list[Lane]]:
-    """Merge close bars and marks until their numbers are within MOST_BARS and MOST_MARKS."""
+    """Merge close bars and marks until their numbers are within MAX_BARS and MAX_MARKS."""
     for field, most, merge in (("bars", MAX_BARS, merge_bars), ("marks", MAX_MARKS, merge_marks)):
         grain = timedelta(0)
         while _count(sections, field) > most and grain < span:

@@ -87,7 +87,7 @@ class Box(NamedTuple):
     baseline: int  # of its text
 
 
-class Text(NamedTuple):
+class BarLabel(NamedTuple):
     """Which text of a bar is shown, and where."""
 
     fits: str  # "long", "short", or "" for none
@@ -176,15 +176,15 @@ class TimelineLayout(NamedTuple):
             top + inner // 2 + 4,
         )
 
-    def text(self, bar: Bar, long: str, short: str, taken: Sequence[tuple[float, int, int]]) -> Text:
+    def text(self, bar: Bar, long: str, short: str, taken: Sequence[tuple[float, int, int]]) -> BarLabel:
         """Return which text of a bar fits between the marks of its lane; `taken` are their places."""
         if bar.tracks > 2:  # noqa: PLR2004 -- a third of the height is too low for text
-            return Text("")
+            return BarLabel("")
         if bar.begin == bar.end:
-            return Text("short", self.at(bar.begin), SNAPSHOT_WIDTH // 2, fits_phone=True)
+            return BarLabel("short", self.at(bar.begin), SNAPSHOT_WIDTH // 2, fits_phone=True)
         begin, end = (min(max(edge, 0), 100) * WIDE / 100 for edge in self._edges(bar))
         if end - begin <= width_of("x"):  # as most bars of a long history are
-            return Text("")
+            return BarLabel("")
         stretches = free_stretches(begin, end, taken)
         for name, text in (("long", long), ("short", short)):
             free = _with_room(stretches, text, WIDE)
@@ -192,8 +192,8 @@ class TimelineLayout(NamedTuple):
                 x, dx = _text_position(free, begin, is_centred=name == "short" or bar.state == "down")
                 on_phone = None if _with_room([free], text, NARROW) else _with_room(stretches, short, NARROW)
                 other = f"{on_phone.middle * 100 / WIDE:.3f}%" if on_phone and bar.state == "down" else ""
-                return Text(name, f"{x * 100 / WIDE:.3f}%", dx, _with_room([free], text, NARROW) is not None, other)
-        return Text("")
+                return BarLabel(name, f"{x * 100 / WIDE:.3f}%", dx, _with_room([free], text, NARROW) is not None, other)
+        return BarLabel("")
 
     def shown_marks(self, lane: Lane) -> list[ShownMark]:
         """Return the marks of a lane as they are drawn on a common screen, where some hide others."""

@@ -208,10 +208,10 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
     marks: dict[str, list[Mark]] = defaultdict(list)
     last: dict[str, tuple[object, int]] = {}
     first = _first_times(incident, failures)
-    stays: dict[str, list[RunInterval]] = defaultdict(list)
-    for stay in all_run_intervals(incident):
-        stays[stay.resource].append(stay)
-    running = {name: TimeIndex(intervals, _running) for name, intervals in stays.items()}
+    runs: dict[str, list[RunInterval]] = defaultdict(list)
+    for run in all_run_intervals(incident):
+        runs[run.resource].append(run)
+    running = {name: TimeIndex(intervals, _running) for name, intervals in runs.items()}
     for event in distinct_events(events_of(incident, "action-planned")):
         if event.resource is None or event.time_us is None or "#" in event.resource:  # "#011" is a tab in old syslogs
             continue
@@ -230,13 +230,13 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
     return marks
 
 
-def _running(stay: RunInterval) -> tuple[int, int]:
-    return stay.begin_us, END_OF_TIME if stay.end_us is None else stay.end_us - 1
+def _running(run: RunInterval) -> tuple[int, int]:
+    return run.begin_us, END_OF_TIME if run.end_us is None else run.end_us - 1
 
 
 def _first_times(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:
     """Return when each resource ran or failed first."""
     first = {name: microseconds(marks[0].time) for name, marks in failures.items()}
-    for stay in all_run_intervals(incident):
-        first[stay.resource] = min(stay.begin_us, first.get(stay.resource, stay.begin_us))
+    for run in all_run_intervals(incident):
+        first[run.resource] = min(run.begin_us, first.get(run.resource, run.begin_us))
     return first

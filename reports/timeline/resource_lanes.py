@@ -24,7 +24,7 @@ from reports.timeline.node_lanes import Lines
 
 RunsByResource = Mapping[str, Sequence[RunInterval]]  # by resource
 
-NOT_RUNNING = ("down", "unsure", "disabled", "removed")  # states of a resource without a node, the gravest first
+NOT_RUNNING = ("down", "unsure", "disabled", "removed")  # states of a resource without a node, the most severe first
 
 
 class LaneData(NamedTuple):

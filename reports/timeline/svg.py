@@ -23,9 +23,9 @@ from reports.timeline.affected_lanes import with_members
 from reports.timeline.layout import (
     TOP,
     WITH_NODE_LETTER,
+    BarLabel,
     Box,
     ShownMark,
-    Text,
     TimelineLayout,
     duration_text,
     evidence_text,
@@ -235,7 +235,7 @@ def _arrow(box: Box) -> str:
     )
 
 
-def _bar_text(fitting: Text, box: Box, text: str, letter: str) -> str:
+def _bar_text(fitting: BarLabel, box: Box, text: str, letter: str) -> str:
     """Return the text in a bar: the whole text, or only the letter."""
     if not fitting.fits:
         return ""

@@ -65,7 +65,7 @@ def test_a_signal_ends_the_server_and_removes_its_copies(tmp_path):
 
 def test_a_search_that_takes_too_long_says_where_it_stopped(monkeypatch):
     search = pytest.importorskip("ha_report.assistant.search_tool")
-    monkeypatch.setattr(search, "MOST_S", -1)
+    monkeypatch.setattr(search, "TIME_LIMIT_S", -1)
     with open_bundle([str(NIC / "node02")], BundleOptions()) as bundle:
         answer = search.search(bundle, "findif", "", "syslog", ALL_TIMES, 0, 0)
     assert answer.startswith("At least 0 matching lines")

@@ -104,6 +104,7 @@ def apply_explanation(
             faulty=cause.thing if cause.basis is Basis.FAULT else draft.claim.faulty,
             tested=tuple(each for each in tested if each.clause),
             only_quotes=_only_quotes(draft, explanation),
+            only_restates=bool(cause.basis is Basis.ROW and cause.row and cause.row.restates and not explanation.fault),
         ),
     )
 

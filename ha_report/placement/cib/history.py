@@ -7,7 +7,7 @@ from functools import cmp_to_key
 
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.model.core import base_name
-from ha_report.placement.cib.activity import add_active
+from ha_report.placement.cib.active_nodes import add_active
 from ha_report.placement.cib.elements import ImplicitElement, child, children
 from ha_report.placement.cib.nodes import (
     add_node,

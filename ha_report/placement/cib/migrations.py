@@ -5,7 +5,7 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_migrate_to_success and the func
 
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.model.core import OcfRc
-from ha_report.placement.cib.activity import add_active
+from ha_report.placement.cib.active_nodes import add_active
 from ha_report.placement.cib.operations import compare_age, histories_of
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.cluster_model import ClusterModel
@@ -95,8 +95,8 @@ def _is_unknown_on(cluster: ClusterModel, resource: Resource, node: str) -> bool
 
 
 def _newer(first: Element, second: Element) -> bool:
-    same = first.attrib.get("on_node") == second.attrib.get("on_node")
-    return compare_age(first, second, same_node=same) > 0
+    is_same_node = first.attrib.get("on_node") == second.attrib.get("on_node")
+    return compare_age(first, second, same_node=is_same_node) > 0
 
 
 def _changed_after(cluster: ClusterModel, resource: Resource, node: str, entry: Element) -> bool:

@@ -69,7 +69,7 @@ def whole_number(text: str | None) -> int | None:
 
 
 def count_of(text: str | None, default: int, least: int = 0) -> int:
-    """Return a count of instances from `least` to MOST_INSTANCES; the default where there is none."""
+    """Return a count of instances from `least` to MAX_INSTANCES; the default where there is none."""
     number = whole_number(text)
     return default if number is None else min(max(number, least), MAX_INSTANCES)
 

@@ -7,13 +7,13 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.placement.assignment.blocked import StartBlocker
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.model import Node, Resource, ResourceKind, Role, with_ancestors
+from ha_report.placement.reasons.banned_from_node import capacity_reasons, limit_reasons
 from ha_report.placement.reasons.dependencies import dependency_reasons, instance_limits, waiting_reason
-from ha_report.placement.reasons.limits import capacity_reasons, limit_reasons
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.not_promoted import promotion_reasons
 from ha_report.placement.reasons.preferences import negative_reasons, preference_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult, configured_id
-from ha_report.placement.reasons.settings import setting_reasons
+from ha_report.placement.reasons.stopped_everywhere import setting_reasons
 from ha_report.translation import Phrase
 
 _MAX_DEPTH = 6  # of a chain of dependencies

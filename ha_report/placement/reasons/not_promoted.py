@@ -10,10 +10,10 @@ from ha_report.placement.cib.constraints import has_ticket
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Node, Resource, Role, with_ancestors
+from ha_report.placement.reasons.banned_from_node import rule_reasons
 from ha_report.placement.reasons.dependencies import waiting_reason
-from ha_report.placement.reasons.limits import rule_reasons
 from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, shown_score
-from ha_report.placement.reasons.settings import meta_attribute_owner
+from ha_report.placement.reasons.stopped_everywhere import meta_attribute_owner
 from ha_report.translation import Phrase
 
 

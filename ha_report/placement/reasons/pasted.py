@@ -90,8 +90,9 @@ def _with_shown_value(incident: Incident, condition: Reason) -> Reason:
 
 def _rule_input(incident: Incident, node: str) -> RuleInput:
     """Return what a rule sees on a node; no status lists the built-in attributes."""
-    is_guest = any(entry.name == node and "guest" in entry.roles for entry in incident.nodes)
-    kind = "container" if is_guest else "remote" if node in remote_nodes(incident) else "cluster"
+    kind = "remote" if node in remote_nodes(incident) else "cluster"
+    if any(entry.name == node and "guest" in entry.roles for entry in incident.nodes):
+        kind = "container"
     built_in = {"#uname": node, "#kind": kind, "#is_dc": str(node == incident.cluster.dc).lower()}
     return RuleInput(instant(incident.window_us[1] or 0), built_in | incident.attributes.get(node, {}))
 

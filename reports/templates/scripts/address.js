@@ -1,4 +1,4 @@
-// What the address of the page keeps, so that a link opens the same view: #t=FROM/TO&q=SEARCH&zone=ZONE&incident=NUMBER.
+// Keeps the view in the URL fragment, so that a link opens the same view: #t=FROM/TO&q=SEARCH&zone=ZONE&incident=NUMBER.
 "use strict";
 
 (() => {

@@ -143,7 +143,7 @@
       frame.scrollTop = 0;
     };
 
-    // Not with each letter: browsers refuse an address that changes a hundred times in half a minute.
+    // Not on every keystroke: browsers refuse an address that changes a hundred times in half a minute.
     let written = 0;
     const remember = () => {
       clearTimeout(written);

@@ -1,4 +1,4 @@
-// What the search of the events understands: words, "several words", node:db1, and a minus for what must not be there.
+// Parses and runs the event search: words, "several words", node:db1, and a minus for what must not be there.
 "use strict";
 
 (() => {
@@ -49,7 +49,7 @@
     return holding(column, (it) => (whole ? it === value : it.includes(value)));
   };
 
-  // Every row passes here with each letter typed, so it looks into arrays and calls nothing.
+  // This runs for every row on every keystroke, so it only indexes arrays.
   const anywhere = (events, value) => {
     const columns = Object.values(events.columns).map((column) => [column.codes, flagsOf(column, (it) => it.includes(value))]);
     const isThere = atPlace(events, value);
@@ -81,7 +81,7 @@
       return wanted.not ? (row) => !test(row) : test;
     });
 
-  // The words that stand in the rows found, as an expression to mark them; null without any.
+  // An expression that highlights the search terms; null if there are none.
   const marks = (text) => {
     const words = terms(text).filter(({ field, not }) => !not && (!field || field === "resource"));
     const patterns = words.map(({ value }) => value.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));

@@ -11,7 +11,7 @@
 
   const times = all("time[datetime]").map((element) => ({ element, text: element.textContent, at: Date.parse(element.dateTime) }));
 
-  // Zones: each has the same offset for the whole page, as its name tells.
+  // Zones: each has the same offset for the whole page, which its name shows.
 
   const nameOf = (offset) => {
     const clock = new Date(Math.abs(offset)).toISOString().slice(11, 16);

@@ -130,7 +130,7 @@
   const pixels = (entry, width) => (share(entry.t) / 100) * width;
   const digits = (number) => (number > 1 ? DIGIT * String(number).length : 0);
 
-  // Of marks that would overlap, the gravest is drawn, with the number of all.
+  // Of marks that would overlap, the most severe is drawn, with their count.
   const drawGroup = (track, { group, head, number }, width, before) => {
     for (const entry of group) {
       entry.mark.classList.toggle("under", entry !== head);

@@ -1,4 +1,4 @@
-// The time machine: a playhead, moved by mouse or arrow keys, shows the page as of one moment. #t=TIME in the address keeps it.
+// A playhead, moved by mouse or arrow keys, shows the page as of one moment. #t=TIME in the address keeps it.
 "use strict";
 
 (() => {
@@ -36,7 +36,7 @@
     }
   };
 
-  // The tables take longer than the playhead may wait.
+  // The tables are too slow to follow every move of the playhead.
   let waiting = 0;
   const announce = () => {
     clearTimeout(waiting);

@@ -7,7 +7,7 @@
     return;
   }
   const { begin, one, tracks, whole, words } = timeline;
-  const LEAST_HIDDEN = 2; // one is no longer than the button that stands for it
+  const LEAST_HIDDEN = 2; // hiding a single lane saves no space
   const CALM = ["online", "starting", "started", "promoted", "unpromoted", "clone"];
 
   const lanes = all(".nodes > .lane, .resources > .lane").map((lane) => ({

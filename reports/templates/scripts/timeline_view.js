@@ -61,7 +61,7 @@
     show(from + step, to + step);
   };
 
-  // Links to a time: #t=2026-11-23T01:23:20Z/2026-11-23T01:25:00Z, or to a moment, for the time machine: #t=2026-11-23T01:23:20Z
+  // Links to a time: #t=2026-11-23T01:23:20Z/2026-11-23T01:25:00Z, or to a moment, for the playhead: #t=2026-11-23T01:23:20Z
 
   let written = 0;
   const remember = () => {

@@ -15,8 +15,8 @@ from ha_report.incident.results.placement_answers import (
 )
 from reports.content.build_report import build_report
 from reports.exports import report_json
-from reports.html.answers_table import FEW_RESOURCES
 from reports.html.page import render
+from reports.html.placement_table import FEW_RESOURCES
 from tests.reports.exports.schema import CLOSED
 from tests.reports.html.parsed_page import Page
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none

@@ -23,7 +23,7 @@ def unhealthy_nodes(incident: Incident) -> Iterator[Finding]:
     state = latest(incident) if properties_of(incident).get("node-health-strategy", "none") != "none" else None
     if state is None:
         return
-    from ha_report.placement.reasons.limits import bad_health  # noqa: PLC0415 - few clusters use node health
+    from ha_report.placement.reasons.banned_from_node import bad_health  # noqa: PLC0415 - few clusters use node health
 
     reported = {link.node for links in outage_chains(incident).values() for link in links if link.kind == "health"}
     bans = (location for location in state.placement.cluster.locations if location.id == "node-health")

@@ -7,7 +7,7 @@ from ha_report.incident.results.placement_answers import ClusterAnswers, NodeAns
 FEW_RESOURCES = 15  # a table as short as this needs no folding
 
 
-class AnswersTable:
+class PlacementTable:
     """The rows of the table."""
 
     def __init__(self, answers: ClusterAnswers) -> None:
