@@ -103,9 +103,9 @@ def _differing(service: SpareComparison) -> Iterator[str]:
 def _on_one_node(service: SpareComparison) -> Iterator[str]:
     """Yield the files that only one node has, unless they move with the service or bear a node's name."""
     active_paths, spare_paths = (
-        {row.word(0) for row in rows} for rows in (service.at_home("digest"), service.on_spare("digest"))
+        {row.word(0) for row in rows} for rows in (service.on_active("digest"), service.on_spare("digest"))
     )
     for path in active_paths ^ spare_paths:
-        is_on_both = all(tests.ownership(path) for tests in (service.home, service.spare))
-        if not (is_on_both or service.home.is_provided(path) or any(node in path for node in service.nodes.values())):
+        is_on_both = all(tests.ownership(path) for tests in (service.active, service.spare))
+        if not (is_on_both or service.active.is_provided(path) or any(node in path for node in service.nodes.values())):
             yield path

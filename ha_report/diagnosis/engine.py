@@ -14,7 +14,7 @@ import ha_report.diagnosis.rules
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.graph import Edge
-from ha_report.diagnosis.claims.link_wording import findings_in_words
+from ha_report.diagnosis.claims.link_wording import finish_findings
 from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time
@@ -91,9 +91,9 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     _demote_harmless(incident, claims, kept)
     for edge in list(graph.cause_edges(incident, kept)):
         edges.append(edge)
-        kept[edge.target] = graph.as_deep_as(claims[edge.source], kept[edge.target])
+        kept[edge.target] = graph.inherit_depth(claims[edge.source], kept[edge.target])
     ranks = _prefer_known_cause(incident, kept, ranks_of(incident, kept, rules_by_id))
-    findings = findings_in_words(incident, claims, edges, list(ranks))
+    findings = finish_findings(incident, claims, edges, list(ranks))
     return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
 
 

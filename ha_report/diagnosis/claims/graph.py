@@ -235,7 +235,7 @@ def _was_broken_then(cause: Finding, effect: Finding) -> bool:
     return cause.resource != effect.resource and is_near and not is_over
 
 
-def as_deep_as(cause: Finding, effect: Finding) -> Finding:
+def inherit_depth(cause: Finding, effect: Finding) -> Finding:
     """Return `effect` with the depth of `cause`, if the cause explains more."""
     return effect._replace(claim=effect.claim._replace(depth=min(effect.claim.depth, cause.claim.depth)))
 

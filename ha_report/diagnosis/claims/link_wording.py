@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
 
 from ha_report.diagnosis.advice import for_this_cluster
-from ha_report.diagnosis.claims.graph import Edge, Relation, as_deep_as
+from ha_report.diagnosis.claims.graph import Edge, Relation, inherit_depth
 from ha_report.diagnosis.findings.from_explanation import also_relevant
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
 from ha_report.diagnosis.investigation.deciding_line import leads_of
@@ -37,7 +37,7 @@ _ERROR_WORDS = lazy_compile(
 _MAX_QUOTED = 2  # limit on the lines quoted from a cause, and on unexplained errors
 
 
-def findings_in_words(
+def finish_findings(
     incident: Incident, claims: Sequence[Finding], edges: Sequence[Edge], order: Sequence[int]
 ) -> list[Finding]:
     """Return the finished findings for the claim numbers in `order`."""
@@ -113,7 +113,7 @@ def _finished(incident: Incident, finding: Finding) -> Finding:
     distinct: list[Part] = []
     for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
         if part not in distinct and not (
-            part.words and is_mentioned(part.words, *filter(None, (each.words for each in distinct)))
+            part.words and is_mentioned(part.words, *filter(None, (earlier.words for earlier in distinct)))
         ):
             distinct.append(part)
     parts = tuple(part for aspect in Aspect for part in distinct if part.aspect is aspect and part.sentence)
@@ -146,11 +146,11 @@ def _with_cause(incident: Incident, effect: Finding, cause: Finding, index: int)
     if cause.evidence and cause.evidence[0] in effect.evidence:
         return effect
     effect = effect._replace(claim=effect.claim._replace(caused_by=index))
-    linked = as_deep_as(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_MAX_QUOTED]))
+    linked = inherit_depth(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_MAX_QUOTED]))
     sentence = Phrase("Most likely cause: {why}.", why=cause.title)
     if effect.rule == "fenced-alive":  # it has a cause of its own, and both need their steps
         if cause.claim.is_cause_unknown and any(
-            fact_with_id(incident, each).kind is FactKind.FENCED for each in cause.claim.facts
+            fact_with_id(incident, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts
         ):
             return effect
         sentence = Phrase("Most likely reason for the fencing: {why}.", why=cause.title)

@@ -99,12 +99,14 @@ def _reusable_finding(
     ends_of = first_and_latest(incident)
     if not all(failure in ends_of for failure in failures):
         return None
-    ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(ends_of[each] for each in failures), strict=True))
+    ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(ends_of[failure] for failure in failures), strict=True))
     cache, key = _series_findings_cache(incident), (conclude.func, *conclude.keywords.items(), ends)
     if key not in cache:
-        cache[key] = [each for end in ends for each in _investigate_failures(incident, [*end], conclude, following)]
+        cache[key] = [
+            finding for end in ends for finding in _investigate_failures(incident, [*end], conclude, following)
+        ]
     findings = cache[key]
-    have_one_cause = len({(each.confidence, cause_key(each)) for each in findings}) == 1
+    have_one_cause = len({(finding.confidence, cause_key(finding)) for finding in findings}) == 1
     return findings[0] if have_one_cause and len(findings) == len(ends) else None
 
 
@@ -121,7 +123,7 @@ def _repeat_finding(incident: Incident, failures: list[Failure], first: Finding)
         "its result and messages are the same as at {time}",
         time=format_date_time(time_us),
     )
-    chosen = (each for each in first.claim.tested if each.is_chosen)
+    chosen = (tested for tested in first.claim.tested if tested.is_chosen)
     tested = (Tested(Basis.COMPARED.value, LIKELY, clause, is_chosen=True), *chosen)
     return Finding(
         severity=first.severity,
@@ -142,10 +144,11 @@ def _investigate_failures(
 ) -> Iterator[Finding]:
     draft = _draft(incident, failures, conclude(failures), following(failures))
     explanations = [
-        explain(incident, from_failures.trouble_of_failure(incident, each), hypothesis_of(draft)) for each in failures
+        explain(incident, from_failures.trouble_of_failure(incident, failure), hypothesis_of(draft))
+        for failure in failures
     ]
     for group in _group_by_cause(explanations):
-        members = {each.trouble.failure for each in group}
+        members = {explanation.trouble.failure for explanation in group}
         group_failures = [failure for failure in failures if failure in members]
         group_draft = (
             draft
@@ -154,13 +157,19 @@ def _investigate_failures(
         )
         best = min(
             group,
-            key=lambda each: (each.cause.basis is not Basis.FAULT, each.known is None, rank_of(each.cause.confidence)),
+            key=lambda explanation: (
+                explanation.cause.basis is not Basis.FAULT,
+                explanation.known is None,
+                rank_of(explanation.cause.confidence),
+            ),
         )
         if len(failures) > 1:
             nodes = listed(failure.node or Phrase("the node") for failure in group_failures)
             best = explain(incident, best.trouble, hypothesis_of(group_draft), nodes=nodes)
         finding = apply_explanation(incident, group_draft, best, _frame(incident, group_failures, best), group)
-        other_faulty_nodes = (node for each in (best.known, best.fault) if each for node in each.also_on)
+        other_faulty_nodes = (
+            node for hypothesis in (best.known, best.fault) if hypothesis for node in hypothesis.also_on
+        )
         yield _with_consequences(incident, group_failures, finding, tuple(other_faulty_nodes))
 
 
@@ -172,11 +181,13 @@ def finding_from(incident: Incident, failures: list[Failure], conclusion: Findin
 def _group_by_cause(explanations: Iterable[Explanation]) -> list[list[Explanation]]:
     """Group the explanations by cause, since two nodes can fail for different reasons."""
     groups: list[list[Explanation]] = []
-    for each in sorted(explanations, key=lambda each: each.known is None):
-        if group := next((group for group in groups if all(_have_same_cause(each, other) for other in group)), None):
-            group.append(each)
+    for explanation in sorted(explanations, key=lambda explanation: explanation.known is None):
+        if group := next(
+            (group for group in groups if all(_have_same_cause(explanation, other) for other in group)), None
+        ):
+            group.append(explanation)
         else:
-            groups.append([each])
+            groups.append([explanation])
     return groups
 
 
@@ -187,8 +198,8 @@ def _have_same_cause(first: Explanation, second: Explanation) -> bool:
     the same code, so units are compared by their explanations.
     """
     is_unit = unit_name(first.trouble.agent) is not None and first.trouble.node != second.trouble.node
-    proved = [each.cause.basis is Basis.FAULT and each.cause.confidence == CERTAIN for each in (first, second)]
-    if all(proved) or (is_unit and all(each.cause.basis is Basis.FAULT for each in (first, second))):
+    proved = [side.cause.basis is Basis.FAULT and side.cause.confidence == CERTAIN for side in (first, second)]
+    if all(proved) or (is_unit and all(side.cause.basis is Basis.FAULT for side in (first, second))):
         return first.cause.key == second.cause.key
     if is_unit and (any(proved) or _has_cause(first) != _has_cause(second)):
         return first.trouble.node in second.cause.also_on or second.trouble.node in first.cause.also_on

@@ -115,8 +115,8 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     )
     trouble = from_failures.trouble_of_reports(incident, TroubleKind.DAEMON, problem.events[:_MAX_QUOTED], names)
     first_steps = (
-        Phrase("Start with the error of {program} on {node}.", program=each.speaker, node=names["node"])
-        for each in concurrent_errors
+        Phrase("Start with the error of {program} on {node}.", program=error.speaker, node=names["node"])
+        for error in concurrent_errors
     )
     return investigate_draft(
         incident, draft, trouble, FindingFrame(before=card.remedy if card else tuple(first_steps)), found

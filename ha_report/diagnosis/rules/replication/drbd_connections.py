@@ -127,7 +127,9 @@ def _resource(incident: Incident, device: str) -> str | None:
         return device
     devices = {connection.device for _, connection in drbd_connections(incident)}
     configured = {resource.id: resource for file in configurations(incident) for resource in file.resources}.values()
-    parameters = [each.parameters.get("drbd_resource") for each in configured if agent_type(each.agent) == "drbd"]
+    parameters = [
+        resource.parameters.get("drbd_resource") for resource in configured if agent_type(resource.agent) == "drbd"
+    ]
     return parameters[0] if len(devices) == len(parameters) == 1 else None
 
 

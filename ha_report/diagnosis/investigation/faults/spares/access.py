@@ -19,18 +19,22 @@ from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.translation import Phrase
 
 _FORBIDDING_OPTIONS = {"w": "ro", "x": "noexec"}
-_OF_ALL_SERVICES = "/etc /opt /run /run/lock /srv /tmp /var /var/cache /var/lib /var/log /var/spool /var/tmp".split()
+_SHARED_DIRECTORIES = "/etc /opt /run /run/lock /srv /tmp /var /var/cache /var/lib /var/log /var/spool /var/tmp".split()
 
 
 def unusable_path(service: SpareComparison, need: Need) -> Fault | None:
-    """Return why the service cannot use a path that exists."""
+    """Report why the service cannot use a path that exists."""
     path, wanted = need.word(0), _wanted_access(service, need)
-    fault = _denied(service, need, path, wanted) or _left_over(service, need) or _too_open(service, need)
+    fault = (
+        _denied(service, need, path, wanted)
+        or _stale_or_empty_file(service, need)
+        or _world_readable_key(service, need)
+    )
     return fault or (unwritable_storage(service, need) if "w" in wanted else None)
 
 
 def denied_creation(service: SpareComparison, need: Need) -> Fault | None:
-    """Return why the service cannot create a file in a directory that exists."""
+    """Report why the service cannot create a file in a directory that exists."""
     path = need.word(0)
     if need.kind != "writes" and has_fixed_content(path):
         return None
@@ -38,7 +42,10 @@ def denied_creation(service: SpareComparison, need: Need) -> Fault | None:
 
 
 def _wanted_access(service: SpareComparison, need: Need) -> str:
-    """Return the permissions that a need stands for.  A path that is only named is written if it is meant for output."""
+    """Return the permissions that a need requires.
+
+    A path that is merely named needs write access if it is for output.
+    """
     path, account = need.word(0), service.accounts[0]
     is_directory = DIRECTORY in service.spare.access(path)
     if need.kind in ("program", "command"):
@@ -46,23 +53,25 @@ def _wanted_access(service: SpareComparison, need: Need) -> str:
     if need.kind == "writes":
         return "w"
     is_output = not has_fixed_content(path) or (is_directory and account != "root" and not is_below(path, "/etc"))
-    may_write = "w" in service.home.access(path, account) or service.home.access(path) == "-"
+    may_write = "w" in service.active.access(path, account) or service.active.access(path) == "-"
     is_written = need.kind in ("names", "mentions", "cwd", "required") and is_output and may_write
     return ("x" if is_directory else "r") + "w" * is_written
 
 
 def _denied(service: SpareComparison, need: Need, path: str, wanted: str) -> Fault | None:
-    """Return the first part of a path with which the account may do at home what it may not do on the spare."""
-    at_home, account = service.accounts
+    """Return a fault for the first component of a path that the account can access on the active node, but not on the spare."""
+    active_account, account = service.accounts
     if _is_opened_by_root(service, need):
-        at_home = account = "root"
+        active_account = account = "root"
     for part in with_parents(path):
-        good, own = service.home.access(part, at_home), service.spare.access(part, account)
-        if service.home.access(part) == "-" and not service.starts_as_root:
-            good = "rwx"
-        lacking = [letter for letter in (wanted if part == path else "x") if letter in good and letter not in own]
-        if own and lacking and all(part != made.thing for made in service.on_spare("made")):
-            return _mount_option(service, part, lacking[0]) or _closed(service, part, account, lacking[0])
+        on_active, on_spare = service.active.access(part, active_account), service.spare.access(part, account)
+        if service.active.access(part) == "-" and not service.starts_as_root:
+            on_active = "rwx"
+        lacking = [
+            letter for letter in (wanted if part == path else "x") if letter in on_active and letter not in on_spare
+        ]
+        if on_spare and lacking and all(part != made.thing for made in service.on_spare("made")):
+            return _mount_option(service, part, lacking[0]) or _access_fault(service, part, account, lacking[0])
     return None
 
 
@@ -70,17 +79,22 @@ def _is_opened_by_root(service: SpareComparison, need: Need) -> bool:
     path = need.word(0)
     if need.kind == "required":  # systemd reads the environment
         return DIRECTORY not in service.spare.access(path)
-    at_home = service.home.ownership(path)
-    if service.starts_as_root and at_home and at_home.owner == "root" and service.spare.access(path) == "-":
+    active_ownership = service.active.ownership(path)
+    if (
+        service.starts_as_root
+        and active_ownership
+        and active_ownership.owner == "root"
+        and service.spare.access(path) == "-"
+    ):
         return True  # root creates it, as an agent does a PID file
     return service.keeps_root and (is_log(path) or is_below(path, "/etc")) and not service.on_spare("account")
 
 
-def _closed(service: SpareComparison, path: str, account: str, letter: str) -> Fault | None:
-    own = service.spare.ownership(path)
-    if own is None:
+def _access_fault(service: SpareComparison, path: str, account: str, letter: str) -> Fault | None:
+    on_spare = service.spare.ownership(path)
+    if on_spare is None:
         return None
-    words = {"path": path, "account": account, "rights": own.rights, **service.nodes}
+    words = {"path": path, "account": account, "rights": on_spare.rights, **service.nodes}
     if letter == "w":
         sentence = Phrase("On {node}, {account} may not write to {path} ({rights}).", **words)
     elif letter == "x" and DIRECTORY not in service.spare.access(path):
@@ -92,27 +106,29 @@ def _closed(service: SpareComparison, path: str, account: str, letter: str) -> F
     )
     if may_be_root:
         sentence = Phrase.joined((sentence, Phrase("That matters unless root reads it for the service.")))
-    sources = [service.spare.source(path, account), own.source]
-    fix = _opened(service, path, account, own)
+    sources = [service.spare.source(path, account), on_spare.source]
+    fix = _grant_steps(service, path, account, on_spare)
     fault = service.fault("no-access", path, sentence, sources, *fix, is_certain=not may_be_root)
-    if lost := lost_group(service.inquiry, account, own.group, path):
+    if lost := lost_group(service.inquiry, account, on_spare.group, path):
         return fault._replace(title=lost.title, fix=lost.fix)
     return fault._replace(title=Phrase("the permissions of {path} deny {account} access", **words))
 
 
-def _opened(service: SpareComparison, path: str, account: str, own: Ownership) -> tuple[str, ...]:
-    """Return the steps that give an account the access that it has at home."""
-    good, words = service.home.ownership(path), {"account": account, **service.nodes}
+def _grant_steps(service: SpareComparison, path: str, account: str, on_spare: Ownership) -> tuple[str, ...]:
+    """Return the steps that give an account the same access as on the active node."""
+    on_active, words = service.active.ownership(path), {"account": account, **service.nodes}
     fix: tuple[str, ...] = (Phrase("Give {account} access to it.", **words),)
-    if good and good.owner != "root" and path in _OF_ALL_SERVICES:
+    if on_active and on_active.owner != "root" and path in _SHARED_DIRECTORIES:
         fix = (Phrase("Other services use {path}, too, so give this one a directory of its own.", path=path),)
-    elif good and good.rights != own.rights:
-        fix = (Phrase("On {peer} it is {rights}. Correct it:", rights=good.rights, **service.nodes),)
-        if (good.owner, good.group) != (own.owner, own.group):
-            fix += (repairs.SET_OWNER.given(owner=good.owner, group=good.group, path=path),)
-        if good.mode != own.mode and not (own.owner != good.owner == account and own.mode[-3:-2] == good.mode[-3:-2]):
-            fix += (repairs.SET_MODE.given(mode=good.mode, path=path),)
-    elif good:
+    elif on_active and on_active.rights != on_spare.rights:
+        fix = (Phrase("On {peer} it is {rights}. Correct it:", rights=on_active.rights, **service.nodes),)
+        if (on_active.owner, on_active.group) != (on_spare.owner, on_spare.group):
+            fix += (repairs.SET_OWNER.given(owner=on_active.owner, group=on_active.group, path=path),)
+        if on_active.mode != on_spare.mode and not (
+            on_spare.owner != on_active.owner == account and on_spare.mode[-3:-2] == on_active.mode[-3:-2]
+        ):
+            fix += (repairs.SET_MODE.given(mode=on_active.mode, path=path),)
+    elif on_active:
         fix = (
             Phrase(
                 "Owner and mode are as on {peer}, so compare the ACL (getfacl) and the attributes (lsattr).", **words
@@ -133,34 +149,41 @@ def _mount_option(service: SpareComparison, path: str, letter: str) -> Fault | N
 
 
 def unmounted(service: SpareComparison, path: str) -> Fault | None:
-    """Return the file system of a path if the spare should mount it, too; nodes may partition their disks differently."""
-    own, good = (mount_of(service.incident, node, path) for node in service.nodes.values())
-    if own is None or good is None or len(good.directory) <= len(own.directory) or service.home.is_provided(path):
+    """Report the file system of a path if the spare should mount it, too; nodes may partition their disks differently."""
+    on_spare, on_active = (mount_of(service.incident, node, path) for node in service.nodes.values())
+    if (
+        on_spare is None
+        or on_active is None
+        or len(on_active.directory) <= len(on_spare.directory)
+        or service.active.is_provided(path)
+    ):
         return None
-    is_listed = any(row.directory == good.directory for row in system_of(service.incident, service.inquiry.node).fstab)
-    is_remote = any(need.word(0) == path for need in service.at_home("remote"))
+    is_listed = any(
+        row.directory == on_active.directory for row in system_of(service.incident, service.inquiry.node).fstab
+    )
+    is_remote = any(need.word(0) == path for need in service.on_active("remote"))
     if not (
         is_listed
         or is_remote
-        or (service.spare.first_missing(path) and good.directory.count("/") > 1 and not is_log(path))
+        or (service.spare.first_missing(path) and on_active.directory.count("/") > 1 and not is_log(path))
     ):
         return None
-    words = {"mount": good.directory, **service.nodes}
+    words = {"mount": on_active.directory, **service.nodes}
     sentence = Phrase("{mount} is mounted on {peer}, but not on {node}.", **words)
     step = Phrase("Mount it on {node}, and check /etc/fstab.", **words)
-    fault = service.fault("other-mount", good.directory, sentence, [good.source], step)
+    fault = service.fault("other-mount", on_active.directory, sentence, [on_active.source], step)
     return fault._replace(title=Phrase("{mount} is not mounted", **words))
 
 
 def unwritable_storage(service: SpareComparison, need: Need) -> Fault | None:
-    """Return a full file system, or a sandbox that only the spare's unit has."""
+    """Report a full file system, or a sandbox that only the spare's unit has."""
     path = service.spare.real_path(need.word(0))
     if fault := full_disk(service.inquiry, path, POSSIBLE):
         return fault._replace(rc=OcfRc.UNKNOWN_ERROR)
     name = unit_name(service.inquiry.trouble.agent) or ""
-    own, good = (unit_on(service.incident, node, name) for node in service.nodes.values())
-    setting = _read_only_by(own, path)
-    if setting is None or _read_only_by(good, path) or (shown := own.shown(setting)) is None:
+    on_spare, on_active = (unit_on(service.incident, node, name) for node in service.nodes.values())
+    setting = _read_only_by(on_spare, path)
+    if setting is None or _read_only_by(on_active, path) or (shown := on_spare.shown(setting)) is None:
         return None
     words = {"setting": f"{setting}={shown.value}", "path": path, "unit": name, **service.nodes}
     sentence = Phrase("On {node}, {setting} keeps {unit} from writing to {path}.", **words)
@@ -181,16 +204,16 @@ def _read_only_by(unit: Unit, path: str) -> str | None:
     return next(filter(covers, ("ReadOnlyPaths", "InaccessiblePaths")), None)
 
 
-def _left_over(service: SpareComparison, need: Need) -> Fault | None:
-    """Return a lock file of an earlier run, or an input that a failed copy left empty."""
+def _stale_or_empty_file(service: SpareComparison, need: Need) -> Fault | None:
+    """Report a lock file of an earlier run, or an input that a failed copy left empty."""
     path = need.word(0)
     words, sources = {"path": path, **service.nodes}, [service.spare.source(path)]
-    own = service.spare.access(path)
-    # A lock that the process holds open is one of the kernel, which ends with it.
+    on_spare = service.spare.access(path)
+    # A lock file that the process holds open is a kernel lock, which is released when the process exits.
     if (
         path.endswith((".lock", ".lck"))
         and need.kind in ("names", "mentions")
-        and own
+        and on_spare
         and not service.on_spare("process")
     ):
         sentence = Phrase(
@@ -199,23 +222,28 @@ def _left_over(service: SpareComparison, need: Need) -> Fault | None:
         return service.fault(
             "locked", path, sentence, sources, Phrase("Remove it if nothing uses it."), is_certain=False
         )
-    is_emptied = "r" in own and DIRECTORY not in own and NOT_EMPTY not in own and NOT_EMPTY in service.home.access(path)
+    is_emptied = (
+        "r" in on_spare
+        and DIRECTORY not in on_spare
+        and NOT_EMPTY not in on_spare
+        and NOT_EMPTY in service.active.access(path)
+    )
     is_essential = need.kind in ("program", "code") or path.endswith((".key", ".pem", ".crt"))
-    if is_emptied and (is_essential or any(row.word(0) == path for row in service.at_home("digest"))):
+    if is_emptied and (is_essential or any(row.word(0) == path for row in service.on_active("digest"))):
         sentence = Phrase("{path} is empty on {node}, but not on {peer}.", **words)
         return service.fault("other-content", path, sentence, sources, Phrase("Restore it."), is_certain=is_essential)
     return None
 
 
-def _too_open(service: SpareComparison, need: Need) -> Fault | None:
-    """Return a private key that everybody may read, which servers such as PostgreSQL and sshd refuse."""
+def _world_readable_key(service: SpareComparison, need: Need) -> Fault | None:
+    """Report a private key that everybody may read, which servers such as PostgreSQL and sshd refuse."""
     path = need.word(0)
-    own, good = service.spare.ownership(path), service.home.ownership(path)
+    on_spare, on_active = service.spare.ownership(path), service.active.ownership(path)
     if (
-        not (own and good and path.endswith(("key", "key.pem")))
+        not (on_spare and on_active and path.endswith(("key", "key.pem")))
         or is_volatile(path)
-        or own.mode.endswith("0")
-        or not good.mode.endswith("0")
+        or on_spare.mode.endswith("0")
+        or not on_active.mode.endswith("0")
     ):
         return None
     sentence = Phrase(
@@ -224,7 +252,7 @@ def _too_open(service: SpareComparison, need: Need) -> Fault | None:
         **service.nodes,
     )
     fix = (
-        Phrase("On {peer} it is {rights}. Correct it:", rights=good.rights, **service.nodes),
-        repairs.SET_MODE.given(mode=good.mode, path=path),
+        Phrase("On {peer} it is {rights}. Correct it:", rights=on_active.rights, **service.nodes),
+        repairs.SET_MODE.given(mode=on_active.mode, path=path),
     )
-    return service.fault("no-access", path, sentence, [own.source], *fix, is_certain=False)
+    return service.fault("no-access", path, sentence, [on_spare.source], *fix, is_certain=False)

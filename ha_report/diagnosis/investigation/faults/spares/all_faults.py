@@ -1,4 +1,4 @@
-"""All that is in the way of a service on a spare node: the faults of a start, and the needs that the node does not meet."""
+"""Finds everything that would keep a service from running on a spare node: start faults and unmet requirements."""
 
 from collections.abc import Iterable, Iterator
 
@@ -17,12 +17,12 @@ from ha_report.knowledge.confidence import LIKELY
 from ha_report.translation import Phrase
 
 _DECIDED_BY_TESTS = ("no-path", "no-access", "no-space", "no-package")
-_EXPLAIN_ALL_ELSE = ("no-agent", "unit-masked", "no-account")
+_FUNDAMENTAL_KINDS = ("no-agent", "unit-masked", "no-account")
 
 
 @per_incident
 def spare_faults(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:
-    """Return one fault for each thing, those first that make the start fail for certain."""
+    """Return one fault for each object, beginning with those that make the start certain to fail."""
     declared, inquiry = start_faults(incident, resource, node), inquiry_into(incident, resource, node)
     if inquiry is None or not runs_elsewhere(inquiry):
         return declared
@@ -35,7 +35,7 @@ def spare_faults(incident: Incident, resource: str, node: str) -> tuple[Fault, .
 
 
 def needs_behind_failure(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the unmet needs on the node of a failure, by comparison with a node on which it has not failed."""
+    """Report the unmet needs on the node of a failure, by comparison with a node on which it has not failed."""
     if not are_needs_tested(inquiry.incident, inquiry.resource, inquiry.peers[0], inquiry.node):
         return
     for fault in _distinct(filter(None, _unmet_needs(inquiry))):
@@ -62,14 +62,14 @@ def _unmet_needs(inquiry: Inquiry) -> Iterator[Fault | None]:
 def _distinct(faults: Iterable[Fault]) -> tuple[Fault, ...]:
     """Return the faults without those that follow from another: the same thing, the same fix, or a missing directory."""
     ordered = sorted(faults, key=lambda fault: fault.rc is None)
-    if basic := [fault for fault in ordered if fault.kind in _EXPLAIN_ALL_ELSE and fault.rc]:
+    if basic := [fault for fault in ordered if fault.kind in _FUNDAMENTAL_KINDS and fault.rc]:
         return (basic[0],)
-    closed = [fault.thing for fault in ordered if fault.kind in ("no-path", "other-mount") and fault.rc]
+    unavailable = [fault.thing for fault in ordered if fault.kind in ("no-path", "other-mount") and fault.rc]
     found: dict[str, Fault] = {}
     for fault in ordered:
         is_repeat = (
             fault.kind == "no-path" and len(fault.fix) > 1 and any(fault.fix == other.fix for other in found.values())
         )
-        if not is_repeat and not any(is_below(fault.thing, folder) for folder in closed if folder != fault.thing):
+        if not is_repeat and not any(is_below(fault.thing, folder) for folder in unavailable if folder != fault.thing):
             found.setdefault(fault.thing, fault)
     return tuple(found.values())

@@ -21,10 +21,10 @@ class SpareComparison:
 
     def __init__(self, inquiry: Inquiry) -> None:
         self.inquiry, self.incident = inquiry, inquiry.incident
-        self.home, self.spare = (need_tests_on(inquiry.incident, node) for node in (inquiry.peers[0], inquiry.node))
+        self.active, self.spare = (need_tests_on(inquiry.incident, node) for node in (inquiry.peers[0], inquiry.node))
         self.nodes = {"node": inquiry.node, "peer": inquiry.peers[0]}
 
-    def at_home(self, *kinds: str) -> list[Need]:
+    def on_active(self, *kinds: str) -> list[Need]:
         """Return the needs recorded on the active node."""
         return needs_of(self.incident, self.inquiry.peers[0], self.inquiry.resource, *kinds)
 
@@ -34,14 +34,14 @@ class SpareComparison:
 
     def measured(self, kind: str) -> int:
         """Return a measurement of the running service; 0 if it is not known."""
-        return next((need.number(0) for need in self.at_home(kind)), 0)
+        return next((need.number(0) for need in self.on_active(kind)), 0)
 
     @cached_property
     def accounts(self) -> tuple[str, str]:
         """The service's account on the active node, and on the spare."""
-        if self.at_home("dynamic"):  # systemd makes one up at each start
+        if self.on_active("dynamic"):  # systemd makes one up at each start
             return "root", "root"
-        names = (need.thing for need in self.at_home("user", "account"))
+        names = (need.thing for need in self.on_active("user", "account"))
         active_account = next((name for name in names if name != "root"), "root")
         return active_account, next((need.thing for need in self.on_spare("user")), active_account)
 
@@ -53,13 +53,13 @@ class SpareComparison:
     @cached_property
     def keeps_root(self) -> bool:
         """Whether a root process remains, which can open files for the others."""
-        return self.starts_as_root and any(need.thing == "root" for need in self.at_home("account"))
+        return self.starts_as_root and any(need.thing == "root" for need in self.on_active("account"))
 
     @cached_property
     def digests(self) -> dict[str, tuple[Need, Need]]:
         """The (active, spare) checksums of the files that both nodes hashed with the same key."""
         on_spare = {(need.word(0), need.word(1)): need for need in self.on_spare("digest")}
-        pairs = ((need, on_spare.get((need.word(0), need.word(1)))) for need in self.at_home("digest"))
+        pairs = ((need, on_spare.get((need.word(0), need.word(1)))) for need in self.on_active("digest"))
         return {on_active.word(0): (on_active, other) for on_active, other in pairs if other}
 
     def has_other_settings(self, path: str) -> bool:
@@ -75,9 +75,9 @@ class SpareComparison:
         return origin == DECLARED or (self.spare.access(origin) == "-" and not self.spare.is_provided(origin))
 
     @cached_property
-    def named_at_home(self) -> set[str]:
+    def paths_on_active(self) -> set[str]:
         """The paths recorded on the active node."""
-        return {need.word(0) for need in self.at_home(*PATH_KINDS)}
+        return {need.word(0) for need in self.on_active(*PATH_KINDS)}
 
     @cached_property
     def paths(self) -> list[Need]:
@@ -86,7 +86,7 @@ class SpareComparison:
         found_on_spare = {need.word(2) for need in self.on_spare("module", "command")}
         inherited = [
             need
-            for need in self.at_home(*PATH_KINDS)
+            for need in self.on_active(*PATH_KINDS)
             if need.word(2) not in found_on_spare and not is_below(need.word(0), *replaced)
         ]
         strongest: dict[str, Need] = {}
@@ -97,7 +97,7 @@ class SpareComparison:
     def _configured_otherwise(self) -> list[str]:
         """Return the paths that only the active node's version of a file names."""
         on_spare = {need.word(0) for need in self.on_spare(*PATH_KINDS)}
-        named = self.at_home("names", "mentions", "program", "required")
+        named = self.on_active("names", "mentions", "program", "required")
         paths = (need.word(0) for need in named if self.differs_on_spare(need.word(1)) and need.word(1) != DECLARED)
         declared = (need.word(0) for need in named if need.word(1) == DECLARED and self._has_other_unit)
         return [path for path in (*paths, *declared) if path not in on_spare]
@@ -106,7 +106,7 @@ class SpareComparison:
     def _has_other_unit(self) -> bool:
         on_active, on_spare = (
             {need.thing for need in rows if "/systemd/" in need.word(0)}
-            for rows in (self.at_home("digest"), self.on_spare("digest"))
+            for rows in (self.on_active("digest"), self.on_spare("digest"))
         )
         return on_active != on_spare
 
@@ -114,7 +114,7 @@ class SpareComparison:
         """Return the active node's directories for which the same symbolic link has a different target on the spare."""
         found = []
         for path in (need.word(0) for need in self.on_spare(*PATH_KINDS)):
-            ancestors = (with_parents(tests.real_path(path)) for tests in (self.home, self.spare))
+            ancestors = (with_parents(tests.real_path(path)) for tests in (self.active, self.spare))
             diverging = [on_active for on_active, on_spare in zip(*ancestors, strict=False) if on_active != on_spare]
             found += [
                 directory for directory in diverging[:1] if directory.count("/") > 1 and not is_below(path, directory)

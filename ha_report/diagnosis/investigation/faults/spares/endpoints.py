@@ -59,7 +59,7 @@ def _hosts_for_spare(service: SpareComparison) -> list[Need]:
     with_unknown_names = {need.thing for need in service.on_spare("unresolved")}
     inherited = [
         need
-        for need in service.at_home("host", "binds")
+        for need in service.on_active("host", "binds")
         if not service.differs_on_spare(need.word(1)) or (need.word(1) in with_unknown_names and not ip_of(_host(need)))
     ]
     return [*service.on_spare("host", "binds"), *inherited]
@@ -86,7 +86,7 @@ def _is_node(service: SpareComparison, host: str) -> bool:
 
 def _other_resolution(service: SpareComparison, need: Need) -> Fault | None:
     name = _host(need)
-    on_spare, on_active = service.spare.row("address", name), service.home.row("address", name)
+    on_spare, on_active = service.spare.row("address", name), service.active.row("address", name)
     if (
         on_spare is None
         or on_active is None
@@ -135,7 +135,7 @@ def _foreign_address(service: SpareComparison, need: Need, address: str, bound: 
         return (
             _kernel_setting(service, _NONLOCAL_BIND, address) if _sysctls(service, _NONLOCAL_BIND) == (0, 1) else None
         )
-    elif all(_host(need) != _host(other) for other in service.at_home("binds")):
+    elif all(_host(need) != _host(other) for other in service.on_active("binds")):
         sentence = Phrase(
             "On {node}, {file} makes the service listen on {address}, which {node} does not have.", **words
         )
@@ -174,7 +174,7 @@ def _kernel_setting(service: SpareComparison, name: str, endpoint: str) -> Fault
 
 
 def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault | None:
-    need = next((need for need in service.at_home("port") if need.number(0) == port.port), None)
+    need = next((need for need in service.on_active("port") if need.number(0) == port.port), None)
     if (
         need is None
         or not service.differs_on_spare(need.word(1))
@@ -197,7 +197,7 @@ def _other_servers(service: SpareComparison) -> Iterator[Fault]:
             for need in rows
             if (_port(need) and _host(need).startswith(("127.", "localhost"))) or not _is_node(service, _host(need))
         }
-        for rows in (service.at_home("host"), service.on_spare("host"))
+        for rows in (service.on_active("host"), service.on_spare("host"))
     )
     for need in (
         need for text, need in on_active.items() if text not in on_spare and service.has_other_settings(need.word(1))
@@ -218,7 +218,7 @@ def _local_servers(service: SpareComparison) -> Iterator[Fault]:
     """Report the local servers that the service uses on the active node, and that neither the cluster nor the spare runs."""
     incident, active_node, node = service.incident, service.inquiry.peers[0], service.inquiry.node
     managed = {need.number(0) for need in system_of(incident, active_node).needs if need.kind == "process"}
-    for need in service.at_home("peer", "host"):
+    for need in service.on_active("peer", "host"):
         port = _port(need) if _host(need).startswith(("127.", "localhost")) else None
         server = next(iter(listeners_on(incident, active_node, port)), None) if port else None
         if (

@@ -45,7 +45,7 @@ def content_faults(service: SpareComparison) -> Iterator[Fault]:
 def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
     """Report the differing files that pass the service's configuration test only on the active node."""
     for path in filter(service.has_other_settings, service.digests):
-        on_spare, on_active = service.spare.row("config-test", path), service.home.row("config-test", path)
+        on_spare, on_active = service.spare.row("config-test", path), service.active.row("config-test", path)
         if on_spare and on_active and (on_spare.word(1), on_active.word(1)) == ("1", "0"):
             words = {"path": path, "program": on_spare.word(2), **service.nodes}
             sentence = Phrase("{path} differs on {node}, and the configuration test of {program} rejects it.", **words)
@@ -56,7 +56,7 @@ def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
 
 def _broken_syntax(service: SpareComparison) -> Iterator[Fault]:
     """Report the files that have a syntax error on the spare, but not on the active node."""
-    active_flaws = {need.word(0): need.thing.split() for need in service.at_home("syntax")}
+    active_flaws = {need.word(0): need.thing.split() for need in service.on_active("syntax")}
     for need in service.on_spare("syntax"):
         path, *broken = need.thing.split()
         flaws = [
@@ -73,15 +73,15 @@ def _broken_syntax(service: SpareComparison) -> Iterator[Fault]:
 
 def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
     """Report the settings that the service's script looks up, if the spare has the same script and does not set them."""
-    settings = {need.word(0) for need in service.at_home("syntax")}
-    scripts = [need.word(0) for need in service.at_home("program", "module", "names") if need.word(0) not in settings]
+    settings = {need.word(0) for need in service.on_active("syntax")}
+    scripts = [need.word(0) for need in service.on_active("program", "module", "names") if need.word(0) not in settings]
     on_spare = {need.word(0) for need in service.on_spare("setting")}
-    read_on_active = {need.word(0) for need in service.at_home("digest")}
+    read_on_active = {need.word(0) for need in service.on_active("digest")}
     if any(
         path in read_on_active and (path not in service.digests or service.has_other_settings(path)) for path in scripts
     ):
         return
-    for need in service.at_home("setting"):
+    for need in service.on_active("setting"):
         if need.word(0) not in on_spare and service.differs_on_spare(need.word(1)):
             file = need.word(1) if need.word(1).startswith("/") else Phrase("the unit")
             words = {"name": need.word(0), "file": file, **service.nodes}
@@ -123,7 +123,7 @@ def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
 def _mismatched_keys(service: SpareComparison) -> Iterator[Fault]:
     """Report the certificates that match their key on the active node, but not on the spare."""
     on_spare = {need.word(1): need for need in service.on_spare("key", "certified")}
-    for pair in product(service.at_home("certified"), service.at_home("key")):
+    for pair in product(service.on_active("certified"), service.on_active("key")):
         certificate, key = (on_spare.get(need.word(1)) for need in pair)
         if certificate and key and pair[0].word(0) == pair[1].word(0) and certificate.word(0) != key.word(0):
             words = {"path": certificate.word(1), "key": key.word(1), **service.nodes}
@@ -142,7 +142,9 @@ def _expired(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _carriage_returns(service: SpareComparison) -> Iterator[Fault]:
-    programs = {need.word(0) for need in service.on_spare("program")} - {need.thing for need in service.at_home("crlf")}
+    programs = {need.word(0) for need in service.on_spare("program")} - {
+        need.thing for need in service.on_active("crlf")
+    }
     for need in service.on_spare("crlf"):
         if need.thing in programs:
             sentence = Phrase(
@@ -156,8 +158,8 @@ def _carriage_returns(service: SpareComparison) -> Iterator[Fault]:
 
 
 def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
-    loaded = {need.word(0) for need in service.at_home("code")} - {need.word(0) for need in service.on_spare("names")}
-    for need in service.at_home("names"):
+    loaded = {need.word(0) for need in service.on_active("code")} - {need.word(0) for need in service.on_spare("names")}
+    for need in service.on_active("names"):
         if need.word(0) in loaded and need.word(0).endswith(".so") and service.differs_on_spare(need.word(1)):
             words = {"module": need.word(0).rpartition("/")[2], "path": need.word(1), **service.nodes}
             sentence = Phrase(
@@ -170,11 +172,11 @@ def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
 def other_releases(service: SpareComparison) -> Iterator[tuple[str, str, str, Source]]:
     """Yield (name, spare's version, active node's version, source) for the service's packages whose versions differ."""
     on_spare, on_active = (packages_of(service.incident, node) for node in service.nodes.values())
-    paths = (need.word(0) for need in service.at_home("program", "module", "code"))
-    for name in dict.fromkeys(row.word(1) for path in paths if (row := service.home.row("package", path))):
+    paths = (need.word(0) for need in service.on_active("program", "module", "code"))
+    for name in dict.fromkeys(row.word(1) for path in paths if (row := service.active.row("package", path))):
         if name in on_spare and name in on_active and on_spare[name].value != on_active[name].value:
             yield name, on_spare[name].value, on_active[name].value, on_spare[name].source
-    versions = dict(_distribution(need.word(0)) for need in service.at_home("distribution"))
+    versions = dict(_distribution(need.word(0)) for need in service.on_active("distribution"))
     for need in service.on_spare("distribution"):
         name, version = _distribution(need.word(0))
         if versions.get(name, version) != version and name not in ("pip", "setuptools", "wheel"):

@@ -23,73 +23,84 @@ from ha_report.translation import Phrase
 
 _INPUT = ("program", "required", "code", "module")
 _OPTIONAL = ("mentions", "command", "usual")
-_OF_THE_SYSTEM = ("/run/lock", "/run/user", "/run/log", "/run/dbus", "/run/resource-agents", "/run/credentials")
+_SYSTEM_RUN_DIRECTORIES = (
+    "/run/lock",
+    "/run/user",
+    "/run/log",
+    "/run/dbus",
+    "/run/resource-agents",
+    "/run/credentials",
+)
 
 
 def file_faults(service: SpareComparison) -> Iterator[Fault | None]:
-    """Yield the paths that the spare lacks, or that the service cannot use there."""
+    """Report the paths that the spare lacks, or that the service cannot use there."""
     for need in service.paths:
         path = need.word(0)
         if service.spare.is_provided(path):
             continue
-        gap = service.spare.first_missing(path)
-        if fault := _beside_the_storage(service, need) or unmounted(service, path):
+        missing = service.spare.first_missing(path)
+        if fault := _outside_shared_storage(service, need) or unmounted(service, path):
             yield fault
-        elif gap:
-            yield _missing(service, need, gap)
+        elif missing:
+            yield _missing(service, need, missing)
         else:
             yield unusable_path(service, need) or _unknown_to_loader(service, need)
         yield _lost_at_boot(service, need)
-    yield from (unmounted(service, need.word(0)) for need in service.at_home("remote"))
+    yield from (unmounted(service, need.word(0)) for need in service.on_active("remote"))
     made = (need for need in service.on_spare("made") if is_below(need.thing, "/var", "/srv"))
     yield from (unwritable_storage(service, need) for need in made if not service.spare.is_provided(need.thing))
 
 
-def _beside_the_storage(service: SpareComparison, need: Need) -> Fault | None:
-    """Return a path that leads to the cluster's storage only at home."""
+def _outside_shared_storage(service: SpareComparison, need: Need) -> Fault | None:
+    """Return a fault if a path leads to shared storage only on the active node."""
     path = need.word(0)
-    if not service.home.is_provided(path) or not service.spare.access(path):
+    if not service.active.is_provided(path) or not service.spare.access(path):
         return None
-    words = {"path": path, "target": service.home.real_path(path), **service.nodes}
+    words = {"path": path, "target": service.active.real_path(path), **service.nodes}
     sentence = Phrase("{path} leads to the shared {target} on {peer}, but not on {node}.", **words)
     step = Phrase("Create the same symbolic link on {node}.", **words)
     return service.fault("other-mount", path, sentence, [service.spare.source(path)], step)
 
 
-def _missing(service: SpareComparison, need: Need, gap: str) -> Fault | None:
-    """Return a path of which the part `gap` does not exist, unless the service does without it or makes it."""
-    path, at_home = need.word(0), service.home.access(gap)
-    if _is_made(service, gap) or _has_substitute(service, need):
+def _missing(service: SpareComparison, need: Need, missing: str) -> Fault | None:
+    """Return a fault for a path whose component `missing` does not exist, unless the service creates it or does not need it."""
+    path, active_access = need.word(0), service.active.access(missing)
+    if _is_created_by_service(service, missing) or _has_substitute(service, need):
         return None
-    if EXISTS not in at_home:
-        return _named_only_on_spare(service, need, gap)
+    if EXISTS not in active_access:
+        return _named_only_on_spare(service, need, missing)
     if need.kind == "config":  # one of the files in a directory; what it sets is compared
         is_main = posixpath.basename(path).partition(".")[0] == posixpath.basename(posixpath.dirname(path))
-        return _absent(service, need, gap) if is_main else None
-    if _is_dispensable(service, need, gap):
+        return _missing_path_fault(service, need, missing) if is_main else None
+    if _is_dispensable(service, need, missing):
         return None
-    if _is_input(service, need, gap):
-        return _absent(service, need, gap, is_certain=need.kind not in _OPTIONAL)
-    if DIRECTORY in at_home:
-        return _missing_directory(service, need, gap)
+    if _is_input(service, need, missing):
+        return _missing_path_fault(service, need, missing, is_certain=need.kind not in _OPTIONAL)
+    if DIRECTORY in active_access:
+        return _missing_directory(service, need, missing)
     if fault := denied_creation(service, need):
         return fault
-    is_data = need.kind in ("reads", "names") and not (is_log(path) or is_volatile(path) or SOCKET in at_home)
-    return _absent(service, need, gap, is_certain=False) if is_data and _predates_start(service, gap) else None
+    is_data = need.kind in ("reads", "names") and not (is_log(path) or is_volatile(path) or SOCKET in active_access)
+    return (
+        _missing_path_fault(service, need, missing, is_certain=False)
+        if is_data and _predates_start(service, missing)
+        else None
+    )
 
 
-def _is_dispensable(service: SpareComparison, need: Need, gap: str) -> bool:
+def _is_dispensable(service: SpareComparison, need: Need, missing: str) -> bool:
     """Say whether a file of settings has only comments, or is optional for the unit and holds no need or secret."""
     path = need.word(0)
-    digest = next((row for row in service.at_home("digest") if row.word(0) == path), None)
+    digest = next((row for row in service.on_active("digest") if row.word(0) == path), None)
     if digest is None:
-        return need.kind == "usual" and DIRECTORY not in service.home.access(gap)
+        return need.kind == "usual" and DIRECTORY not in service.active.access(missing)
     is_optional = need.kind in _OPTIONAL and any(row.thing == path for row in service.on_spare("optional"))
-    holds_need = any(row.word(1) == path for row in service.at_home("names", "host", "binds", "port", "setting"))
+    holds_need = any(row.word(1) == path for row in service.on_active("names", "host", "binds", "port", "setting"))
     return is_optional and not holds_need and digest.word(SECRETS_CHECKSUM) == "-"
 
 
-def _is_made(service: SpareComparison, path: str) -> bool:
+def _is_created_by_service(service: SpareComparison, path: str) -> bool:
     return any(is_below(need.thing, path) for need in service.on_spare("made"))
 
 
@@ -100,97 +111,97 @@ def _has_substitute(service: SpareComparison, need: Need) -> bool:
     return need.word(1) == OBSERVED and found is not None
 
 
-def _is_input(service: SpareComparison, need: Need, gap: str) -> bool:
+def _is_input(service: SpareComparison, need: Need, missing: str) -> bool:
     """Say whether somebody has to provide a path, as the service does not write it."""
     path, account = need.word(0), service.accounts[0]
-    if need.kind == "required" and DIRECTORY in service.home.access(path):
+    if need.kind == "required" and DIRECTORY in service.active.access(path):
         return True
     if need.kind == "writes" or is_volatile(path) or is_log(path):
         return False
     if need.kind in _INPUT or is_below(path, "/etc"):
         return True
     if account == "root":
-        return has_fixed_content(path) and _predates_start(service, gap)
-    return "w" not in service.home.access(gap, account) and (
-        not service.starts_as_root or _predates_start(service, gap)
+        return has_fixed_content(path) and _predates_start(service, missing)
+    return "w" not in service.active.access(missing, account) and (
+        not service.starts_as_root or _predates_start(service, missing)
     )
 
 
 def _predates_start(service: SpareComparison, path: str) -> bool:
-    """Say whether a path was there before the service started at home; in doubt it was."""
-    status, started_s = service.home.ownership(path), service.measured("started")
+    """Say whether a path existed before the service started on the active node. If unknown, assume that it did."""
+    status, started_s = service.active.ownership(path), service.measured("started")
     if status is None or not started_s:
         return True
-    made_s = status.created_s if DIRECTORY in service.home.access(path) else status.modified_s
+    made_s = status.created_s if DIRECTORY in service.active.access(path) else status.modified_s
     return made_s < started_s - (AGENT_PREPARES_S if service.on_spare("makes") else 0)
 
 
-def _missing_directory(service: SpareComparison, need: Need, gap: str) -> Fault | None:
-    """Return a directory for the service's output."""
-    parent_access = service.spare.access(posixpath.dirname(gap), service.accounts[1])
+def _missing_directory(service: SpareComparison, need: Need, missing: str) -> Fault | None:
+    """Report a directory for the service's output."""
+    parent_access = service.spare.access(posixpath.dirname(missing), service.accounts[1])
     if not service.starts_as_root and "w" not in parent_access:
-        return _absent(service, need, gap, is_certain=need.kind not in _OPTIONAL)
-    if service.home.row("at-boot", gap) and not service.on_spare("makes"):
-        return _absent(service, need, gap, is_certain=False)
+        return _missing_path_fault(service, need, missing, is_certain=need.kind not in _OPTIONAL)
+    if service.active.row("at-boot", missing) and not service.on_spare("makes"):
+        return _missing_path_fault(service, need, missing, is_certain=False)
     is_stock = (service.inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
     may_be_made = bool(service.on_spare("makes")) or not service.starts_as_root
-    is_named = any(is_below(row.word(0), gap) for row in service.on_spare("names", "mentions"))
+    is_named = any(is_below(row.word(0), missing) for row in service.on_spare("names", "mentions"))
     if (
-        not _predates_start(service, gap)
-        or not (is_named or is_log(gap))
-        or (is_volatile(gap) and (may_be_made or is_stock))
+        not _predates_start(service, missing)
+        or not (is_named or is_log(missing))
+        or (is_volatile(missing) and (may_be_made or is_stock))
     ):
         return None
-    return _absent(service, need, gap, is_certain=need.kind in ("writes", "cwd") and not may_be_made)
+    return _missing_path_fault(service, need, missing, is_certain=need.kind in ("writes", "cwd") and not may_be_made)
 
 
-def _named_only_on_spare(service: SpareComparison, need: Need, gap: str) -> Fault | None:
-    """Return a path that only the spare's own configuration names, and that is no new file in a directory for output."""
+def _named_only_on_spare(service: SpareComparison, need: Need, missing: str) -> Fault | None:
+    """Return a fault for a missing path that only the spare's configuration names, unless the service can create it."""
     path = need.word(0)
-    if path in service.named_at_home or need.kind in _OPTIONAL:
-        return denied_creation(service, need) if gap == path else None
-    if gap == path and need.kind not in _INPUT and not has_fixed_content(path):
+    if path in service.paths_on_active or need.kind in _OPTIONAL:
+        return denied_creation(service, need) if missing == path else None
+    if missing == path and need.kind not in _INPUT and not has_fixed_content(path):
         return denied_creation(service, need)
     file = need.word(1) if need.word(1).startswith("/") else Phrase("the unit")
     sentence = Phrase("On {node}, {file} names {path}, which does not exist.", file=file, path=path, **service.nodes)
-    step = Phrase("Restore {path} on {node}, or correct the setting that names it.", path=gap, **service.nodes)
-    return service.fault("no-path", gap, sentence, [need.source, service.spare.source(gap)], step)
+    step = Phrase("Restore {path} on {node}, or correct the setting that names it.", path=missing, **service.nodes)
+    return service.fault("no-path", missing, sentence, [need.source, service.spare.source(missing)], step)
 
 
-def _absent(service: SpareComparison, need: Need, gap: str, *, is_certain: bool = True) -> Fault:
-    words = {"path": gap, **service.nodes}
+def _missing_path_fault(service: SpareComparison, need: Need, missing: str, *, is_certain: bool = True) -> Fault:
+    words = {"path": missing, **service.nodes}
     sentence = Phrase("{peer} has {path}; {node} does not.", **words)
-    fix = _provide(service, need, gap)
-    if link := service.spare.row("link", gap):
+    fix = _provision_steps(service, need, missing)
+    if link := service.spare.row("link", missing):
         sentence = Phrase(
             "On {node}, {path} is a link to {target}, which does not exist.", target=link.word(1), **words
         )
         if need.kind != "code":
-            target = service.home.real_path(gap)
+            target = service.active.real_path(missing)
             fix = (Phrase("Restore the target, or correct the link; {peer} uses {target}.", target=target, **words),)
     if not is_certain:
         sentence = Phrase.joined((sentence, Phrase("That matters unless the service creates it or does without it.")))
-    sources = [link.source if link else service.spare.source(gap), need.source]
-    fault = service.fault("no-path", gap, sentence, sources, *fix, is_certain=is_certain)
+    sources = [link.source if link else service.spare.source(missing), need.source]
+    fault = service.fault("no-path", missing, sentence, sources, *fix, is_certain=is_certain)
     return fault._replace(title=Phrase("the target of the link {path} is missing", **words)) if link else fault
 
 
-def _provide(service: SpareComparison, need: Need, gap: str) -> tuple[str, ...]:
-    path, status = need.word(0), service.home.ownership(gap)
-    if owner := service.home.row("package", path) or service.home.row("package", path.removeprefix("/usr")):
+def _provision_steps(service: SpareComparison, need: Need, missing: str) -> tuple[str, ...]:
+    path, status = need.word(0), service.active.ownership(missing)
+    if owner := service.active.row("package", path) or service.active.row("package", path.removeprefix("/usr")):
         package = owner.word(1)
-        again = package in packages_of(service.incident, service.inquiry.node)
+        is_installed = package in packages_of(service.incident, service.inquiry.node)
         step = Phrase("Install {package} on {node}:", package=package, **service.nodes)
-        return step, *install_package(service.incident, package, again=again)
-    if status and is_below(gap, "/run"):
-        return (_create_at_boot(service, gap),)
-    if status and DIRECTORY in service.home.access(gap) and not has_fixed_content(path):
-        create = repairs.CREATE_DIRECTORY.given(path=gap, owner=status.owner, group=status.group, mode=status.mode)
-        return Phrase("Create it:") if is_log(gap) else Phrase(
+        return step, *install_package(service.incident, package, again=is_installed)
+    if status and is_below(missing, "/run"):
+        return (_create_at_boot(service, missing),)
+    if status and DIRECTORY in service.active.access(missing) and not has_fixed_content(path):
+        create = repairs.CREATE_DIRECTORY.given(path=missing, owner=status.owner, group=status.group, mode=status.mode)
+        return Phrase("Create it:") if is_log(missing) else Phrase(
             "Create it, then add any data that belongs there:"
         ), create
-    copy = repairs.COPY_FROM.given(peer=service.nodes["peer"], remote=shlex.quote(f".{gap}"))
-    if need.kind == "code" and service.home.row("library", posixpath.basename(path)):
+    copy = repairs.COPY_FROM.given(peer=service.nodes["peer"], remote=shlex.quote(f".{missing}"))
+    if need.kind == "code" and service.active.row("library", posixpath.basename(path)):
         return Phrase("Copy it from {peer}, then run ldconfig:", **service.nodes), copy
     return Phrase("Copy it from {peer}:", **service.nodes), copy
 
@@ -204,14 +215,19 @@ def _create_at_boot(service: SpareComparison, path: str) -> str:
 
 
 def _lost_at_boot(service: SpareComparison, need: Need) -> Fault | None:
-    """Return the service's own directory in /run, if somebody made it by hand."""
+    """Return a fault if the service's directory in /run was created by hand, and will be gone after a boot."""
     top = "/".join(need.word(0).split("/")[:3])
-    if not top.startswith("/run/") or top in _OF_THE_SYSTEM or service.starts_as_root or need.kind in _OPTIONAL:
+    if (
+        not top.startswith("/run/")
+        or top in _SYSTEM_RUN_DIRECTORIES
+        or service.starts_as_root
+        or need.kind in _OPTIONAL
+    ):
         return None
     status = service.spare.ownership(top)
     if status is None or status.owner != service.accounts[1] or DIRECTORY not in service.spare.access(top):
         return None
-    if service.spare.row("at-boot", top) or _is_made(service, top) or service.on_spare("makes"):
+    if service.spare.row("at-boot", top) or _is_created_by_service(service, top) or service.on_spare("makes"):
         return None
     sentence = Phrase(
         "After the next boot of {node}, neither the unit nor tmpfiles.d creates {path}.", path=top, **service.nodes
@@ -224,7 +240,7 @@ def _lost_at_boot(service: SpareComparison, need: Need) -> Fault | None:
 def _unknown_to_loader(service: SpareComparison, need: Need) -> Fault | None:
     path = need.word(0)
     name = posixpath.basename(path)
-    cached = service.home.row("library", name) if need.kind == "code" and not is_system_library(path) else None
+    cached = service.active.row("library", name) if need.kind == "code" and not is_system_library(path) else None
     if cached is None or service.spare.row("library", name):
         return None
     sentence = Phrase("{path} is in the loader's cache on {peer}, but not on {node}.", path=path, **service.nodes)

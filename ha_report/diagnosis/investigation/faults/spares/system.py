@@ -139,7 +139,7 @@ def _lacks_shared_group(inquiry: Inquiry, on_spare: Account, on_active: Account)
 
 
 def _missing_groups(service: SpareComparison) -> Iterator[Fault]:
-    for need in () if service.at_home("dynamic") else service.on_spare("group"):
+    for need in () if service.on_active("dynamic") else service.on_spare("group"):
         if result := service.spare.row("no-group", need.thing):
             sentence = Phrase(
                 "The unit runs in the group {group}, which {node} lacks.", group=need.thing, **service.nodes

@@ -1,4 +1,4 @@
-"""What else acts on a unit: the units that it depends on, a package upgrade, and systemd's own restarts.
+"""Finds outside influences on a unit: its dependencies, a package upgrade, and systemd's automatic restarts.
 
 Sources: src/core/job.c and unit.c of systemd 219 to 256; systemd.unit(5); lib/services/systemd.c of Pacemaker.
 """
@@ -29,41 +29,44 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_TIES = ("Requires", "Requisite", "BindsTo", "PartOf", "RequiresMountsFor")
+_DEPENDENCY_SETTINGS = ("Requires", "Requisite", "BindsTo", "PartOf", "RequiresMountsFor")
 _UNIT = r"[\w@.:\\-]+\.(?:service|mount|socket|device|swap|path|target)"
 _FAILED = rf"({_UNIT}): Failed with result|Unit ({_UNIT}) entered failed|Job ({_UNIT})/start (?:timed out|failed with result '(?!dependency))"
 _BEGUN = r"^(?:Starting|Mounting) (?!user|User|session)(.+?)\.\.\.$"
 _DONE = ("Started", "Mounted", "Finished", "Failed to start", "Failed to mount")
 _NOT_COMPARED = ("Description", "Documentation", "Environment", "WantedBy")
-_MOST_DIFFERENCES = 3
+_MAX_DIFFERENCES = 3
 
 
-def _tie(case: UnitInquiry, unit: str, *names: str) -> UnitSetting | None:
+def _dependency_setting(case: UnitInquiry, unit: str, *names: str) -> UnitSetting | None:
     return next((setting for setting in case.unit.all(*names) if unit in setting.value.split()), None)
 
 
 def failed_dependency(case: UnitInquiry) -> Fault | None:
-    """Return the unit that had to start first and did not, with what is wrong with that one."""
-    said = case.said(r"^Dependency failed for|/start failed with result 'dependency'")
-    if said is None:
+    """Return a fault for a dependency that failed to start, including its cause."""
+    logged = case.said(r"^Dependency failed for|/start failed with result 'dependency'")
+    if logged is None:
         return None
-    before = [line for line in case.journal if line.source < said[1].source and line not in case.own]
+    before = [line for line in case.journal if line.source < logged[1].source and line not in case.own]
     failed = [
         (next(filter(None, match.groups())), line) for line in before if (match := re.search(_FAILED, line.words))
     ]
-    required = [each for each in failed if each[0] in case.unit.words(*_TIES)]
-    inactive = None if required else _inactive_requisite(case, said[1])
+    required = [failure for failure in failed if failure[0] in case.unit.words(*_DEPENDENCY_SETTINGS)]
+    inactive = None if required else _inactive_requisite(case, logged[1])
     if inactive or not failed:
         return inactive
     unit, end = (required or failed)[-1]  # it may be required through another unit
-    setting, reason = _tie(case, unit, *_TIES), _reason(unit, [line for line in before if line.source < end.source])
+    setting, reason = (
+        _dependency_setting(case, unit, *_DEPENDENCY_SETTINGS),
+        _reason(unit, [line for line in before if line.source < end.source]),
+    )
     words = {"unit": unit, "node": case.node}
     title = Phrase("it depends on {unit}, which could not start", **words)
     parts = [
         case.inquiry.fact(
             Phrase("systemd did not try to start it, as {unit} had failed.", **words),
             end.source,
-            said[1].source,
+            logged[1].source,
             reason.source if reason else None,
         )
     ]
@@ -81,25 +84,25 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
 
 
 def _reason(unit: str, lines: list[JournalLine]) -> JournalLine | None:
-    """Return the last complaint between the start of a unit and its failure, which are the last of `lines`."""
+    """Return the last error between a unit's start and its failure at the end of `lines`."""
     begun = first_match(rf"^(?:Starting|Started|Mounting) {re.escape(unit)}", lines[::-1])
     recent = [
         line
         for line in lines
         if line.time_us >= lines[-1].time_us - SECOND and not (begun and line.source < begun[1].source)
     ]
-    own = (
+    candidates = (
         line
         for line in reversed(recent)
-        if not line.is_of_systemd or (unit in line.words and "Failed at step" in line.words)
+        if not line.is_from_systemd or (unit in line.words and "Failed at step" in line.words)
     )
-    return next((line for line in own if is_complaint(line.words) or classified(line.words).errors), None)
+    return next((line for line in candidates if is_complaint(line.words) or classified(line.words).errors), None)
 
 
 def _inactive_requisite(case: UnitInquiry, line: JournalLine) -> Fault | None:
     for unit in case.unit.words("Requisite"):
         state = unit_on(case.inquiry.incident, case.node, unit).shown("ActiveState")
-        if state and state.value != "active" and (setting := _tie(case, unit, "Requisite")):
+        if state and state.value != "active" and (setting := _dependency_setting(case, unit, "Requisite")):
             words = {"unit": unit, "resource": case.inquiry.resource}
             why = case.inquiry.fact(Phrase("Requisite= does not start {unit}.", **words), line.source, state.source)
             step = Phrase("Use Requires= instead, or make {unit} a resource that starts before {resource}.", **words)
@@ -109,7 +112,7 @@ def _inactive_requisite(case: UnitInquiry, line: JournalLine) -> Fault | None:
 
 
 def still_queued(case: UnitInquiry) -> Fault | None:
-    """Return that the start still waited for other units when Pacemaker looked at the unit, and found it inactive."""
+    """Return a fault if the start was still queued behind other units when Pacemaker found the unit inactive."""
     inquiry, trouble = case.inquiry, case.inquiry.trouble
     if (
         trouble.operation != "start"
@@ -120,7 +123,7 @@ def still_queued(case: UnitInquiry) -> Fault | None:
     if case.said(r"^Start|^Dependency failed|skipped|[Ff]ailed"):
         return None
     end_us = trouble.period.end_us
-    lines = [line for line in case.journal if line.is_of_systemd]
+    lines = [line for line in case.journal if line.is_from_systemd]
     begun = {match[1]: line for line in lines if (match := re.match(_BEGUN, line.words))}
     done = {line.words.rstrip(".") for line in lines if line.time_us < end_us - SECOND}
     pending = {
@@ -133,7 +136,7 @@ def still_queued(case: UnitInquiry) -> Fault | None:
         {} if after and all("." in name for name in pending) else pending
     )
     later = journal_of(inquiry.incident, case.node, TimeRange(end_us, end_us + UNIT_AFTERMATH))
-    own = first_match(
+    late_start = first_match(
         rf"^Starting (?:{re.escape(case.unit.name)}|Cluster Controlled {re.escape(trouble.agent_type or '')}\.)", later
     )
     if not waited:
@@ -148,17 +151,18 @@ def still_queued(case: UnitInquiry) -> Fault | None:
             *(line.source for line in waited.values()),
         )
     ]
-    if own:
+    if late_start:
         parts.append(
             inquiry.fact(
-                Phrase("systemd began to start it at {time}.", time=format_time(own[1].time_us)), own[1].source
+                Phrase("systemd began to start it at {time}.", time=format_time(late_start[1].time_us)),
+                late_start[1].source,
             )
         )
     step = Phrase(
         "Have {units} running before {resource} starts: as resources that are ordered before it, or from boot.", **words
     )
-    setting = next(filter(None, (_tie(case, name, "After") for name in waited)), None)
-    confidence = CERTAIN if own or any(name in after for name in waited) else LIKELY
+    setting = next(filter(None, (_dependency_setting(case, name, "After") for name in waited)), None)
+    confidence = CERTAIN if late_start or any(name in after for name in waited) else LIKELY
     fault = case.fault(
         confidence,
         Phrase("systemd was still waiting for the units that it depends on"),
@@ -172,51 +176,54 @@ def still_queued(case: UnitInquiry) -> Fault | None:
 
 
 def cancelled(case: UnitInquiry) -> Fault | None:
-    """Return that another job took the place of the cluster's start, with what asked for it."""
+    """Return a fault if another systemd job replaced the cluster's start, naming what requested it."""
     trouble = case.inquiry.trouble
-    said = case.said(r"/start (?:failed with result '|finished, result=)canceled")
-    if trouble.operation != "start" or not (said or any("result 'canceled'" in each for each in trouble.reasons)):
+    logged = case.said(r"/start (?:failed with result '|finished, result=)canceled")
+    if trouble.operation != "start" or not (logged or any("result 'canceled'" in reason for reason in trouble.reasons)):
         return None
     name = re.escape(case.unit.name.removesuffix(".service"))
-    asked = first_match(
+    request = first_match(
         rf"COMMAND=\S*(systemctl .*\b(?:stop|restart|isolate)\b.*\b{name}\b.*)|^(System is \w.*)", case.journal
     )
     title = Phrase("another job of systemd canceled the start")
     why = Phrase("A stop replaces a start that has not finished. The service itself did not fail.")
-    parts = [case.inquiry.fact(why, said[1].source if said else None), *([_logged(case, asked[1])] if asked else [])]
+    parts = [
+        case.inquiry.fact(why, logged[1].source if logged else None),
+        *([_logged(case, request[1])] if request else []),
+    ]
     step = Phrase(
         "Stop and start {resource} only through the cluster, or put it into maintenance first.",
         resource=case.inquiry.resource,
     )
-    return case.fault(CERTAIN if asked else LIKELY, title, None, (step,) if asked else case.read_log(), parts)
+    return case.fault(CERTAIN if request else LIKELY, title, None, (step,) if request else case.read_log(), parts)
 
 
 def _logged(case: UnitInquiry, line: JournalLine, *more: JournalLine) -> Part:
     sentence = Phrase("At that time the log says: {line}.", line=line.words.rstrip("."))
-    return case.inquiry.fact(sentence, *(each.source for each in (line, *more)))
+    return case.inquiry.fact(sentence, *(entry.source for entry in (line, *more)))
 
 
 def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
-    """Return why systemd stopped a unit that the cluster had not stopped: with another unit, or for an upgrade."""
+    """Report why systemd stopped a unit that the cluster had not stopped: with another unit, or for an upgrade."""
     inquiry, trouble = case.inquiry, case.inquiry.trouble
-    said = case.said(r"^Stopp(?:ing|ed) ") if trouble.operation == "monitor" and trouble.time_us else None
-    if said is None or said[1].time_us + SECOND > (trouble.time_us or 0) + SECOND // 2:
+    logged = case.said(r"^Stopp(?:ing|ed) ") if trouble.operation == "monitor" and trouble.time_us else None
+    if logged is None or logged[1].time_us + SECOND > (trouble.time_us or 0) + SECOND // 2:
         return None
-    stop = said[1]
+    stop = logged[1]
     if any(re.search(r"process exited|Failed to ", line.words) and line.source > stop.source for line in case.own):
         return None  # it was restarted, and could not start
-    near = [
+    nearby = [
         line
         for line in case.journal
         if abs(line.time_us - stop.time_us) <= UNITS_STOP_TOGETHER and line not in case.own
     ]
     for names, pattern in (
-        (_TIES, r"^(?:Stopp\w+|Unmount\w+) {0}|{0}: (?:Main process exited|Deactivated|Succeeded)"),
+        (_DEPENDENCY_SETTINGS, r"^(?:Stopp\w+|Unmount\w+) {0}|{0}: (?:Main process exited|Deactivated|Succeeded)"),
         (("Conflicts",), "^Start\\w+ {0}"),
     ):
         for unit in case.unit.words(*names):
-            other = first_match(pattern.format(re.escape(unit)), near)
-            if other and (setting := _tie(case, unit, *names)):
+            other = first_match(pattern.format(re.escape(unit)), nearby)
+            if other and (setting := _dependency_setting(case, unit, *names)):
                 words = {"unit": unit, "setting": setting.text, "resource": inquiry.resource}
                 title = Phrase("systemd stopped it because of {setting}", **words)
                 step = Phrase(
@@ -239,17 +246,17 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
 
 
 def restarted_by_systemd(case: UnitInquiry) -> Fault | None:
-    """Return a Restart= that overrides the Restart=no of the drop-in that Pacemaker adds."""
-    said, setting = case.said(r"Scheduled restart job|scheduling restart"), case.unit.get("Restart")
-    if said is None or setting is None or not is_on(setting):
+    """Report a Restart= that overrides the Restart=no of the drop-in that Pacemaker adds."""
+    logged, setting = case.said(r"Scheduled restart job|scheduling restart"), case.unit.get("Restart")
+    if logged is None or setting is None or not is_on(setting):
         return None
     why = Phrase(
         "systemd restarts it behind the cluster's back: a drop-in whose name sorts after 50-pacemaker.conf overrides the cluster's Restart=no."
     )
-    return case.fault(POSSIBLE, "", setting, case.undo(setting), [case.inquiry.fact(why, said[1].source)])
+    return case.fault(POSSIBLE, "", setting, case.undo(setting), [case.inquiry.fact(why, logged[1].source)])
 
 
-def unlike_peer(case: UnitInquiry) -> Iterator[Fault]:
+def peer_differences(case: UnitInquiry) -> Iterator[Fault]:
     """Yield the settings that only this node or only the other one has, as one fault."""
     peer = case.on_peer()
     if peer is None or not (case.unit.is_whole and peer[1].is_whole):
@@ -262,7 +269,7 @@ def unlike_peer(case: UnitInquiry) -> Iterator[Fault]:
     untried = [name for name, setting in settings.items() if setting is None or case.suspect(name)]
     parts = [
         part
-        for name in untried[:_MOST_DIFFERENCES]
+        for name in untried[:_MAX_DIFFERENCES]
         for part in (tuple(case.origin(settings[name])) or (case.difference(name),))
     ]
     if parts:

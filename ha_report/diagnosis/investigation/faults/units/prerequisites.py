@@ -1,5 +1,6 @@
-"""What a unit needs before its program runs: a valid file, paths, an account.  The exit statuses from 200 on name the step.
+"""Checks what a unit needs before its program runs: a valid unit file, paths and an account.
 
+Exit statuses from 200 up identify the step that failed.
 Sources: src/shared/exit-status.h, src/core/execute.c, exec-invoke.c, job.c and service.c of systemd 219 to 256;
 "Process Exit Codes" in systemd.exec(5).
 """
@@ -52,7 +53,7 @@ _STEPS = {
     "CREDENTIALS": "LoadCredential LoadCredentialEncrypted", "BPF": "RestrictFileSystems", "KSM": "MemoryKSM",
 }  # fmt: skip
 _FIRST_STATUS = 200
-_OF_OUTPUT = ("ReadWritePaths", "StandardOutput", "StandardError")
+_OUTPUT_SETTINGS = ("ReadWritePaths", "StandardOutput", "StandardError")
 _STEP = r"Failed at step (?P<step>\w+) spawning (?P<program>\S+): (?P<error>.*)"
 _STATUS = r"process exited, code=exited,? status=(2[0-4]\d)\b"
 _DETAIL = r"Failed to (?:set up|adjust|determine|apply|change|enable)\b.*"
@@ -60,27 +61,27 @@ _CONDITION = (
     r"(?:unmet|failed) condition check(?: \((?P<condition>\w+=.*)\))?|Condition check resulted in|no trigger condition"
     r"|Assertion failed for|asserts failed"
 )
-_ON_PATHS = tuple(
+_PATH_CONDITIONS = tuple(
     f"{kind}{test}"
     for kind in ("Condition", "Assert")
     for test in ("PathExists", "PathIsDirectory", "FileNotEmpty", "FileIsExecutable", "DirectoryNotEmpty")
 )
-_NEEDED = ("EnvironmentFile", "ExecStart", "ExecStartPre", "WorkingDirectory", "ReadWritePaths", *_ON_PATHS)
+_NEEDED = ("EnvironmentFile", "ExecStart", "ExecStartPre", "WorkingDirectory", "ReadWritePaths", *_PATH_CONDITIONS)
 
 
 def obstacles(case: UnitInquiry) -> Iterator[Fault]:
-    """Yield what the facts alone show to be in the way of a start."""
+    """Yield the faults that would prevent a start, judging by the node's data alone."""
     user = case.unit.get("User") if not case.unit.get("DynamicUser") else None
     faults = [refused(case), _no_account(case, user) if user else None]
     for setting in case.unit.all(*_NEEDED):
         if not setting.value.startswith(("!", "|")):
             faults += [
-                _missing(case, setting, path) for path in paths_in(setting) if not _may_come(case, setting, path)
+                _missing(case, setting, path) for path in paths_in(setting) if not _may_be_created(case, setting, path)
             ]
     yield from (fault._replace(rc=OcfRc.UNKNOWN_ERROR) for fault in faults if fault)
 
 
-def _may_come(case: UnitInquiry, setting: UnitSetting, path: str) -> bool:
+def _may_be_created(case: UnitInquiry, setting: UnitSetting, path: str) -> bool:
     """Say whether the cluster, or the unit itself, may create a path before it is needed."""
     is_prepared = setting.name in ("EnvironmentFile", "ExecStart") and any(
         posixpath.basename(path) in command.value for command in case.unit.all("ExecStartPre")
@@ -93,20 +94,27 @@ def _may_come(case: UnitInquiry, setting: UnitSetting, path: str) -> bool:
 
 
 def refused(case: UnitInquiry) -> Fault | None:
-    """Return that systemd cannot load the unit, or one that it requires."""
+    """Report that systemd cannot load the unit, or one that it requires."""
     inquiry, name = case.inquiry, case.unit.name
     for unit in (name, *case.unit.words("Requires", "Requisite", "BindsTo")):
         state = unit_on(inquiry.incident, case.node, unit).shown("LoadState")
         listed = unit_of(inquiry.incident, case.node, f"systemd:{unit}")
-        value, source = (
-            (state.value, state.source) if state else (listed.state, listed.source) if listed else ("", None)
-        )
+        if state:
+            value, source = (state.value, state.source)
+        elif listed:
+            value, source = (listed.state, listed.source)
+        else:
+            value, source = ("", None)
         words = {"unit": unit, "node": case.node}
-        setting = next((each for each in case.unit.all("Requires", "Requisite", "BindsTo") if unit in each.value), None)
+        setting = next(
+            (setting for setting in case.unit.all("Requires", "Requisite", "BindsTo") if unit in setting.value), None
+        )
         if value.startswith("masked"):
-            own = Phrase("its unit {unit} is masked", **words)
-            title = own if unit == name else Phrase("it requires {unit}, which is masked", **words)
-            return _through(case, masked_unit(inquiry, unit, source)._replace(confidence=CERTAIN, title=title), setting)
+            masked_title = Phrase("its unit {unit} is masked", **words)
+            title = masked_title if unit == name else Phrase("it requires {unit}, which is masked", **words)
+            return _with_setting(
+                case, masked_unit(inquiry, unit, source)._replace(confidence=CERTAIN, title=title), setting
+            )
         if value == "not-found" and unit != name:
             fact = inquiry.fact(Phrase("{node} has no unit {unit}.", **words), source)
             step = Phrase("Install {unit} on {node}. If the service does not need it, do this instead.", **words)
@@ -120,9 +128,9 @@ def refused(case: UnitInquiry) -> Fault | None:
 
 def _invalid(case: UnitInquiry) -> Fault:
     state, commands, kind = case.unit.shown("LoadState"), case.unit.all("ExecStart"), case.unit.get("Type")
-    said = case.said(r": ([^:]*)\. Refusing\.")
+    logged = case.said(r": ([^:]*)\. Refusing\.")
     sentence = Phrase("systemd cannot load {unit} on {node}.", unit=case.unit.name, node=case.node)
-    fact = case.inquiry.fact(sentence, state.source if state else None, said[1].source if said else None)
+    fact = case.inquiry.fact(sentence, state.source if state else None, logged[1].source if logged else None)
     if len({command.path for command in commands}) > 1 and (kind is None or kind.value != "oneshot"):
         last = commands[-1]
         step = Phrase("Put an empty ExecStart= before the new one in {path} on {node}:", path=last.path, node=case.node)
@@ -130,26 +138,28 @@ def _invalid(case: UnitInquiry) -> Fault:
         title = Phrase("a drop-in adds a second ExecStart= instead of replacing the first")
         return case.fault(CERTAIN, title, last, (step, units.EDIT_FILE.given(script=script, path=last.path)), [fact])
     names = dict.fromkeys(line.name for line in reversed(case.unit.lines))
-    setting = case.suspect(*(name for name in names if not said or f"{name}=" in said[0][1]))
-    reason = Phrase("its unit is not valid: {reason}", reason=said[0][1]) if said else Phrase("its unit is not valid")
+    setting = case.suspect(*(name for name in names if not logged or f"{name}=" in logged[0][1]))
+    reason = (
+        Phrase("its unit is not valid: {reason}", reason=logged[0][1]) if logged else Phrase("its unit is not valid")
+    )
     check = Phrase("Have systemd show the error on {node}, and correct it:", node=case.node)
-    fix = case.undo(setting) if said and setting else (check, units.VERIFY.given(unit=case.unit.name))
+    fix = case.undo(setting) if logged and setting else (check, units.VERIFY.given(unit=case.unit.name))
     return case.fault(CERTAIN, reason, setting, fix, [fact])
 
 
 def environment_file(case: UnitInquiry) -> Fault | None:
-    """Return the file of EnvironmentFile= that systemd could not read."""
-    said = case.said(r"Failed to load environment files: (.*)")
-    settings = [each for each in case.unit.all("EnvironmentFile") if paths_in(each)] if said else []
+    """Report the file of EnvironmentFile= that systemd could not read."""
+    logged = case.said(r"Failed to load environment files: (.*)")
+    settings = [setting for setting in case.unit.all("EnvironmentFile") if paths_in(setting)] if logged else []
     faults = (_missing(case, setting, path) for setting in settings for path in paths_in(setting))
     fault = next(filter(None, faults), None)
-    if fault is None and said and len(settings) == 1 and Error.MISSING in classified(said[0][1]).errors:
-        return _reported_missing(case, settings[0], said[1])
+    if fault is None and logged and len(settings) == 1 and Error.MISSING in classified(logged[0][1]).errors:
+        return _reported_missing(case, settings[0], logged[1])
     return fault
 
 
 def _reported_missing(case: UnitInquiry, setting: UnitSetting, line: JournalLine) -> Fault | None:
-    """Return the only file that systemd can have missed, where its status was not gathered, as in a sosreport."""
+    """Return a fault for the unit's only environment file, if its status was not collected, as in a sosreport."""
     path = paths_in(setting)[0]
     if status_of(case.inquiry.incident, case.node, path):
         return None
@@ -161,23 +171,29 @@ def _reported_missing(case: UnitInquiry, setting: UnitSetting, line: JournalLine
 
 
 def skipped(case: UnitInquiry) -> Fault | None:
-    """Return the condition or assertion that kept systemd from starting the unit; old versions log no condition."""
-    said, result = case.said(_CONDITION), case.unit.shown("ConditionResult")
+    """Report the condition or assertion that kept systemd from starting the unit; old versions log no condition."""
+    logged, result = case.said(_CONDITION), case.unit.shown("ConditionResult")
     is_recorded = result and result.value == "no" and case.unit.shown("ConditionTimestamp") and not case.own
-    if not (said or is_recorded):
+    if not (logged or is_recorded):
         return None
-    named = said[0]["condition"] if said else None
+    named = logged[0]["condition"] if logged else None
     names = dict.fromkeys(line.name for line in case.unit.lines if line.name.startswith(("Condition", "Assert")))
     settings = [setting for setting in case.unit.all(*names) if named in (None, setting.text)]
-    if said and named and not settings:
+    if logged and named and not settings:
         name, _, value = named.partition("=")
-        settings = [UnitSetting(name, value, said[1].source)]
+        settings = [UnitSetting(name, value, logged[1].source)]
     unmet = [setting for setting in settings if _is_met(case, setting) is False]
     setting = next(iter(unmet or (settings if len(settings) == 1 else ())), None)
     sentence = Phrase("systemd does not start a unit unless its conditions are met, and reports no error.")
-    if said and "ssert" in said[0][0]:
+    if logged and "ssert" in logged[0][0]:
         sentence = Phrase("systemd does not start a unit unless its assertions hold.")
-    fact = case.inquiry.fact(sentence, said[1].source if said else result.source if result else None)
+    if logged:
+        source = logged[1].source
+    elif result:
+        source = result.source
+    else:
+        source = None
+    fact = case.inquiry.fact(sentence, source)
     if setting is None:
         step = Phrase("On {node}, find the condition that is not met:", node=case.node)
         title = Phrase("systemd skipped it, as a condition of its unit is not met")
@@ -191,39 +207,44 @@ def skipped(case: UnitInquiry) -> Fault | None:
         step = Phrase("{path} keeps it from starting on {node}. If that is no longer wanted, delete the file.", **words)
     else:
         step = Phrase("Make sure that {setting} holds on {node}.", **words)
-    wrong = case.undo(setting) if not path and case.suspect(setting.name) else ()
-    return case.fault(CERTAIN, title, setting, wrong or (step,), [fact], OF_RUN)
+    undo_steps = case.undo(setting) if not path and case.suspect(setting.name) else ()
+    return case.fault(CERTAIN, title, setting, undo_steps or (step,), [fact], OF_RUN)
 
 
 def _is_met(case: UnitInquiry, setting: UnitSetting) -> bool | None:
-    paths = paths_in(setting) if setting.name in _ON_PATHS else []
+    paths = paths_in(setting) if setting.name in _PATH_CONDITIONS else []
     status = status_of(case.inquiry.incident, case.node, paths[0]) if paths else None
     return None if status is None else status.exists != ("!" in setting.value)
 
 
 def failed_step(case: UnitInquiry) -> Fault | None:
-    """Return the setting that systemd could not apply to the new process."""
-    said, status = case.said(_STEP), case.said(_STATUS)
+    """Report the setting that systemd could not apply to the new process."""
+    logged, status = case.said(_STEP), case.said(_STATUS)
     by_status = dict(enumerate(_STEPS, start=_FIRST_STATUS)).get(int(status[0][1])) if status else None
-    if said and not status and case.said(r"process exited"):
+    if logged and not status and case.said(r"process exited"):
         return None  # a command whose failure the unit ignores
-    step, line = (said[0]["step"], said[1]) if said else (by_status, status[1]) if status else (None, None)
+    if logged:
+        step, line = (logged[0]["step"], logged[1])
+    elif status:
+        step, line = (by_status, status[1])
+    else:
+        step, line = (None, None)
     if step not in _STEPS or line is None:
         return None
     detail = case.said(_DETAIL)
-    error = said[0]["error"].rstrip(".") if said else ""
+    error = logged[0]["error"].rstrip(".") if logged else ""
     settings = case.unit.all(*_STEPS[step].split())
     if step == "EXEC":
-        return _not_executed(case, said[0]["program"] if said else None, error, line)
+        return _not_executed(case, logged[0]["program"] if logged else None, error, line)
     if step == "USER" and (user := case.unit.get("User")) and (fault := _no_account(case, user)):
         return fault
-    about = detail[0][0] if detail else ""
-    named = [each for each in settings if _is_named(each, about)]
-    faults = (_of_path(case, each, path, error) for each in named or settings for path in _paths(each))
+    detail_text = detail[0][0] if detail else ""
+    named = [setting for setting in settings if _is_named(setting, detail_text)]
+    faults = (_path_fault(case, setting, path, error) for setting in named or settings for path in _paths(setting))
     if fault := next(filter(None, faults), None):
         return fault
     setting = next(iter(named), None) or case.suspect(*_STEPS[step].split()) or next(iter(settings), None)
-    return _not_applied(case, setting, error, line, step) if setting and said else None
+    return _not_applied(case, setting, error, line, step) if setting and logged else None
 
 
 def _is_named(setting: UnitSetting, message: str) -> bool:
@@ -238,14 +259,14 @@ def _paths(setting: UnitSetting) -> list[str]:
     return [posixpath.dirname(path) if is_output else path for path in paths_in(setting)]
 
 
-def _of_path(case: UnitInquiry, setting: UnitSetting, path: str, error: str) -> Fault | None:
+def _path_fault(case: UnitInquiry, setting: UnitSetting, path: str, error: str) -> Fault | None:
     errors = classified(error).errors
     if fault := _missing(case, setting, path):
         return fault
     if fault := hidden_path(case, path, CERTAIN) if errors & {Error.MISSING, Error.DENIED} else None:
         return fault
     fault = wrong_rights(case.inquiry, path, CERTAIN) if Error.DENIED in errors else None
-    return _through(case, fault, setting) if fault else None
+    return _with_setting(case, fault, setting) if fault else None
 
 
 def _not_applied(case: UnitInquiry, setting: UnitSetting, error: str, line: JournalLine, step: str) -> Fault | None:
@@ -270,12 +291,12 @@ def _not_applied(case: UnitInquiry, setting: UnitSetting, error: str, line: Jour
         if all(status_of(case.inquiry.incident, case.node, path) for path in paths):
             return None  # it has been created since
         step = Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=case.node)
-        fix = _created(case, paths[0]) if setting.name in _OF_OUTPUT and len(paths) == 1 else (step,)
+        fix = _create_steps(case, paths[0]) if setting.name in _OUTPUT_SETTINGS and len(paths) == 1 else (step,)
     return case.fault(CERTAIN, title, setting, fix, [fact], OF_RUN)
 
 
 def _missing(case: UnitInquiry, setting: UnitSetting, path: str) -> Fault | None:
-    """Return that the path of a setting does not exist.  If only this node has the setting, that is the fault."""
+    """Report that the path of a setting does not exist.  If only this node has the setting, that is the fault."""
     inquiry = case.inquiry
     # A path in /run or /var/log counts only as the directory of something.
     fault = missing_path(inquiry, path, CERTAIN) or missing_path(inquiry, f"{path}/file", CERTAIN)
@@ -284,17 +305,17 @@ def _missing(case: UnitInquiry, setting: UnitSetting, path: str) -> Fault | None
     is_on_peer = path_on_peer(inquiry, fault.thing) is not None
     words = {"path": path, "name": setting.name, "node": case.node}
     fault = fault._replace(title=Phrase("{path} is missing, which its unit names in {name}=", **words))
-    if setting.name in _OF_OUTPUT and not is_on_peer:
-        fault = fault._replace(fix=inquiry.here(*_created(case, path)))
+    if setting.name in _OUTPUT_SETTINGS and not is_on_peer:
+        fault = fault._replace(fix=inquiry.here(*_create_steps(case, path)))
     elif not is_on_peer and case.suspect(setting.name):
         step = Phrase(
             "If {thing} is meant to exist, create it on {node} and skip the next step.", thing=path, node=case.node
         )
         fault = fault._replace(fix=inquiry.here(step, *case.undo(setting)))
-    return _through(case, fault, setting)
+    return _with_setting(case, fault, setting)
 
 
-def _created(case: UnitInquiry, path: str) -> tuple[str, ...]:
+def _create_steps(case: UnitInquiry, path: str) -> tuple[str, ...]:
     user = case.unit.get("User")
     step = Phrase("Create the directory {path} on {node}:", path=path, node=case.node)
     return step, repairs.CREATE_FOR.given(owner=user.value if user else "root", path=path)
@@ -304,17 +325,19 @@ def _no_account(case: UnitInquiry, user: UnitSetting) -> Fault | None:
     fault = missing_account(case.inquiry, user.value, CERTAIN)
     if fault and case.differs("User"):
         fault = fault._replace(fix=case.inquiry.here(*case.undo(user)))
-    return _through(case, fault._replace(confidence=CERTAIN), user) if fault else None
+    return _with_setting(case, fault._replace(confidence=CERTAIN), user) if fault else None
 
 
-def _through(case: UnitInquiry, fault: Fault, setting: UnitSetting | None) -> Fault:
-    """Return a fault of the node with the setting through which it hits the unit."""
+def _with_setting(case: UnitInquiry, fault: Fault, setting: UnitSetting | None) -> Fault:
+    """Add to a fault the unit setting that it affects."""
     return fault._replace(parts=(*fault.parts, *case.origin(setting)))
 
 
 def _not_executed(case: UnitInquiry, program: str | None, error: str, line: JournalLine) -> Fault | None:
-    """Return why the kernel would not run the program of a command."""
-    commands = [(each, path) for each in case.unit.all(*COMMANDS) for path in paths_in(each) if program in (None, path)]
+    """Report why the kernel would not run the program of a command."""
+    commands = [
+        (setting, path) for setting in case.unit.all(*COMMANDS) for path in paths_in(setting) if program in (None, path)
+    ]
     for setting, path in commands:
         if fault := _missing(case, setting, path):
             return fault
@@ -325,7 +348,7 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
         return fault
     if Error.DENIED in errors:
         rights = no_exec(inquiry, program) or closed_program(inquiry, program)
-        return _through(case, rights, command) if rights else None
+        return _with_setting(case, rights, command) if rights else None
     status = status_of(inquiry.incident, case.node, program)
     if status is None or not status.exists or case.written_us(program) > line.time_us + SECOND:
         return None
@@ -340,8 +363,8 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
         why = Phrase("It is a script without a #! line, a damaged file, or built for another processor.")
     else:
         return None
-    look = Phrase("On {node}, correct the first line of {path}, or install what it names:", **words)
-    fix = inquiry.here(look, units.FIRST_LINE.given(path=program))
+    step = Phrase("On {node}, correct the first line of {path}, or install what it names:", **words)
+    fix = inquiry.here(step, units.FIRST_LINE.given(path=program))
     fact = inquiry.fact(why, line.source, status.source)
     if other := other_content(inquiry, program, CERTAIN):
         return other._replace(title=title, parts=(fact, *other.parts), kind=OF_RUN)

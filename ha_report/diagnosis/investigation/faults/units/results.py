@@ -25,22 +25,22 @@ _CRASHES = ("SEGV", "ABRT", "BUS", "ILL", "FPE")
 _PID_FILE = r"(?:Can't open PID file|PID file) (/\S+) .*\(yet\?\)|never wrote its PID file|New main PID \d+ does not"
 _SPAN = r"(\d+)\s*(ms|us|h|m|s|)[a-z]*"
 _SECONDS = {"": 1, "s": 1, "m": 60, "h": 3600, "ms": 0, "us": 0}
-_LAST_RESORT_S = 10  # that the cluster should wait longer than systemd
+_STOP_MARGIN_S = 10  # how much longer than systemd the cluster should wait
 
 
 def out_of_memory(case: UnitInquiry) -> Fault | None:
-    """Return whose memory ran out when the kernel killed a process of the unit: the unit's, its slice's or the node's."""
+    """Report whose memory ran out when the kernel killed a process of the unit: the unit's, its slice's or the node's."""
     name, kernel = re.escape(case.unit.name), [line for line in case.journal if line.program == "kernel"]
     victim = first_match(rf"oom-kill:constraint=.*task_memcg=\S*/{name}[,/]|Task in \S*/{name} killed", kernel)
-    said = case.said(r"killed by the OOM killer|result 'oom-kill'") or victim
-    if said is None:
+    logged = case.said(r"killed by the OOM killer|result 'oom-kill'") or victim
+    if logged is None:
         return None
     inquiry, setting = case.inquiry, case.unit.get("MemoryMax", "MemoryLimit")
     group = first_match(r"(?:oom_memcg=|result of limit of )\S*/([^\s,/]+)", [victim[1]] if victim else [])
-    whole = first_match(r"global_oom|Out of memory: Kill", [victim[1]] if victim else kernel)
-    if whole and not group:
+    global_oom = first_match(r"global_oom|Out of memory: Kill", [victim[1]] if victim else kernel)
+    if global_oom and not group:
         title = Phrase("the node ran out of memory, and the kernel killed it")
-        fact = inquiry.fact(Phrase("No limit of the unit was reached."), whole[1].source, said[1].source)
+        fact = inquiry.fact(Phrase("No limit of the unit was reached."), global_oom[1].source, logged[1].source)
         step = Phrase("Find what is using up the memory of {node}. Limit that, or add memory:", node=case.node)
         return case.fault(CERTAIN, title, None, (step, units.LARGEST_PROCESSES), [fact])
     if not (group or setting):
@@ -70,48 +70,48 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
 
 
 def signalled(case: UnitInquiry) -> Fault | None:
-    """Return the signal that ended the service, unless it gave a reason, or the same job came before each time."""
+    """Return a fault for the signal that killed the service, unless it logged an error or a recurring job explains it."""
     incident, trouble = case.inquiry.incident, case.inquiry.trouble
-    said = case.said(r"[Mm]ain process exited, code=(killed|dumped), status=\d+/(\w+)")
-    if said is None or case.messages or trouble.period is None or trouble.timed_out or case.said(r"^Stopping "):
+    logged = case.said(r"[Mm]ain process exited, code=(killed|dumped), status=\d+/(\w+)")
+    if logged is None or case.messages or trouble.period is None or trouble.timed_out or case.said(r"^Stopping "):
         return None
     if (job := job_before(incident, trouble)) and job.clause:
         return None
-    if said[0][1] == "dumped" or said[0][2] in _CRASHES:
-        title = Phrase("its main process crashed with SIG{signal}", signal=said[0][2])
+    if logged[0][1] == "dumped" or logged[0][2] in _CRASHES:
+        title = Phrase("its main process crashed with SIG{signal}", signal=logged[0][2])
         step = Phrase("Look for a core file of {daemon}. A newer version may contain a fix.", daemon=case.unit.name)
         return case.fault(LIKELY, title, None, (step, system.CORE_FILES))
-    title = Phrase("its main process was killed with SIG{signal}", signal=said[0][2])
-    why = case.inquiry.fact(Phrase("systemd was not stopping it."), said[1].source)
+    title = Phrase("its main process was killed with SIG{signal}", signal=logged[0][2])
+    why = case.inquiry.fact(Phrase("systemd was not stopping it."), logged[1].source)
     return case.fault(LIKELY, title, None, case.read_log(), [why])
 
 
 def time_limit(case: UnitInquiry) -> Fault | None:
-    """Return that systemd's watchdog or its limit on the run time ended the service."""
-    if said := case.said(r"[Ww]atchdog timeout \(limit ([^)]+)\)"):
+    """Report that systemd's watchdog or its limit on the run time ended the service."""
+    if logged := case.said(r"[Ww]atchdog timeout \(limit ([^)]+)\)"):
         setting = case.unit.get("WatchdogSec")
-        limit = setting.text if setting else f"WatchdogSec={said[0][1]}"
+        limit = setting.text if setting else f"WatchdogSec={logged[0][1]}"
         title = Phrase("systemd killed it, as it sent no sign of life within {setting}", setting=limit)
         why = Phrase("The service hung, or it does not send WATCHDOG=1 at all.")
         fix = case.undo(setting) if setting and case.suspect("WatchdogSec") else case.read_log()
-    elif said := case.said(r"reached runtime time limit"):
+    elif logged := case.said(r"reached runtime time limit"):
         setting = case.unit.get("RuntimeMaxSec")
         title = Phrase("systemd stopped it after {setting}", setting=setting.text if setting else "RuntimeMaxSec=")
         why = Phrase("systemd stops the service each time it has run that long.")
         fix = case.undo(setting) if setting else case.override("RuntimeMaxSec=infinity")
     else:
         return None
-    return case.fault(CERTAIN, title, setting, fix, [case.inquiry.fact(why, said[1].source)])
+    return case.fault(CERTAIN, title, setting, fix, [case.inquiry.fact(why, logged[1].source)])
 
 
 def start_limit(case: UnitInquiry) -> Fault | None:
-    """Return the limit on starts, unless it only follows from the service's own failures."""
-    said = case.said(r"[Ss]tart request repeated too quickly")
-    if said is None or case.said(_FAILED) or case.messages:
+    """Report the limit on starts, unless it only follows from the service's own failures."""
+    logged = case.said(r"[Ss]tart request repeated too quickly")
+    if logged is None or case.said(_FAILED) or case.messages:
         return None
     setting = case.suspect("StartLimitBurst", "StartLimitIntervalSec", "StartLimitInterval")
     title = Phrase("systemd refused the start, as it was started too often in a short time")
-    why = case.inquiry.fact(Phrase("Manual starts and those by the cluster also count."), said[1].source)
+    why = case.inquiry.fact(Phrase("Manual starts and those by the cluster also count."), logged[1].source)
     reset = Phrase("Reset the counter on {node}:", node=case.node), units.RESET_FAILED.given(unit=case.unit.name)
     return case.fault(
         CERTAIN, title, setting, (*(case.undo(setting) if setting else case.read_log()), *reset), [why], OF_RUN
@@ -119,12 +119,12 @@ def start_limit(case: UnitInquiry) -> Fault | None:
 
 
 def not_ready(case: UnitInquiry) -> Fault | None:
-    """Return why systemd waited in vain for the end of the start."""
+    """Return a fault that explains why systemd never saw the start complete."""
     inquiry, trouble = case.inquiry, case.inquiry.trouble
-    timed = case.said(r"(?i)\b(start(?:-pre|-post)?) operation timed out")
+    timed_out = case.said(r"(?i)\b(start(?:-pre|-post)?) operation timed out")
     waiting = case.said(r"^Starting ") if trouble.timed_out and not case.said(r"^(?:Started|Finished) ") else None
-    said = timed or case.said(r"result 'protocol'|never wrote its PID file") or waiting
-    if said is None or trouble.operation == "stop":
+    logged = timed_out or case.said(r"result 'protocol'|never wrote its PID file") or waiting
+    if logged is None or trouble.operation == "stop":
         return None
     if refused := case.said(r"Got notification message from PID \d+, but reception"):
         title = Phrase("systemd ignores its report that it is ready, because of NotifyAccess=")
@@ -134,18 +134,18 @@ def not_ready(case: UnitInquiry) -> Fault | None:
         )
     if has_given_up(inquiry.incident, trouble):
         return None
-    phase = timed[0][1].lower() if timed else None
+    phase = timed_out[0][1].lower() if timed_out else None
     limit = case.unit.get("TimeoutStartSec", "TimeoutSec")
     names = {"start-pre": ["ExecStartPre"], "start-post": ["ExecStartPost"], "start": []}.get(
         phase or "", ["ExecStartPre", "ExecStartPost"]
     )
     command = case.suspect(*names)
     if fault := None if phase in ("start-pre", "start-post") else _wrong_type(case):
-        return fault._replace(parts=(inquiry.fact(_WAITS, said[1].source), *fault.parts))
+        return fault._replace(parts=(inquiry.fact(_WAITS, logged[1].source), *fault.parts))
     if command:
         title = Phrase("{setting} did not finish in time", setting=command.text)
-        return case.fault(CERTAIN if timed else LIKELY, title, command, case.undo(command), kind=OF_RUN)
-    if not (timed and limit):
+        return case.fault(CERTAIN if timed_out else LIKELY, title, command, case.undo(command), kind=OF_RUN)
+    if not (timed_out and limit):
         return None
     title = Phrase("it was not ready within {setting}", setting=limit.text)
     is_suspect = case.suspect(limit.name) is not None
@@ -155,7 +155,7 @@ def not_ready(case: UnitInquiry) -> Fault | None:
         resource=inquiry.resource,
     )
     fix = case.undo(limit) if is_suspect else (*case.read_log(), longer)
-    why = inquiry.fact(Phrase("systemd ended it before the cluster's own timeout."), said[1].source)
+    why = inquiry.fact(Phrase("systemd ended it before the cluster's own timeout."), logged[1].source)
     return case.fault(CERTAIN if is_suspect else LIKELY, title, limit, fix, [why])
 
 
@@ -186,7 +186,7 @@ def _wrong_type(case: UnitInquiry) -> Fault | None:
 
 
 def ended_at_once(case: UnitInquiry) -> Fault | None:
-    """Return that the main process ended well right after the start, which systemd takes for the end of the service."""
+    """Return a fault if the main process exited successfully right after the start, so that systemd considers it stopped."""
     began, ended = (
         case.said(r"^(?:Start(?:ed|ing)|Finished) "),
         case.said(r": (?:Deactivated successfully|Succeeded)\."),
@@ -214,14 +214,14 @@ def ended_at_once(case: UnitInquiry) -> Fault | None:
 
 
 def failed_command(case: UnitInquiry) -> Fault | None:
-    """Return the command before or after the program that failed without a word."""
-    said = case.said(rf"[Cc]ontrol {_FAILED}|Skipped due to 'exec-condition'")
-    if said is None or case.messages or case.inquiry.trouble.operation == "stop":
+    """Return a fault for an ExecStartPre, ExecStartPost or ExecCondition command that failed silently."""
+    logged = case.said(rf"[Cc]ontrol {_FAILED}|Skipped due to 'exec-condition'")
+    if logged is None or case.messages or case.inquiry.trouble.operation == "stop":
         return None
-    names = ("ExecCondition",) if said[0][1] is None else ("ExecStartPre", "ExecStartPost")
-    commands = [each for each in case.unit.all(*names) if not each.value.startswith("-")]
+    names = ("ExecCondition",) if logged[0][1] is None else ("ExecStartPre", "ExecStartPost")
+    commands = [setting for setting in case.unit.all(*names) if not setting.value.startswith("-")]
     kind = case.unit.get("Type")
-    is_only = len(commands) == 1 and (said[0][1] is None or kind is None or kind.value != "forking")
+    is_only = len(commands) == 1 and (logged[0][1] is None or kind is None or kind.value != "forking")
     command = commands[0] if is_only else case.suspect(*names)
     if command is None:
         return None
@@ -230,26 +230,34 @@ def failed_command(case: UnitInquiry) -> Fault | None:
         "Correct what this command needs on {node}. If the command itself is wrong, do this instead.", node=case.node
     )
     fix = (step, *case.undo(command)) if case.suspect(command.name) else case.read_log()
-    why = case.inquiry.fact(Phrase("systemd does not run the service unless this command succeeds."), said[1].source)
+    why = case.inquiry.fact(Phrase("systemd does not run the service unless this command succeeds."), logged[1].source)
     return case.fault(CERTAIN if is_only else LIKELY, title, command, fix, [why], OF_RUN)
 
 
 def slow_stop(case: UnitInquiry) -> Fault | None:
-    """Return that systemd waits longer for a stop than the cluster does, so that it never gets to kill the service."""
-    inquiry, said = case.inquiry, case.said(r"^Stopping ")
+    """Report that systemd waits longer for a stop than the cluster does, so that it never gets to kill the service."""
+    inquiry, logged = case.inquiry, case.said(r"^Stopping ")
     resource, shown = resource_of(inquiry.incident, inquiry.resource), case.unit.shown("TimeoutStopUSec")
-    if not (said and shown and resource and inquiry.trouble.timed_out and inquiry.trouble.operation == "stop"):
+    if not (logged and shown and resource and inquiry.trouble.timed_out and inquiry.trouble.operation == "stop"):
         return None
-    own_s = next((op.timeout_ms // 1000 for op in resource.operations if op.name == "stop" and op.timeout_ms), None)
-    theirs_s = sum(int(number) * _SECONDS[unit] for number, unit in re.findall(_SPAN, shown.value))
-    if own_s is None or 0 < theirs_s < own_s or case.said(r"^Stopped |timed out"):
+    cluster_timeout_s = next(
+        (op.timeout_ms // 1000 for op in resource.operations if op.name == "stop" and op.timeout_ms), None
+    )
+    systemd_timeout_s = sum(int(number) * _SECONDS[unit] for number, unit in re.findall(_SPAN, shown.value))
+    if cluster_timeout_s is None or 0 < systemd_timeout_s < cluster_timeout_s or case.said(r"^Stopped |timed out"):
         return None
-    words = {"own": str(own_s), "theirs": shown.value}
+    words = {"own": str(cluster_timeout_s), "theirs": shown.value}
     title = Phrase("it did not exit within {own} s, and systemd kills it only after TimeoutStopSec={theirs}", **words)
-    why = inquiry.fact(Phrase("The cluster gave up before systemd did."), said[1].source, shown.source)
+    why = inquiry.fact(Phrase("The cluster gave up before systemd did."), logged[1].source, shown.source)
     setting = case.suspect("ExecStop", "KillSignal", "KillMode", "TimeoutStopSec", "TimeoutSec")
-    longer = set_timeout(inquiry.incident, resource.id, "stop", None, max(round(theirs_s), 2 * own_s) + _LAST_RESORT_S)
+    longer = set_timeout(
+        inquiry.incident,
+        resource.id,
+        "stop",
+        None,
+        max(round(systemd_timeout_s), 2 * cluster_timeout_s) + _STOP_MARGIN_S,
+    )
     step = Phrase("Otherwise have systemd kill it sooner.")
-    sooner = case.override(f"TimeoutStopSec={max(own_s - _LAST_RESORT_S, own_s // 2, 1)}")
+    sooner = case.override(f"TimeoutStopSec={max(cluster_timeout_s - _STOP_MARGIN_S, cluster_timeout_s // 2, 1)}")
     fix = case.undo(setting) if setting and not setting.name.startswith("Timeout") else (*longer, step, *sooner)
     return case.fault(CERTAIN, title, setting or case.unit.get("TimeoutStopSec", "TimeoutSec"), fix, [why], OF_RUN)

@@ -1,4 +1,4 @@
-"""Settings of a unit that make a sound machine answer with an error: its sandbox, its account and its limits.
+"""Finds unit settings that cause errors on a healthy machine: the unit's sandbox, account and limits.
 
 Sources: systemd.exec(5), systemd.resource-control(5), src/core/namespace.c of systemd; getrlimit(2), capabilities(7).
 """
@@ -20,7 +20,11 @@ from ha_report.incident.results.finding import Aspect, Part
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence
 from ha_report.translation import Phrase
 
-_SYSTEM, _HOMES, _OF_KERNEL = ("/usr", "/boot", "/efi"), ("/home", "/root", "/run/user"), ("/dev", "/proc", "/sys")
+_SYSTEM, _HOMES, _KERNEL_DIRECTORIES = (
+    ("/usr", "/boot", "/efi"),
+    ("/home", "/root", "/run/user"),
+    ("/dev", "/proc", "/sys"),
+)
 _YES = ("yes", "true", "on", "1")
 # By setting and value, the directories that it covers; None: the paths in its value.
 _READ_ONLY: Mapping[str, Mapping[str, tuple[str, ...]] | None] = {
@@ -39,7 +43,7 @@ _HIDDEN: Mapping[str, Mapping[str, tuple[str, ...]] | None] = {
     "ProcSubset": {"pid": ("/proc",)},
     **dict.fromkeys(("InaccessiblePaths", "InaccessibleDirectories", "TemporaryFileSystem")),
 }
-_LEFT = ("/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom", "/dev/tty", "/dev/shm", "/dev/log")  # noqa: S108
+_VISIBLE = ("/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom", "/dev/tty", "/dev/shm", "/dev/log")  # noqa: S108
 _WRITABLE = ("ReadWritePaths", "ReadWriteDirectories", "BindPaths")
 _ACCOUNT = ("User", "DynamicUser", "Group", "SupplementaryGroups", "PrivateUsers")
 _PRIVILEGES = (
@@ -77,7 +81,7 @@ _ENOUGH_FILES = 65536
 
 
 def sandbox_faults(case: UnitInquiry) -> Iterator[Fault | None]:
-    """Yield the settings that cause the errors which the service reported."""
+    """Report the settings that cause the errors which the service reported."""
     for message in case.messages:
         for path in _objects(message):
             if Error.READ_ONLY in message.errors:
@@ -88,8 +92,8 @@ def sandbox_faults(case: UnitInquiry) -> Iterator[Fault | None]:
                 yield hidden_path(case, path, CERTAIN if is_sure else LIKELY)
         if Error.DENIED in message.errors:
             yield _low_port(case, message) or _other_account(case, message)
-    ends = (line.words for line in case.own if "process exited" in line.words)
-    for words in (*(message.words for message in case.messages), *ends):
+    exit_messages = (line.words for line in case.own if "process exited" in line.words)
+    for words in (*(message.words for message in case.messages), *exit_messages):
         yield from (
             _restriction(case, words, names, is_sure=is_sure)
             for error, names, is_sure in _CAUSES
@@ -113,21 +117,21 @@ def _objects(message: Message) -> list[str]:
 def _covering(
     case: UnitInquiry, path: str, table: Mapping[str, Mapping[str, tuple[str, ...]] | None], *open_by: str
 ) -> UnitSetting | None:
-    """Return the setting that covers a path most closely, unless one of `open_by` opens it again."""
+    """Return the most specific setting that covers a path, unless a setting in `open_by` exempts it."""
     found: list[tuple[int, UnitSetting]] = []
     for name, by_value in table.items():
         for setting in case.unit.all(name)[-1 if by_value else 0 :]:
             value = "yes" if setting.value.lower() in _YES else setting.value
             folders = by_value.get(value, ()) if by_value else paths_in(setting, also_optional=True)
-            is_spared = folders == ("/",) and is_below(path, *_OF_KERNEL)
-            found += [(len(folder), setting) for folder in folders if is_below(path, folder) and not is_spared]
+            is_exempt = folders == ("/",) and is_below(path, *_KERNEL_DIRECTORIES)
+            found += [(len(folder), setting) for folder in folders if is_below(path, folder) and not is_exempt]
     opened = [folder for setting in case.unit.all(*open_by) for folder in paths_in(setting, also_optional=True)]
     depth, setting_found = max(found, key=lambda pair: pair[0], default=(0, None))
     return None if any(is_below(path, folder) and len(folder) > depth for folder in opened) else setting_found
 
 
 def _read_only(case: UnitInquiry, path: str) -> Fault | None:
-    """Return the setting that makes a path read-only, unless its file system is."""
+    """Report the setting that makes a path read-only, unless its file system is."""
     inquiry = case.inquiry
     path = re.sub(r"^/var/run/", "/run/", path)
     mount = mount_of(inquiry.incident, case.node, path)
@@ -135,28 +139,31 @@ def _read_only(case: UnitInquiry, path: str) -> Fault | None:
         return None
     folder = _folder_of(case, path)
     words = {"path": folder, "node": case.node}
-    sound = Phrase("The file system itself is mounted read-write on {node}.", **words)
-    parts = [inquiry.fact(sound, mount.source)] if mount else []
+    writable_note = Phrase("The file system itself is mounted read-write on {node}.", **words)
+    parts = [inquiry.fact(writable_note, mount.source)] if mount else []
     if (setting := _covering(case, path, _READ_ONLY, *_WRITABLE)) is None:
         return None if case.unit.properties else _unknown_sandbox(case, folder, parts)
     title = Phrase("{path} is read-only for it because of {setting}", setting=setting.text, **words)
     is_exact = is_below(posixpath.dirname(path), *paths_in(setting, also_optional=True)) and folder in paths_in(
         setting, also_optional=True
     )
-    is_closed = setting.name == "TemporaryFileSystem" or _covering(case, path, _HIDDEN) is setting
-    fix = case.undo(setting) if is_exact or is_closed else case.override(f"ReadWritePaths={folder}")
+    is_hidden = setting.name == "TemporaryFileSystem" or _covering(case, path, _HIDDEN) is setting
+    fix = case.undo(setting) if is_exact or is_hidden else case.override(f"ReadWritePaths={folder}")
     return case.fault(CERTAIN, title, setting, fix, [*case.origin(setting, "ReadWritePaths"), *parts])
 
 
 def _folder_of(case: UnitInquiry, path: str) -> str:
     """Return the existing directory in which the service has to write to create or replace a path."""
     status = status_of(case.inquiry.incident, case.node, path)
-    gap = first_missing(case.inquiry.incident, case.node, path)
-    return path if status and status.kind == "directory" else posixpath.dirname(gap.path if gap else path)
+    missing = first_missing(case.inquiry.incident, case.node, path)
+    return path if status and status.kind == "directory" else posixpath.dirname(missing.path if missing else path)
 
 
 def _unknown_sandbox(case: UnitInquiry, folder: str, facts: list[Part]) -> Fault:
-    """Return what can be said without the unit's settings: a file system that is mounted read-write leaves only them."""
+    """Return a fault when the unit's settings are unknown.
+
+    If the mount is read-write, only the sandbox remains as a cause.
+    """
     step = Phrase(
         "On {node}, check the unit's sandbox. If it covers {path}, add that to ReadWritePaths=:",
         node=case.node,
@@ -177,39 +184,45 @@ def _unknown_sandbox(case: UnitInquiry, folder: str, facts: list[Part]) -> Fault
 
 
 def hidden_path(case: UnitInquiry, path: str, confidence: Confidence) -> Fault | None:
-    """Return the setting that hides a path from the unit, unless the node lacks that path, too."""
+    """Report the setting that hides a path from the unit, unless the node lacks that path, too."""
     setting = _covering(case, path, _HIDDEN, "BindPaths", "BindReadOnlyPaths")
-    if setting is None or is_below(path, *_LEFT):
+    if setting is None or is_below(path, *_VISIBLE):
         return None
-    gap = first_missing(case.inquiry.incident, case.node, path)
-    if gap and (gap.path != path or setting.name.startswith("Private") or len(path_ancestors(path)) == 1):
+    missing = first_missing(case.inquiry.incident, case.node, path)
+    if missing and (missing.path != path or setting.name.startswith("Private") or len(path_ancestors(path)) == 1):
         return None
     title = Phrase("{setting} hides {path} from it", setting=setting.text, path=path)
     return case.fault(confidence, title, setting, case.undo(setting))
 
 
 def _low_port(case: UnitInquiry, message: Message) -> Fault | None:
-    """Return the setting that takes away the right to open a port below 1024."""
+    """Report the setting that takes away the right to open a port below 1024."""
     port = next((port for port in message.ports if port < _LOWEST_FREE_PORT), None)
     user, bounds = case.unit.get("User", "DynamicUser"), case.unit.all("CapabilityBoundingSet")
     if port is None or not re.search(r"(?i)bind|listen|socket", message.words):
         return None
-    kept = [(_BIND in each.value.upper()) != each.value.startswith("~") for each in bounds]
+    kept = [(_BIND in setting.value.upper()) != setting.value.startswith("~") for setting in bounds]
     is_bounded = bool(bounds) and not (all(kept) if bounds[0].value.startswith("~") else any(kept))
-    has_right = any(_BIND in each.value.upper() for each in case.unit.all("AmbientCapabilities"))
-    lacks_right = user is not None and is_on(user) and user.value != "root" and not has_right
-    setting = bounds[-1] if is_bounded else user if lacks_right else None
+    has_capability = any(_BIND in setting.value.upper() for setting in case.unit.all("AmbientCapabilities"))
+    lacks_capability = user is not None and is_on(user) and user.value != "root" and not has_capability
+    setting: UnitSetting | None
+    if is_bounded:
+        setting = bounds[-1]
+    elif lacks_capability:
+        setting = user
+    else:
+        setting = None
     if setting is None:
         return None
     title = Phrase("it may not open port {port} because of {setting}", port=str(port), setting=setting.text)
     why = case.inquiry.fact(Phrase("A port below 1024 needs the capability CAP_NET_BIND_SERVICE."))
-    names = [*["CapabilityBoundingSet"] * is_bounded, *["AmbientCapabilities"] * lacks_right]
+    names = [*["CapabilityBoundingSet"] * is_bounded, *["AmbientCapabilities"] * lacks_capability]
     fix = [step for name in names for step in case.override(f"{name}={_BIND}")]
     return case.fault(CERTAIN, title, setting, fix, [why, *case.origin(setting, "AmbientCapabilities")])
 
 
 def _other_account(case: UnitInquiry, message: Message) -> Fault | None:
-    """Return that the unit runs under another account than on the other node, if it was denied a path."""
+    """Report that the unit runs under another account than on the other node, if it was denied a path."""
     setting = case.suspect(*_ACCOUNT) if message.paths else None
     if setting is None or not case.differs(setting.name):
         return None
@@ -218,9 +231,12 @@ def _other_account(case: UnitInquiry, message: Message) -> Fault | None:
 
 
 def _restriction(case: UnitInquiry, words: str, names: str, *, is_sure: bool) -> Fault | None:
-    """Return the one of some settings that causes an error; where much else can cause it, only one that is suspect."""
+    """Return a fault for the setting among `names` that causes an error.
+
+    Unless `is_sure`, it must be new or differ from the peer.
+    """
     settings = [setting for name in names.split() if (setting := case.unit.get(name)) and is_on(setting)]
-    setting = case.suspect(*(each.name for each in settings)) or next(iter(settings if is_sure else ()), None)
+    setting = case.suspect(*(setting.name for setting in settings)) or next(iter(settings if is_sure else ()), None)
     if names == "LimitNOFILE":
         return _open_files(case, setting)
     if setting is None:
@@ -237,7 +253,7 @@ def _restriction(case: UnitInquiry, words: str, names: str, *, is_sure: bool) ->
 
 
 def _open_files(case: UnitInquiry, setting: UnitSetting | None) -> Fault | None:
-    """Return the limit of open files; without a setting the program may have raised systemd's default by itself."""
+    """Report the limit of open files; without a setting the program may have raised systemd's default by itself."""
     shown = case.unit.shown("LimitNOFILESoft") or case.unit.shown("LimitNOFILE")
     limit = setting or (UnitSetting("LimitNOFILE", shown.value, shown.source) if shown else None)
     if limit is None:

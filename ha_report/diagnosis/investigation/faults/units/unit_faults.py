@@ -12,8 +12,8 @@ from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import SECOND
 
 # These look at the node as it is now, so they say nothing of a trouble that is over.
-_OF_THE_NODE = (prerequisites.environment_file, prerequisites.failed_step, prerequisites.skipped)
-_OF_THE_RUN = (
+_NODE_STATE_CHECKS = (prerequisites.environment_file, prerequisites.failed_step, prerequisites.skipped)
+_JOURNAL_CHECKS = (
     results.out_of_memory,
     outside_influences.failed_dependency,
     outside_influences.cancelled,
@@ -29,13 +29,13 @@ _OF_THE_RUN = (
 
 
 def unit_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield what systemd's messages and the unit's settings show to be wrong, the deepest cause first."""
-    case, trouble = _case(inquiry), inquiry.trouble
+    """Report what systemd's messages and the unit's settings show to be wrong, the deepest cause first."""
+    case, trouble = _unit_inquiry(inquiry), inquiry.trouble
     faults: list[Fault | None] = []
     if trouble.lasts is not False and trouble.operation != "stop":
-        faults += [find(case) for find in _OF_THE_NODE]
+        faults += [find(case) for find in _NODE_STATE_CHECKS]
         faults += [] if case.said(r"^Start(?:ing|ed) ") else [prerequisites.refused(case)]
-    faults += [*(find(case) for find in _OF_THE_RUN), *sandbox_faults(case)]
+    faults += [*(find(case) for find in _JOURNAL_CHECKS), *sandbox_faults(case)]
     faults += [] if any(faults) else [results.signalled(case)]
     for fault in filter(None, faults):
         # On another node, only what follows from its own settings and facts holds.
@@ -49,19 +49,19 @@ def _with_restarts(case: UnitInquiry, fault: Fault) -> Fault:
 
 
 def unit_differences(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield what is unusual about the unit on this node, although no message points to it."""
+    """Report what is unusual about the unit on this node, although no message points to it."""
     if inquiry.node == inquiry.trouble.node:
-        case = _case(inquiry)
-        yield from outside_influences.unlike_peer(case)
+        case = _unit_inquiry(inquiry)
+        yield from outside_influences.peer_differences(case)
         yield from filter(None, [outside_influences.restarted_by_systemd(case)])
 
 
 def unit_obstacles(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield what is certain to make the start of a unit fail, by the facts of its node alone."""
-    return prerequisites.obstacles(_case(inquiry))
+    """Report what is certain to make the start of a unit fail, by the facts of its node alone."""
+    return prerequisites.obstacles(_unit_inquiry(inquiry))
 
 
-def _case(inquiry: Inquiry) -> UnitInquiry:
+def _unit_inquiry(inquiry: Inquiry) -> UnitInquiry:
     incident, trouble = inquiry.incident, inquiry.trouble
     name = unit_name(trouble.agent) or ""
     unit = unit_on(incident, inquiry.node, name)
@@ -76,14 +76,16 @@ def _case(inquiry: Inquiry) -> UnitInquiry:
     journal = journal_of(incident, trouble.node, TimeRange(trouble.period.begin_us, trouble.period.end_us + SECOND))
     # Before version 250, systemd names only the description in its messages on jobs; Pacemaker sets that.
     description = re.escape(trouble.agent_type or "")
-    about = re.compile(rf"(?<![\w@.-]){re.escape(name)}\b|Cluster Controlled {description}(?![\w@-]|\.\w)")
-    own = tuple(
-        line for line in journal if line.is_of_systemd and (about.search(line.words) or _is_step(line.words, case))
+    unit_pattern = re.compile(rf"(?<![\w@.-]){re.escape(name)}\b|Cluster Controlled {description}(?![\w@-]|\.\w)")
+    unit_lines = tuple(
+        line
+        for line in journal
+        if line.is_from_systemd and (unit_pattern.search(line.words) or _is_step(line.words, case))
     )
-    return case._replace(journal=journal, own=own)
+    return case._replace(journal=journal, own=unit_lines)
 
 
 def _is_step(words: str, case: UnitInquiry) -> bool:
-    """Say whether a message of systemd 219, which names no unit in it, is on a program of this one."""
+    """Say whether a message of systemd 219, which omits the unit's name, concerns one of this unit's programs."""
     match = re.match(r"Failed at step \w+ spawning (\S+):", words)
     return match is not None and any(match[1] in command.value for command in case.unit.all(*prerequisites.COMMANDS))

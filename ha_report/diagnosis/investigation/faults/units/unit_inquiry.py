@@ -1,4 +1,4 @@
-"""The question of what is wrong with a unit: its journal, its settings, how they differ, and how to change them."""
+"""Defines `UnitInquiry`: a unit's journal and settings, their differences from a peer, and steps to change them."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -32,7 +32,7 @@ _NEUTRAL = (
     (r"(?:Protect|Private)\w+|NoNewPrivileges|MemoryDenyWriteExecute|Restrict(?:Realtime|SUIDSGID|Namespaces)", "no"),
     (r"\w+Paths|SystemCallFilter|RestrictAddressFamilies|IPAddressDeny|TemporaryFileSystem", ""),
 )
-_OF_UNIT_SECTION = ("Condition", "Assert", "Requi", "BindsTo", "PartOf", "Conflicts", "StartLimit", "Exec")
+_CUMULATIVE_PREFIXES = ("Condition", "Assert", "Requi", "BindsTo", "PartOf", "Conflicts", "StartLimit", "Exec")
 
 
 class JournalLine(NamedTuple):
@@ -44,7 +44,7 @@ class JournalLine(NamedTuple):
     source: Source
 
     @property
-    def is_of_systemd(self) -> bool:
+    def is_from_systemd(self) -> bool:
         """Whether systemd wrote it; while it prepares a process, it logs as "(name)"."""
         return self.program in ("systemd", "") or self.program.startswith("(")
 
@@ -58,7 +58,7 @@ def journal_of(incident: Incident, node: str, period: TimeRange) -> tuple[Journa
         fields = incident.fields_of(line.text)
         if fields.program not in CLUSTER_DAEMONS and fields.node in hosts and not fields.resource:
             row = JournalLine(time_us, fields.program or "", fields.message.strip(), Source(line.file, line.line))
-            if row.is_of_systemd:
+            if row.is_from_systemd:
                 row = row._replace(words=with_unit_name(incident, node, row.words))
             found.setdefault(row[:3], row)
     return tuple(sorted(found.values(), key=lambda row: row.time_us))
@@ -70,7 +70,7 @@ class UnitInquiry(NamedTuple):
     inquiry: Inquiry
     unit: Unit
     journal: tuple[JournalLine, ...] = ()  # of the trouble's period
-    own: tuple[JournalLine, ...] = ()  # what systemd said of this unit
+    own: tuple[JournalLine, ...] = ()  # systemd's lines about this unit
 
     @property
     def node(self) -> str:
@@ -79,14 +79,16 @@ class UnitInquiry(NamedTuple):
 
     @property
     def messages(self) -> tuple[Message, ...]:
-        """What the service itself complained of."""
+        """The service's own error messages."""
         leads = leads_of(self.inquiry.incident, self.inquiry.trouble)
-        own = (classified(line.words) for line in leads if line.origin is MessageOrigin.SERVICE)
-        found = dict.fromkeys((*self.inquiry.messages, *own))
-        return tuple(each for each in found if not each.words.startswith(self.unit.name) and " " in each.words)
+        service_errors = (classified(line.words) for line in leads if line.origin is MessageOrigin.SERVICE)
+        found = dict.fromkeys((*self.inquiry.messages, *service_errors))
+        return tuple(
+            message for message in found if not message.words.startswith(self.unit.name) and " " in message.words
+        )
 
     def said(self, pattern: str) -> tuple[re.Match[str], JournalLine] | None:
-        """Return the first of systemd's lines on the unit that matches."""
+        """Return the first of systemd's lines about the unit that matches, with the match."""
         return first_match(pattern, self.own)
 
     def on_peer(self) -> tuple[str, Unit] | None:
@@ -100,7 +102,7 @@ class UnitInquiry(NamedTuple):
         return peer is not None and _values(self.unit, name) != _values(peer[1], name)
 
     def suspect(self, *names: str) -> UnitSetting | None:
-        """Return the first of some settings with which the unit has not run: it is new, or only this node has it."""
+        """Return the first of the named settings that the unit has never run with: it is new, or only this node has it."""
         settings = (self.unit.get(name) for name in names)
         return next((setting for setting in settings if setting and self._is_untried(setting)), None)
 
@@ -121,11 +123,11 @@ class UnitInquiry(NamedTuple):
         return (status.changed_us or status.modified_us or 0) if status else 0
 
     def _ran_us(self, node: str | None) -> int:
-        """Return when the last run began that came before the trouble and lasted: on a node, or with None on any."""
+        """Return when the last stable run before the trouble began, on `node` or, if that is None, on any node."""
         until_us = self.inquiry.trouble.time_us or 0
-        stays = run_intervals_of(self.inquiry.incident, self.inquiry.resource)
-        lasting = (stay for stay in stays if min(stay.end_us or until_us, until_us) - stay.begin_us > UNIT_WORKED)
-        return max((stay.begin_us for stay in lasting if node in (None, stay.node)), default=0)
+        runs = run_intervals_of(self.inquiry.incident, self.inquiry.resource)
+        stable = (run for run in runs if min(run.end_us or until_us, until_us) - run.begin_us > UNIT_WORKED)
+        return max((run.begin_us for run in stable if node in (None, run.node)), default=0)
 
     def origin(self, setting: UnitSetting | None, *compared: str) -> Iterator[Part]:
         """Yield which file has a setting, and what the other node has for it and for the `compared` ones."""
@@ -144,8 +146,8 @@ class UnitInquiry(NamedTuple):
     def difference(self, name: str) -> Part:
         """Return what the other node has for a setting that differs."""
         peer, unit = self.on_peer() or (self.node, self.unit)
-        mine, theirs = _values(self.unit, name), unit.all(name)
-        if other := next((setting for setting in reversed(theirs) if setting.value not in mine), None):
+        local_values, peer_settings = _values(self.unit, name), unit.all(name)
+        if other := next((setting for setting in reversed(peer_settings) if setting.value not in local_values), None):
             sentence = Phrase("{peer} has {setting}.", peer=peer, setting=other.text)
             return self.inquiry.difference(sentence, other.source)
         sentence = Phrase("{peer} does not have {setting}.", peer=peer, setting=self.unit.all(name)[-1].text)
@@ -161,7 +163,7 @@ class UnitInquiry(NamedTuple):
         parts: Sequence[Part] = (),
         kind: str = OF_SETTING,
     ) -> Fault:
-        """Return a fault of a setting; the faulty thing is the file that has it."""
+        """Return the fault for a setting. The faulty object is the file that contains it."""
         thing = (setting.path or setting.name) if setting else self.unit.name
         verify = Phrase("It should be active on one node:"), system.UNIT.given(unit=self.unit.name)
         all_parts = tuple(dict.fromkeys((*parts, *self.origin(setting))))
@@ -173,14 +175,14 @@ class UnitInquiry(NamedTuple):
         return step, units.ADD_SETTING.given(folder=f"/etc/systemd/system/{self.unit.name}.d", setting=text)
 
     def undo(self, setting: UnitSetting) -> tuple[str, ...]:
-        """Return the step that takes a setting back, without touching the file of a package or of other units."""
+        """Return the steps that revert a setting, without editing a packaged file or one shared with other units."""
         words = {"setting": setting.text, "path": setting.path or self.unit.name, "node": self.node}
         if f"/{self.unit.name}.d/" in (setting.path or "") and (setting.path or "").startswith(("/etc/", "/run/")):
             is_one_of_many = sum(line.name == setting.name for line in self.unit.lines if line.path == setting.path) > 1
             if not is_one_of_many or setting.name == "ExecStart":
                 step = Phrase("Remove {setting} from {path} on {node}:", **words)
                 return step, units.EDIT_FILE.given(script=f"/^ *{setting.name} *=/d", path=setting.path)
-        elif (value := self._other_value(setting)) is not None and not setting.name.startswith(_OF_UNIT_SECTION):
+        elif (value := self._other_value(setting)) is not None and not setting.name.startswith(_CUMULATIVE_PREFIXES):
             return self.override(f"{setting.name}={value}")
         return Phrase("Correct {setting} in {path} on {node}. Then have systemd read it:", **words), units.RELOAD
 
@@ -206,7 +208,7 @@ def first_match(pattern: str, lines: Sequence[JournalLine]) -> tuple[re.Match[st
 
 
 def is_drop_in(path: str | None) -> bool:
-    """Say whether a file adds to a unit."""
+    """Say whether a file is a systemd drop-in."""
     return path is not None and path.endswith(".conf")
 
 
@@ -223,5 +225,7 @@ def is_on(setting: UnitSetting | None) -> bool:
 def _values(unit: Unit, name: str) -> set[str]:
     """Return the values that are in force; of most settings only the last one counts."""
     settings = unit.all(name)
-    adds_up = name.startswith(_OF_UNIT_SECTION) or name.endswith(("Paths", "File", "Capabilities", "Groups", "Filter"))
-    return {setting.value for setting in (settings if adds_up else settings[-1:])}
+    is_cumulative = name.startswith(_CUMULATIVE_PREFIXES) or name.endswith(
+        ("Paths", "File", "Capabilities", "Groups", "Filter")
+    )
+    return {setting.value for setting in (settings if is_cumulative else settings[-1:])}
