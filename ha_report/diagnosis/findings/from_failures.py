@@ -255,9 +255,9 @@ def _with_consequences(
 ) -> Finding:
     """Add the consequences of the failures and a workaround. `also_on` lists other nodes with the same fault."""
     first, last_time = failures[0], failures[-1].operations[-1].time
-    is_superseded = last_time is not None and is_history(incident, first.resource, microseconds(last_time))
-    steps = () if is_superseded else workaround(incident, first, tuple(also_on))
-    limits = () if is_superseded else failover_limits(incident, first)
+    is_obsolete = last_time is not None and is_history(incident, first.resource, microseconds(last_time))
+    steps = () if is_obsolete else workaround(incident, first, tuple(also_on))
+    limits = () if is_obsolete else failover_limits(incident, first)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
     return finding._replace(
         title=finding.title + _fencing_suffix(incident, failures),

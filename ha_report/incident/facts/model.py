@@ -66,7 +66,7 @@ class Fact(NamedTuple):
     how: str | None = None  # one of a few words for each kind
     detail: str | None = None  # the operation, device, link, constraint, ticket or job
     reason: str | None = None  # in the words of the log
-    occurrences: int = 1  # how often it happened from its begin to its end
+    occurrences: int = 1  # how often it happened between `begin` and `end`
     follows: str | None = None  # the id of the failure, absence or other fact that it belongs to
     sources: tuple[Source, ...] = ()
     id: str = ""  # "down-3": the third of its kind
@@ -78,7 +78,7 @@ class Fact(NamedTuple):
 
     @property
     def lasts(self) -> bool:
-        """Whether it holds when the files end."""
+        """Whether it holds at the end of the files."""
         return self.end is None
 
     @property

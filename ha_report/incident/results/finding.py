@@ -37,7 +37,7 @@ class Tested(NamedTuple):
     """A hypothesis that was tested on the way to a claim."""
 
     basis: str
-    confidence: str
+    status: str  # its confidence
     clause: str
     is_chosen: bool
 
@@ -58,7 +58,7 @@ class Claim(NamedTuple):
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the index of the finding that it names as its cause
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
-    only_quotes: bool = False  # its reason is a program's own words, which no row, class or fact explains
+    only_quotes: bool = False  # its reason is a quoted message that no symptom or fact explains
     only_restates: bool = False  # its symptom says no more than that the service failed
     operation: str | None = None  # the failed operation in its title; None for a probe, or if no result is known
 
@@ -74,7 +74,7 @@ class Claim(NamedTuple):
 
     @property
     def lacks_cause(self) -> bool:
-        """Whether reports say "cause not known".  A quoted reason alone is no cause, though it ranks like one."""
+        """Whether reports say "cause not known".  A quoted reason alone is not a cause, though it ranks like one."""
         return self.is_cause_unknown or (self.only_quotes and self.caused_by is None)
 
 
@@ -98,7 +98,7 @@ class Part(NamedTuple):
     sentence: str  # whole, so that it can also be read without a label
     proof: tuple[Evidence, ...] = ()
     speaker: str | None = None  # of a quotation: the program or log
-    words: str | None = None  # of a quotation: the words alone
+    words: str | None = None  # of a quotation: the message alone
     facts: tuple[str, ...] = ()  # ids of the facts that it states
     is_trigger: bool = False  # of a change: the files connect it with the failure
 

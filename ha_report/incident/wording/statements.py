@@ -146,7 +146,7 @@ def service_interruption(incident: Incident, outages: Sequence[Fact]) -> Stateme
 
 
 def _total_length(incident: Incident, facts: Sequence[Fact]) -> str:
-    """Return the words for the sum of some lengths; a fact that lasts counts until the files end."""
+    """Format the total duration of `facts`; an ongoing fact counts until the files end."""
     lengths = [fact._replace(end=fact.end or Bounds(incident.window_us[1], None)).length for fact in facts]
     most = [length.latest_us for length in lengths if length.latest_us is not None]
     least_us = sum(length.earliest_us or 0 for length in lengths)
