@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.incident import per_incident
 from ha_report.incident.model.core import Source
 from ha_report.placement.cib.elements import child, children
@@ -160,7 +160,7 @@ def up_to_date(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[P
 def _has_stopped(incident: Incident, answer: PlacementAnswer) -> bool:
     names = primitives_in(incident, answer.resource)
     return answer.verdict == NodeVerdict.RUNS and any(
-        answer.node in whereabouts(incident, name).stopped for name in names
+        answer.node in resource_location(incident, name).stopped for name in names
     )
 
 

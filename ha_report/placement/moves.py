@@ -13,7 +13,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Source, base_name
 from ha_report.incident.story.build_story import common_reason
 from ha_report.incident.tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
-from ha_report.incident.wording.statements import Statement, began
+from ha_report.incident.wording.statements import Statement, describe_start
 from ha_report.placement.cib_at_time import evaluated, scheduler_inputs, state_at
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.reasons.explain import Explainer, units_of
@@ -165,5 +165,5 @@ def _cause(incident: Incident, names: set[str], node: str | None, time_us: int) 
     ]
     if not found:
         return None
-    statement, reason = began(incident, found[-1:], None), common_reason(incident, found[-1:])
+    statement, reason = describe_start(incident, found[-1:], None), common_reason(incident, found[-1:])
     return statement._replace(text=Phrase("{what} ({why})", what=statement.text, why=reason)) if reason else statement

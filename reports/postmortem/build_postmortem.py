@@ -10,9 +10,9 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.story.model import FactStep
 from ha_report.incident.wording.statements import (
     Statement,
-    began,
     describe_facts,
     describe_recurrence,
+    describe_start,
     group_similar,
     service_interruption,
     statement_of,
@@ -117,7 +117,7 @@ def _first_trouble(scope: PostmortemScope) -> Statement | None:
     return (
         describe_recurrence(repeats, clock)
         if len(repeats) > 1
-        else began(scope.incident, group_similar(troubles)[0], clock)
+        else describe_start(scope.incident, group_similar(troubles)[0], clock)
     )
 
 
@@ -164,7 +164,7 @@ def _actions_taken(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterato
         if step.facts[0].kind in _ACTION_KINDS:
             yield step.statement
         elif final and has_recovered and step.kind in ("started", "restarted", "moved", "promoted"):
-            yield began(scope.incident, final, None)
+            yield describe_start(scope.incident, final, None)
 
 
 def _remaining(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[str | Statement]:

@@ -12,7 +12,7 @@ from ha_report.incident.results.finding import Aspect
 from ha_report.incident.story.model import FactStep
 from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import began
+from ha_report.incident.wording.statements import describe_start
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from reports.postmortem.scope import PostmortemScope
@@ -51,7 +51,10 @@ def _missing_cause_steps(scope: PostmortemScope, steps: Sequence[FactStep]) -> l
     """Return a step for each change that belongs to the cause and is in none of `steps`."""
     covered_ids = {fact.id for step in steps for fact in step.facts}
     missing = (fact for fact in scope.causing_changes if fact.id not in covered_ids)
-    return [FactStep(fact.time_us, fact.kind.value, (fact,), began(scope.incident, [fact], None)) for fact in missing]
+    return [
+        FactStep(fact.time_us, fact.kind.value, (fact,), describe_start(scope.incident, [fact], None))
+        for fact in missing
+    ]
 
 
 def _with_outcome(scope: PostmortemScope, step: FactStep) -> FactStep:

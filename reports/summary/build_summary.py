@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from ha_report.incident.history.last_state import is_down_now, whereabouts
+from ha_report.incident.history.last_state import is_down_now, resource_location
 from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
@@ -76,7 +76,7 @@ def runs_where_it_failed(incident: Incident, verdict: Verdict) -> bool:
     finding = verdict.finding
     if finding is None or finding.severity != "error" or finding.resource is None:
         return False
-    return finding.node in whereabouts(incident, finding.resource).running
+    return finding.node in resource_location(incident, finding.resource).running
 
 
 def group_failures(failed_operations: Iterable[FailedOperation]) -> tuple[FailureGroup, ...]:

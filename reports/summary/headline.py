@@ -6,7 +6,7 @@ If there are several incidents, each gets a tab with its own headline: the leadi
 from collections.abc import Sequence
 from datetime import timedelta
 
-from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.history.service_state import ServiceState
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
@@ -62,7 +62,7 @@ def is_long_over(incident: Incident, finding: Finding) -> bool:
 def error_verdict(incident: Incident, finding: Finding) -> Verdict:
     """Return an error as the verdict; if a resource failed to start but runs elsewhere, the headline says so first."""
     verdict = finding_verdict(finding)
-    running = whereabouts(incident, finding.resource).running if finding.resource and finding.node else ()
+    running = resource_location(incident, finding.resource).running if finding.resource and finding.node else ()
     if finding.claim.operation != "start" or not running or finding.node in running:
         return verdict
     predicate = Phrase("runs on {nodes}, but could not start", nodes=list_text(list(running)))

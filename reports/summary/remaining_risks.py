@@ -11,7 +11,7 @@ from ha_report.incident.cluster_config.lookups import (
 )
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.history.service_state import ServiceState, impaired_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import PROMOTED, base_name
@@ -52,7 +52,7 @@ def _still_running(incident: Incident, state: ServiceState) -> Iterator[StateLin
     left_out = impaired_resources(incident) | (multi_node_resources(incident) - {*_promoted(incident)})
     left_out |= {service.name for service in state.flapping}
     names = dict.fromkeys(base_name(row.id) for row in incident.resources)
-    running = (name for name in names if name not in left_out and whereabouts(incident, name).running)
+    running = (name for name in names if name not in left_out and resource_location(incident, name).running)
     services = (
         group.id if (group := group_of(incident, name)) else name for name in running if is_user_service(incident, name)
     )

@@ -20,7 +20,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.incident.story.changes import change_steps
 from ha_report.incident.tolerances import PLAN_REPEATED
-from ha_report.incident.wording.statements import Statement, began, describe_end
+from ha_report.incident.wording.statements import Statement, describe_end, describe_start
 from ha_report.times import instant, microseconds, utc
 from reports.content.report_data import Mark
 from reports.text.formatting import operation_text, result_text
@@ -71,7 +71,7 @@ def _failed_runs(incident: Incident) -> Iterator[tuple[FailedOperation, Statemen
     """Yield each failed run of an operation, with the statement of its fact as if that had happened once."""
     for failure, fact in failed_facts(incident).items():
         if failure.has_result:
-            statement = began(incident, [fact._replace(occurrences=1)], None)
+            statement = describe_start(incident, [fact._replace(occurrences=1)], None)
             yield from ((failed, statement) for failed in failure.operations)
 
 
@@ -133,7 +133,7 @@ def _with_lines(incident: Incident, *kinds: FactKind) -> Iterator[tuple[Fact, tu
 
 
 def _fact_mark(incident: Incident, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
-    words = ("node", fact.node or ""), ("sentence", began(incident, [fact], None).text)
+    words = ("node", fact.node or ""), ("sentence", describe_start(incident, [fact], None).text)
     return Mark(instant(fact.time_us or 0), kind, words, evidence, facts=(fact.id,))
 
 

@@ -30,7 +30,7 @@ from ha_report.diagnosis.checks.cluster import (
     timeout_ms,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, Words, check
-from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraint_edges, is_tied
+from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, constraint_edges, is_linked
 from ha_report.incident.cluster_config.lookups import (
     CLONES,
     agent_of,
@@ -253,14 +253,14 @@ def _order_and_colocation(incident: Incident) -> Verdicts:
         level = CheckLevel.AT_RISK if is_local else CheckLevel.ADVICE
         steps = add_colocation(incident, then, first)
         fault = Violation("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
-        is_placed = any(is_tied(incident, kind, then, first) for kind in ("colocation", "anti-colocation"))
+        is_placed = any(is_linked(incident, kind, then, first) for kind in ("colocation", "anti-colocation"))
         yield PASSED if is_placed or _share_their_only_node(incident, first, then) else fault
     for storage, user, colocation in _mandatory_pairs(incident, "colocation"):
         if _uses_only_agents(incident, storage, _STORAGE) and not _uses_only_agents(incident, user, _ADDRESSES):
             fault = Violation(
                 "no-order", [colocation.source], add_order(incident, storage, user), resource=user, first=storage
             )
-            is_ordered = is_tied(incident, "order", user, storage) or is_tied(incident, "order", storage, user)
+            is_ordered = is_linked(incident, "order", user, storage) or is_linked(incident, "order", storage, user)
             yield PASSED if is_ordered else fault
 
 

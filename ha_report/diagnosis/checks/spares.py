@@ -25,7 +25,7 @@ from ha_report.diagnosis.checks.verdicts import (
 )
 from ha_report.diagnosis.investigation.faults import inquiry
 from ha_report.diagnosis.investigation.faults.can_start import start_faults, start_proof
-from ha_report.incident.cluster_config.constraint_graph import is_tied
+from ha_report.incident.cluster_config.constraint_graph import is_linked
 from ha_report.incident.cluster_config.ip_addresses import addresses, interfaces_in_segment, needs_route
 from ha_report.incident.cluster_config.lookups import agent_type
 from ha_report.incident.incident import Incident, per_incident
@@ -238,7 +238,7 @@ def _order_of_clients(incident: Incident, service: CheckedService) -> Verdicts:
         if name in servers or local.isdisjoint((host, entry.address if entry else host)):
             continue
         for server, listener in servers.items():
-            is_ordered = is_tied(incident, "order", name, server) or is_tied(incident, "order", server, name)
+            is_ordered = is_linked(incident, "order", name, server) or is_linked(incident, "order", server, name)
             steps = add_order(incident, server, name)
             level = CheckLevel.AT_RISK if _may_be_connected(incident, node, name, port) else CheckLevel.ADVICE
             fault = Violation(

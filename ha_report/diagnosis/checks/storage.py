@@ -33,7 +33,7 @@ from ha_report.diagnosis.checks.verdicts import (
     failing_if,
 )
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
+from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost
 from ha_report.incident.cluster_config.lookups import machine_facts, properties_of, property_source
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of as status_line
@@ -187,8 +187,8 @@ def _after_lock_manager(incident: Incident, resource: ConfiguredResource, manage
     first, then = outermost(incident, manager.id), outermost(incident, resource.id)
     if clone_of(incident, manager.id) is None:
         return Violation("no-clone", [manager.source], resource=manager.id)
-    steps = () if is_tied(incident, "order", then, first) else add_order(incident, first, then)
-    steps += () if is_tied(incident, "colocation", then, first) else add_colocation(incident, then, first)
+    steps = () if is_linked(incident, "order", then, first) else add_order(incident, first, then)
+    steps += () if is_linked(incident, "colocation", then, first) else add_colocation(incident, then, first)
     return (
         Violation("unbound", [resource.source, manager.source], steps, resource=then, first=first) if steps else PASSED
     )

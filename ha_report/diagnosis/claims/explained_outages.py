@@ -5,7 +5,7 @@ from ha_report.diagnosis.reason_chain.obstacles import outage_chains, unintended
 from ha_report.diagnosis.why.remedies import is_after_failure
 from ha_report.incident.facts.all_facts import facts_of_resource
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.downtime import is_history
+from ha_report.incident.history.downtime import is_superseded
 from ha_report.incident.history.remaining_effects import starts_under_way
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import base_name
@@ -48,7 +48,7 @@ def _queued_behind(incident: Incident, names: set[str]) -> set[str]:
 
 def _ran_since(incident: Incident, finding: Finding) -> bool:
     name = base_name(finding.resource or "")
-    return bool(name and finding.time and is_history(incident, name, microseconds(finding.time)))
+    return bool(name and finding.time and is_superseded(incident, name, microseconds(finding.time)))
 
 
 @per_incident

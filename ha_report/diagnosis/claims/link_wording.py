@@ -22,11 +22,11 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import Weight, is_mentioned
 from ha_report.incident.model.core import base_name
 from ha_report.incident.nodes.fencing import fencings
-from ha_report.incident.nodes.partitions import needs_quorum
+from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import began
+from ha_report.incident.wording.statements import describe_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
@@ -133,7 +133,7 @@ def _with_monitor(incident: Incident, start: Finding, monitor: Finding | None) -
     if monitor is None or monitor.time is None or not monitor.claim.facts:
         return start
     failed = fact_with_id(incident, monitor.claim.facts[0])
-    sentence = Phrase("{failure}, for the same reason.", failure=began(incident, [failed]).text)
+    sentence = Phrase("{failure}, for the same reason.", failure=describe_start(incident, [failed]).text)
     part = Part(Aspect.IMPACT, sentence, monitor.evidence, facts=(failed.id,))
     return with_explained_facts(start, [failed])._replace(time=monitor.time, parts=(part, *start.parts))
 
@@ -167,7 +167,7 @@ def _with_cause(incident: Incident, effect: Finding, cause: Finding, index: int)
 def _with_card_fault(incident: Incident, finding: Finding) -> Finding | None:
     """Add a network card fault from a pasted excerpt to a finding about lost nodes or quorum; None if not applicable."""
     topic = finding.claim.topic
-    concerns_network = topic in _NETWORK_TOPICS or (topic == Topic.HELD_BACK and needs_quorum(incident))
+    concerns_network = topic in _NETWORK_TOPICS or (topic == Topic.HELD_BACK and is_blocked_by_lost_quorum(incident))
     card = pasted_card_fault(incident) if concerns_network else None
     if card is None:
         return None
@@ -200,6 +200,6 @@ def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
     """Add the loss of quorum to a finding about absent nodes; None if not applicable."""
     if finding.claim.includes_quorum:
         return finding
-    if finding.claim.topic not in _NETWORK_TOPICS or not needs_quorum(incident):
+    if finding.claim.topic not in _NETWORK_TOPICS or not is_blocked_by_lost_quorum(incident):
         return None
     return with_explained_facts(finding, (fact for fact in facts_of(incident, FactKind.NO_QUORUM) if fact.lasts))

@@ -12,15 +12,15 @@ from ha_report.incident.cluster_config.lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
 from ha_report.incident.facts.all_facts import fact_with_id
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.downtime import is_history
-from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.downtime import is_superseded
+from ha_report.incident.history.last_state import is_down_now, is_node_up, resource_location
 from ha_report.incident.history.later_recovery import cluster_recovered_after_finding
 from ha_report.incident.history.remaining_effects import is_cleaned_up, starts_under_way
 from ha_report.incident.history.service_state import down_resources
 from ha_report.incident.history.waiting_resources import waiting_for
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import base_name
-from ha_report.incident.nodes.partitions import needs_quorum
+from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.incident.operations.folded_failures import failures, failures_of_resource
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.results.finding import Depth, Finding, Topic
@@ -133,7 +133,7 @@ def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: OutageRel
     if claim.lacks_redundancy:
         return Urgency.NODE_OR_QUORUM_IS_LOST
     is_node_down = finding.node is not None and is_node_up(incident, finding.node) is False
-    lacks_quorum = claim.includes_quorum and bool(incident.snapshots) and needs_quorum(incident)
+    lacks_quorum = claim.includes_quorum and bool(incident.snapshots) and is_blocked_by_lost_quorum(incident)
     if is_warning and ((is_node_down and rule.until_node_returns and claim.depth < Depth.STATE) or lacks_quorum):
         return Urgency.NODE_OR_QUORUM_IS_LOST
     if is_node_down or (is_warning and (outage < OutageRelevance.NONE or claim.topic == Topic.HELD_BACK)):
@@ -166,7 +166,7 @@ def _outage(
     impaired = affected_resources(incident, finding).union(finding.claim.outages) & unintended_outages(incident)
     is_untried = finding.claim.topic == Topic.LOST_NODE and impaired and not impaired <= _failed_starts(incident)
     is_back = not name and node_is_up and not is_untried
-    has_recovered = is_history(incident, name, microseconds(finding.time)) if name and finding.time else is_back
+    has_recovered = is_superseded(incident, name, microseconds(finding.time)) if name and finding.time else is_back
     if has_recovered and not (finding.claim.topic == Topic.HELD_BACK and finding.claim.outages):
         return OutageRelevance.OVER
     if impaired and name not in restarted:
@@ -183,7 +183,7 @@ def _outage(
             if is_sure and impaired & down_resources(incident)
             else OutageRelevance.MAY_KEEP_ONE_DOWN
         )
-    location = whereabouts(incident, name)
+    location = resource_location(incident, name)
     if impaired or not location.running or finding.node in location.possibly:
         return OutageRelevance.NONE
     is_missing = name in multi_node_resources(incident) and finding.node in location.stopped

@@ -8,7 +8,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import waiting_resources
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.wording.phrases import abbreviated_list
-from ha_report.incident.wording.statements import began, describe_end, describe_state
+from ha_report.incident.wording.statements import describe_end, describe_start, describe_state
 from ha_report.translation import Phrase
 
 _LONGEST_WITH_TIME = 120  # characters; a headline has at most 140, and the engine may add that the trouble is over
@@ -16,13 +16,15 @@ _LONGEST_WITH_TIME = 120  # characters; a headline has at most 140, and the engi
 
 def headline(incident: Incident, fact: Fact, cause: str | None = None) -> Phrase:
     """Return a title that states a fact and its cause. The time is omitted if the title would be too long."""
-    title = with_reason(began(incident, [fact]).text, cause)
-    return title if len(title) <= _LONGEST_WITH_TIME else with_reason(began(incident, [fact], None).text, cause)
+    title = with_reason(describe_start(incident, [fact]).text, cause)
+    return (
+        title if len(title) <= _LONGEST_WITH_TIME else with_reason(describe_start(incident, [fact], None).text, cause)
+    )
 
 
 def state_headline(incident: Incident, facts: Sequence[Fact], why: str | None = None) -> Phrase:
     """Return a title without a time for similar facts: in the present tense if they still hold, else in the past."""
-    return with_reason((describe_state(facts, None) or began(incident, facts, None)).text, why)
+    return with_reason((describe_state(facts, None) or describe_start(incident, facts, None)).text, why)
 
 
 def with_reason(title: Phrase, cause: str | None) -> Phrase:
@@ -32,7 +34,7 @@ def with_reason(title: Phrase, cause: str | None) -> Phrase:
 
 def fact_parts(incident: Incident, facts: Iterable[Fact | None], aspect: Aspect = Aspect.CAUSE) -> list[Part]:
     """Return a part for each fact, which says in the past tense that it began or happened."""
-    statements = (began(incident, [fact]) for fact in facts if fact)
+    statements = (describe_start(incident, [fact]) for fact in facts if fact)
     return [
         Part(aspect, statement.sentence, quotes(incident, statement.sources), facts=statement.facts)
         for statement in statements

@@ -20,8 +20,8 @@ from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.disabled_periods import REMOVED
-from ha_report.incident.history.downtime import is_history
-from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.downtime import is_superseded
+from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.incident.incident import Incident, per_incident
@@ -255,7 +255,7 @@ def _with_consequences(
 ) -> Finding:
     """Add the consequences of the failures and a workaround. `also_on` lists other nodes with the same fault."""
     first, last_time = failures[0], failures[-1].operations[-1].time
-    is_obsolete = last_time is not None and is_history(incident, first.resource, microseconds(last_time))
+    is_obsolete = last_time is not None and is_superseded(incident, first.resource, microseconds(last_time))
     steps = () if is_obsolete else workaround(incident, first, tuple(also_on))
     limits = () if is_obsolete else failover_limits(incident, first)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
@@ -278,7 +278,7 @@ def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str,
         return ()
     restarted = {failure.node for failure in failures if not from_failures.trouble_of_failure(incident, failure).lasts}
     untried = {failure.node for failure in failures if failure.node} - restarted
-    is_repaired = failures[0].operation == "start" and whereabouts(incident, failures[0].resource).runs
+    is_repaired = failures[0].operation == "start" and resource_location(incident, failures[0].resource).runs
     if is_repaired and restarted and untried and not cleanup_commands(incident, failures):
         step = Phrase(
             "{resource} has since started on {nodes}, but not on {others}. Check that the same repair was made there.",

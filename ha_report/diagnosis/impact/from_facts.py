@@ -8,7 +8,7 @@ from ha_report.incident.facts.all_facts import fact_with_id, facts_of, facts_of_
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, TRANSFERS, is_recovery, with_effects
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import UNPROMOTED
@@ -17,10 +17,10 @@ from ha_report.incident.tolerances import FLAPPING
 from ha_report.incident.wording.of_resources import UNPROMOTED_RUN
 from ha_report.incident.wording.statements import (
     Statement,
-    began,
     describe_end,
     describe_facts,
     describe_recurrence,
+    describe_start,
     displayed_time,
     group_similar,
 )
@@ -76,7 +76,7 @@ def _in_order_of_time(incident: Incident, begun: Iterable[Fact], over: Iterable[
     """Yield chronological statements that the facts `begun` began and the facts `over` ended; undated ones come last."""
     clock = time_formatter(incident)
     timed: list[tuple[int | None, Statement | None]] = [
-        *((displayed_time(group[0]).time_us, began(incident, group, clock)) for group in group_similar(begun)),
+        *((displayed_time(group[0]).time_us, describe_start(incident, group, clock)) for group in group_similar(begun)),
         *(
             (group[0].end.time_us, describe_end(group, clock))
             for group in group_similar(over, by_end=True)
@@ -105,7 +105,9 @@ def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
     if fact.kind is not FactKind.UNSEEN or fact.resource is None:
         return fact
     last = history_of(incident).last(fact.resource)
-    nodes = (node for node in whereabouts(incident, fact.resource).possibly if node and last[node].operation != "start")
+    nodes = (
+        node for node in resource_location(incident, fact.resource).possibly if node and last[node].operation != "start"
+    )
     return fact._replace(others=tuple(nodes))
 
 

@@ -9,7 +9,7 @@ from ha_report.diagnosis.reason_chain.obstacles import obstacles, why_no_failove
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import CLONES, failure_timeout_of, parents_of, properties_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.history.remaining_effects import is_cleaned_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
@@ -49,7 +49,10 @@ def failover_limits(incident: Incident, failure: Failure) -> Iterator[Part]:
 
 def workaround(incident: Incident, failure: Failure, faulty_nodes: Collection[str]) -> tuple[str, ...]:
     """Return steps to start a stopped resource on a healthy node, by ending that node's standby or ban."""
-    is_stopped = whereabouts(incident, failure.resource).nowhere and failure.operation not in ("demote", "promote")
+    is_stopped = resource_location(incident, failure.resource).nowhere and failure.operation not in (
+        "demote",
+        "promote",
+    )
     usable = [node for node in incident.nodes if is_stopped and node.name not in faulty_nodes]
     standby = [node.name for node in usable if (node.state or "").lower().startswith("standby")]
     blocking = obstacles(incident).get(failure.resource)
@@ -63,7 +66,7 @@ def no_spare_warning(incident: Incident, failure: Failure) -> Iterator[str]:
 
     A failed start bans a resource from a node until a clean-up, unless start-failure-is-fatal is off (Pacemaker Explained).
     """
-    name, running = failure.resource, whereabouts(incident, failure.resource).running
+    name, running = failure.resource, resource_location(incident, failure.resource).running
     is_clone = any(parent.kind in CLONES for parent in parents_of(incident, name))
     expires = failure_timeout_of(incident, name) or properties_of(incident).get("start-failure-is-fatal") == "false"
     if failure.operation != "start" or len(running) != 1 or is_clone or expires or is_cleaned_up(incident, failure):

@@ -29,7 +29,7 @@ from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, statements_of
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.history.last_state import cluster_nodes, resource_location
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error, Message
@@ -135,7 +135,7 @@ def _lasting(incident: Incident, resource: str) -> dict[str | None, Trouble]:
 def _peers(incident: Incident, resource: str) -> tuple[str, ...]:
     """Return the nodes on which no failure of a resource lasts; first where it runs, then where it ran."""
     ran = (stay.node for stay in reversed(run_intervals_of(incident, resource)))
-    nodes = dict.fromkeys((*whereabouts(incident, resource).running, *ran, *cluster_nodes(incident)))
+    nodes = dict.fromkeys((*resource_location(incident, resource).running, *ran, *cluster_nodes(incident)))
     return tuple(node for node in nodes if node not in _lasting(incident, resource))
 
 
@@ -143,7 +143,7 @@ def _elsewhere(first: Inquiry, cause: Fault) -> Iterator[tuple[str, Fault]]:
     """Yield the same fault of the other nodes, also of those on which the resource was not tried."""
     incident = first.incident
     for node in cluster_nodes(incident):
-        if node != first.node and node not in whereabouts(incident, first.resource).running:
+        if node != first.node and node not in resource_location(incident, first.resource).running:
             inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
             own = _lasting(incident, first.resource).get(node)
             is_of_unit = cause.kind in (OF_SETTING, OF_RUN, "unit-masked")  # its own journal decides

@@ -15,7 +15,7 @@ from ha_report.diagnosis.investigation.program_messages import statement_with, s
 from ha_report.diagnosis.investigation.symptom_match import SEARCHED, FoundSymptom, sentence, values_in
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.history.last_state import cluster_nodes, resource_location
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_form import clause_of
 from ha_report.incident.lines.named_things import Message
@@ -231,7 +231,7 @@ def _checks(candidates: Sequence[CandidateCause]) -> Iterator[Step]:
 def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
     """Return the steps that work in the cluster's last state: a service that is stopped cannot be asked."""
     incident, resource = inquiry.incident, inquiry.resource
-    if any(map(_asks_service, steps)) and resource and inquiry.node in whereabouts(incident, resource).stopped:
+    if any(map(_asks_service, steps)) and resource and inquiry.node in resource_location(incident, resource).stopped:
         steps = [*_without(steps, _asks_service)]
         steps = [*_READ_LOG, *steps] if all(isinstance(step, str) for step in steps) else steps
     if has_log(incident, inquiry.node, inquiry.trouble.time_us, *SYSTEM_LOGS):

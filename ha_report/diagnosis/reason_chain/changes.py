@@ -10,7 +10,7 @@ from ha_report.incident.facts.all_facts import facts_of_resource
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_changes_and_jobs import change_facts
 from ha_report.incident.incident import Incident
-from ha_report.incident.wording.statements import began
+from ha_report.incident.wording.statements import describe_start
 from ha_report.placement.reasons.reason import Reason
 
 CHANGE = "change"
@@ -32,7 +32,7 @@ def last_change(incident: Incident, reason: Reason) -> Iterator[Reason]:
     facts = change_facts(incident)
     if change := next((candidate for candidate in reversed(facts) if _concerns(incident, candidate, reason)), None):
         file, line = next(iter(change.sources), (None, None))
-        yield Reason(CHANGE, began(incident, [facts[change]]).text, line, file=file)
+        yield Reason(CHANGE, describe_start(incident, [facts[change]]).text, line, file=file)
 
 
 def last_promotion_us(incident: Incident, name: str) -> int:

@@ -14,7 +14,7 @@ from ha_report.incident.cluster_config.lookups import known_nodes, parameters_of
 from ha_report.incident.event_lookups import events_about, time_or_end
 from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.model.core import has_name
@@ -65,7 +65,7 @@ def _attribute_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     setter = attribute_setters(incident).get(reason.name)
     if setter is None:
         return
-    is_stopped = reason.node in whereabouts(incident, setter.id).stopped
+    is_stopped = reason.node in resource_location(incident, setter.id).stopped
     if reason.kind == "health":
         measured = measurement(incident, setter, reason)
         yield _stale_health(incident, reason, measured) if is_stopped else measured

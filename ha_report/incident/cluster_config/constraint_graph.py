@@ -103,7 +103,7 @@ def linked_resources(incident: Incident, kind: str, name: str) -> Iterator[str]:
                 yield from new
 
 
-def is_tied(incident: Incident, kind: str, name: str, needed: str) -> bool:
+def is_linked(incident: Incident, kind: str, name: str, needed: str) -> bool:
     """Say whether groups and constraints of a kind lead from a resource to another, or to a part of it."""
     return not set(members_in(incident, needed)).isdisjoint(linked_resources(incident, kind, name))
 

@@ -16,7 +16,7 @@ from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, all_gaps_of
 from ha_report.incident.history.final_status import last_status
-from ha_report.incident.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, whereabouts
+from ha_report.incident.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, resource_location
 from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
@@ -268,7 +268,7 @@ def _at_the_end(incident: Incident, name: str, runs: _Runs, *, is_down: bool) ->
     begin = within(ended[1].earliest_us if ended else None, first_of(ended and ended[1].latest_us, _as_of_us(incident)))
     if not is_down:
         begin = at(begin.earliest_us)
-    how, sources = history_of(incident).unwanted_now(name), whereabouts(incident, name).sources[:1]
+    how, sources = history_of(incident).unwanted_now(name), resource_location(incident, name).sources[:1]
     fact = Fact(FactKind.DOWN if is_down else FactKind.UNSEEN, begin, None, name, how=how, sources=sources)
     return _with_cause(incident, fact, ended[0]) if ended else fact
 
@@ -316,13 +316,13 @@ def _without_promoted(incident: Incident, name: str, runs: list[BoundedRun]) -> 
     if _ends_unpromoted(incident, name) and (last is None or end is not None):
         is_known = end and end.latest_us and is_observed(incident, name, end.latest_us, _as_of_us(incident) or 0)
         begin = end if end and is_known else within(end and end.earliest_us, _as_of_us(incident))
-        fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=whereabouts(incident, name).sources[:1])
+        fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=resource_location(incident, name).sources[:1])
         yield _with_cause(incident, fact, last) if last else fact
 
 
 def _ends_unpromoted(incident: Incident, name: str) -> bool:
     """Say whether instances run at the end but none is promoted; a status may still list a dead one as promoted."""
-    location = whereabouts(incident, name)
+    location = resource_location(incident, name)
     is_known = location.runs and location.every_node_known and not (location.possibly or location.unknown)
     is_promoted = any(period.role == "Promoted" for period in history_of(incident).last(name).values())
     return name in promoted_nowhere(incident) or (is_known and not is_promoted and last_status(incident) is not None)

@@ -14,7 +14,7 @@ from ha_report.incident.cluster_config.lookups import (
     states_of,
 )
 from ha_report.incident.event_lookups import failed_by_resource
-from ha_report.incident.history.last_state import is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.history.model import RUNS, PeriodCause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
@@ -46,7 +46,7 @@ def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
     """Return the clones that run, but are missing on a node that is ready for them."""
     found: dict[str, Degraded] = {}
     for name in sorted(multi_node_resources(incident)):
-        running = len(whereabouts(incident, name).running)
+        running = len(resource_location(incident, name).running)
         if running and is_user_service(incident, name) and history_of(incident).unwanted_now(name) is None:
             clone = next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
             clone_max = clone and (clone.meta.get("clone-max") or clone.parameters.get("replicas"))
@@ -92,7 +92,7 @@ def flapping_services(incident: Incident) -> tuple[Flapping, ...]:
     found = (
         _flapping(incident, name) for name in sorted(history_of(incident).periods) if is_user_service(incident, name)
     )
-    return tuple(flapping for flapping in found if flapping and whereabouts(incident, flapping.name).runs)
+    return tuple(flapping for flapping in found if flapping and resource_location(incident, flapping.name).runs)
 
 
 def _flapping(incident: Incident, name: str) -> Flapping | None:

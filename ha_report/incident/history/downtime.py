@@ -89,7 +89,7 @@ def all_gaps_of(incident: Incident, resource: str) -> list[Downtime]:
     return _gaps(incident).get(resource, [])
 
 
-def is_history(incident: Incident, resource: str, time_us: int) -> bool:
+def is_superseded(incident: Incident, resource: str, time_us: int) -> bool:
     """Say whether later events make what happened to a resource at `time_us` irrelevant to its being stopped now.
 
     It was deleted since, or it ran again and then stopped for another reason than a failure.

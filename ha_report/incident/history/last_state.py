@@ -42,7 +42,7 @@ class ResourceLocation(NamedTuple):
 
 
 @per_incident
-def whereabouts(incident: Incident, resource: str) -> ResourceLocation:
+def resource_location(incident: Incident, resource: str) -> ResourceLocation:
     """Return where a resource, whatever its instance number, runs, may run, and is known not to run."""
     last = history_of(incident).last(base_name(resource))
     running, possibly, stopped = (
@@ -67,7 +67,7 @@ def is_down_now(incident: Incident, resource: str) -> bool | None:
 
     A node that is away, and on which the resource was never seen, does not count as a place where it may run.
     """
-    location = whereabouts(incident, resource)
+    location = resource_location(incident, resource)
     if location.runs:
         return False
     if location.possibly or not location.every_node_known:

@@ -105,6 +105,6 @@ def end_of_set_up(incident: Incident) -> int | None:
     return first.begin_us if first is not None and empty[0] <= first.begin_us else None
 
 
-def is_of_set_up(time_us: int | None, end_us: int | None) -> bool:
+def is_during_set_up(time_us: int | None, end_us: int | None) -> bool:
     """Say whether a time is before the end of a set-up."""
     return time_us is not None and end_us is not None and time_us <= end_us

@@ -7,7 +7,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_even
 from ha_report.incident.history.degraded_and_flapping import flapping_services
 from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.final_status import last_status, members_of
-from ha_report.incident.history.last_state import absence_of, has_stopped_cluster, is_node_up, whereabouts
+from ha_report.incident.history.last_state import absence_of, has_stopped_cluster, is_node_up, resource_location
 from ha_report.incident.history.log_times import CONTROLLER_EVENTS
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
@@ -30,7 +30,7 @@ _LEFT = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BO
 
 def may_still_run(incident: Incident, failure: Failure) -> bool:
     """Say whether nothing has settled the state of a resource on a node since it failed there."""
-    location = whereabouts(incident, failure.resource)
+    location = resource_location(incident, failure.resource)
     return failure.node not in (*location.running, *location.stopped)
 
 
@@ -101,7 +101,7 @@ def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | No
         if (last := failure.operations[-1].time) and is_cleaned_up(incident, failure)
         else None
         for failure in failures
-        if whereabouts(incident, failure.resource).runs
+        if resource_location(incident, failure.resource).runs
     ]
     is_settled = all(starts) and not any(may_still_run(incident, failure) for failure in failures)
     is_settled = is_settled and failures[0].resource not in _flapping(incident)

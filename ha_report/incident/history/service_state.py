@@ -20,7 +20,7 @@ from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, downtime, gaps_of
 from ha_report.incident.history.final_status import Members, last_status, members_of
 from ha_report.incident.history.hidden_resources import hidden_resources
-from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, whereabouts
+from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, resource_location
 from ha_report.incident.history.log_times import merge_spans
 from ha_report.incident.history.model import MAY_RUN, PeriodCause
 from ha_report.incident.history.periods import history_of
@@ -209,7 +209,7 @@ def _running_twice(incident: Incident) -> list[str]:
         for name in names
         if resource_of(incident, name)
         and is_user_service(incident, name)
-        and len(whereabouts(incident, name).running) > 1
+        and len(resource_location(incident, name).running) > 1
     ]
 
 
@@ -250,7 +250,7 @@ def _outage(incident: Incident, name: str, trouble: OutageKind, members: list[st
     first = min(gaps, key=lambda gap: (not gap.ran_before, gap.begin_us), default=None)
     if first is not None and (first.ran_before or first.cause != PeriodCause.FAILURE):
         return outage._replace(since_us=first.begin_us, cause=first.cause)
-    lost = [absence_of(incident, node) for member in members for node in whereabouts(incident, member).possibly]
+    lost = [absence_of(incident, node) for member in members for node in resource_location(incident, member).possibly]
     if first is None and (losses := [away[0].begin_us or 0 for away in lost if away and away[0].is_exact]):
         return outage._replace(since_us=min(losses), cause=PeriodCause.LOST_NODE)
     failed = (operation for member in members for operation in failed_by_resource(incident).get(member, ()))

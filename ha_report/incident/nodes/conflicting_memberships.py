@@ -15,7 +15,7 @@ from ha_report.incident.model.core import Event, Evidence, Source, has_name
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.node_network import Ip, ip_of
 from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
-from ha_report.incident.nodes.partitions import Partition, needs_quorum, partitions, stops_without_quorum
+from ha_report.incident.nodes.partitions import Partition, is_blocked_by_lost_quorum, partitions, stops_without_quorum
 from ha_report.incident.tolerances import NEW_MEMBERSHIP
 
 
@@ -86,7 +86,7 @@ def both_run_resources(incident: Incident, separated: SeparatedNodes) -> bool:
 
 def lacks_quorum_by_split(incident: Incident) -> bool:
     """Say whether the last state is a partition without quorum, as its nodes do not see the others."""
-    return separated_nodes(incident) is not None and not partitions(incident) and needs_quorum(incident)
+    return separated_nodes(incident) is not None and not partitions(incident) and is_blocked_by_lost_quorum(incident)
 
 
 def _lines(incident: Incident, views: tuple[View, View]) -> list[Evidence]:

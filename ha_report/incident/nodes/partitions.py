@@ -169,7 +169,7 @@ def links_lost(incident: Incident, time_us: int) -> list[Event]:
     ]
 
 
-def needs_quorum(incident: Incident) -> bool:
+def is_blocked_by_lost_quorum(incident: Incident) -> bool:
     """Say whether the last state is a partition that starts nothing, because it has no quorum."""
     return _has_quorum(incident) is False and not _ignores_quorum(incident) and not _is_together_again(incident)
 

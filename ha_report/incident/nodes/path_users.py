@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import configured_resources, machine_facts
-from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import OpenFile
 from ha_report.incident.nodes.node_views import may_be_same_node
@@ -23,7 +23,7 @@ def path_users(incident: Incident, resource: str | None, node: str | None, path:
     """
     if len(path) < 2 or not path.startswith("/"):  # noqa: PLR2004 - all processes use "/"
         return []
-    running = whereabouts(incident, resource).running if resource else ()
+    running = resource_location(incident, resource).running if resource else ()
     if running and node in (None, *running):
         return []
     paths = [_normalised(path), *_mounted_from(incident, _normalised(path))]

@@ -14,8 +14,8 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.node_system import SystemSetting, UnitSetting
 from ha_report.incident.nodes.node_system import system_of
 
-OF_PACEMAKER = "/50-pacemaker.conf"  # the drop-in that a unit has while the cluster runs it
-OWN_FOLDERS = {
+PACEMAKER_DROP_IN = "/50-pacemaker.conf"  # the drop-in that a unit has while the cluster runs it
+MANAGED_DIRECTORIES = {
     "RuntimeDirectory": "/run",
     "StateDirectory": "/var/lib",
     "CacheDirectory": "/var/cache",
@@ -46,7 +46,9 @@ class Unit(NamedTuple):
     def own_folders(self) -> list[str]:
         """The directories that systemd creates for it."""
         return [
-            f"{OWN_FOLDERS[listed.name]}/{name}" for listed in self.all(*OWN_FOLDERS) for name in listed.value.split()
+            f"{MANAGED_DIRECTORIES[listed.name]}/{name}"
+            for listed in self.all(*MANAGED_DIRECTORIES)
+            for name in listed.value.split()
         ]
 
     def shown(self, name: str) -> SystemSetting | None:

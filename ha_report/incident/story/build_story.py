@@ -15,9 +15,9 @@ from ha_report.incident.story.model import KINDS_OF_ENDS, FactStep, kind_of_begi
 from ha_report.incident.story.selection import FactBoundary, boundaries
 from ha_report.incident.tolerances import APPROXIMATE_TIME
 from ha_report.incident.wording.statements import (
-    began,
     describe_end,
     describe_recurrence,
+    describe_start,
     displayed_time,
     group_similar,
 )
@@ -63,7 +63,7 @@ def _steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterat
         ) and not are_apart(times)
         clock = None if is_exact and first.occurrences == 1 else time_formatter(incident)
         if not is_end:
-            statement = began(incident, [_without_end(fact) for fact in same], clock)
+            statement = describe_start(incident, [_without_end(fact) for fact in same], clock)
             yield FactStep(time.time_us, kind_of_begin(first), tuple(same), statement, common_reason(incident, same))
         elif end := describe_end(same, clock):
             yield FactStep(time.time_us, KINDS_OF_ENDS[first.kind], tuple(same), end)

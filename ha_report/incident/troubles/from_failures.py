@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.cluster_config.service_names import service_names
-from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.history.later_recovery import cluster_recovered_after
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
@@ -58,7 +58,7 @@ def _agent_in(lines: Iterable[Event]) -> str | None:
 def _is_ongoing(incident: Incident, failure: Failure) -> bool:
     """Say whether the resource has not run on the node since it failed there."""
     last = failure.operations[-1].time
-    if failure.node in whereabouts(incident, failure.resource).running:
+    if failure.node in resource_location(incident, failure.resource).running:
         return False
     return last is None or _last_starts(incident, failure.resource).get(failure.node, 0) <= microseconds(last)
 

@@ -73,11 +73,12 @@ class WordedFact(NamedTuple):
 def all_facts(incident: Incident) -> tuple[WordedFact, ...]:
     """Return all facts in order of time, each with its sentence."""
     return tuple(
-        WordedFact(fact, (describe_state([fact]) or began(incident, [fact])).text) for fact in facts_of(incident)
+        WordedFact(fact, (describe_state([fact]) or describe_start(incident, [fact])).text)
+        for fact in facts_of(incident)
     )
 
 
-def began(incident: Incident, facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:
+def describe_start(incident: Incident, facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement:
     """Describe in the past tense how similar facts began; without a `clock`, omit the time."""
     downtimes = _downtimes(incident, facts)
     slots = _slots(facts, [displayed_time(fact) for fact in facts], clock)
@@ -160,7 +161,7 @@ def describe_facts(
     compared = (
         _without_begin(fact) if fact.lasts and (clock is None or fact.kind in _TIMELESS) else fact for fact in facts
     )
-    return [describe_state(same, clock) or began(incident, same, clock) for same in group_similar(compared)]
+    return [describe_state(same, clock) or describe_start(incident, same, clock) for same in group_similar(compared)]
 
 
 def _without_begin(fact: Fact) -> Fact:

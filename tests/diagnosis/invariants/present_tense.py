@@ -5,7 +5,7 @@ import re
 from ha_report.diagnosis.advice import Command
 from ha_report.incident.facts.all_facts import fact_with_id
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_down_now, is_node_up, resource_location
 from ha_report.incident.history.service_state import down_resources
 from tests.diagnosis.invariants.healing import recovery_of
 from tests.incident.facts.fact_references import without_facts
@@ -52,7 +52,7 @@ def contradictions(incident, report):
     """Yield the lasting facts of which the history has the opposite."""
     is_false = {
         FactKind.DOWN: lambda fact: is_down_now(incident, fact.resource) is False,
-        FactKind.RAN: lambda fact: fact.node in whereabouts(incident, fact.resource).stopped,
+        FactKind.RAN: lambda fact: fact.node in resource_location(incident, fact.resource).stopped,
         FactKind.ABSENT: lambda fact: fact.how != "cut off" and is_node_up(incident, fact.node),
         FactKind.MEMBER: lambda fact: is_node_up(incident, fact.node) is False,
     }

@@ -5,7 +5,7 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.final_status import last_status
-from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_down_now, is_node_up, resource_location
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.remaining_effects import is_cleaned_up
 from ha_report.incident.history.run_intervals import concurrent_runs
@@ -110,7 +110,7 @@ def test_a_probe_in_a_cib_has_failed_only_if_pacemaker_lists_it(read, rc, failur
     ],
 )  # fmt: skip
 def test_a_start_counts_if_the_dc_shows_that_it_succeeded(read, after, running, possibly):
-    places = whereabouts(read(start(0), stop(10), requested(11, "start"), *after), "web")
+    places = resource_location(read(start(0), stop(10), requested(11, "start"), *after), "web")
     assert (places.running, places.possibly) == (running, possibly)
 
 
@@ -132,7 +132,7 @@ def test_a_log_that_goes_on_after_a_status_changes_the_list_of_resources(read):
 def test_a_start_of_corosync_without_a_time_does_not_unsettle_a_status(read):
     dump = "red corosync[8]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up\n"
     incident = read(start(0), files={"s.txt": status(row("web", "Started red")), "red/blackbox.txt": dump})
-    assert whereabouts(incident, "web").running == ("red",)
+    assert resource_location(incident, "web").running == ("red",)
 
 
 HOURS = 8 * 3600
@@ -148,7 +148,7 @@ HOURS = 8 * 3600
 def test_a_clock_that_is_wrong_after_a_boot_makes_nothing_run_twice(read, blue, last):
     red = start(0), lost(20, "blue"), back(100, "blue"), stop(110), start(201)
     incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
-    assert (concurrent_runs(incident), whereabouts(incident, "web").running) == ((), (last,))
+    assert (concurrent_runs(incident), resource_location(incident, "web").running) == ((), (last,))
 
 
 @pytest.mark.parametrize(("ring", "boot", "twice"), [("1.2c", 80, 0), ("2.28", 80, 1), ("1.2c", 1, 1)])
@@ -157,7 +157,7 @@ def test_the_same_membership_shows_that_a_clock_is_seconds_behind_after_a_boot(r
     red = start(0), lost(20, "blue"), corosync(100, "red", formed.format("1.2c")), back(100, "blue"), stop(103)
     blue = stack_started(boot, "blue"), corosync(83, "blue", formed.format(ring)), start(86, node="blue")
     incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
-    assert (len(concurrent_runs(incident)), whereabouts(incident, "web").running) == (twice, ("blue",))
+    assert (len(concurrent_runs(incident)), resource_location(incident, "web").running) == (twice, ("blue",))
     assert sum(" moved " in step.sentence for step in steps(incident)) == 1 - twice
 
 
@@ -249,7 +249,7 @@ def test_nodes_are_counted_from_the_membership_and_not_from_the_logs_at_hand(rea
 def test_a_short_and_a_long_name_are_one_node(read):
     shown = status(row("web", "Started red.example.com"), nodes="Online: [ red.example.com ]", dc="red.example.com")
     incident = read(start(0), files={"s.txt": shown})
-    assert list(history_of(incident).nodes) == list(whereabouts(incident, "web").running) == ["red.example.com"]
+    assert list(history_of(incident).nodes) == list(resource_location(incident, "web").running) == ["red.example.com"]
 
 
 def test_a_node_that_was_fenced_during_its_shutdown_was_not_shut_down_cleanly(read):

@@ -2,12 +2,12 @@
 
 import pytest
 
-from ha_report.incident.history.last_state import is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.last_state import is_down_now, is_node_up, resource_location
 from tests.incident.history.web_cluster import answer, log, status
 
 
 def places(incident):
-    found = whereabouts(incident, "web")
+    found = resource_location(incident, "web")
     return found.running, found.possibly, found.nowhere, is_down_now(incident, "web")
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report.incident.build import build
 from ha_report.incident.history.downtime import downtime
-from ha_report.incident.history.last_state import has_outage, is_down_now, is_node_up, whereabouts
+from ha_report.incident.history.last_state import has_outage, is_down_now, is_node_up, resource_location
 from ha_report.incident.history.run_intervals import all_run_intervals, concurrent_runs, doubtful_periods
 from ha_report.incident.history.service_state import impaired_resources, service_state
 from ha_report.incident.incident import Readings
@@ -133,7 +133,7 @@ def test_a_failure_that_a_status_lists_long_afterwards_may_be_over(read, second,
 
 
 def test_the_proofs_are_those_of_where_it_runs_may_run_and_is_stopped(read):
-    places = whereabouts(read(stop(0, node="green"), result(10, "start", 1, node="blue"), start(20)), "web")
+    places = resource_location(read(stop(0, node="green"), result(10, "start", 1, node="blue"), start(20)), "web")
     assert (places.running, places.possibly, places.stopped) == (("red",), ("blue",), ("green",))
     assert [source.line for source in places.sources] == [3, 2, 1]
 
@@ -148,18 +148,18 @@ def test_the_proofs_are_those_of_where_it_runs_may_run_and_is_stopped(read):
     ],
 )
 def test_only_an_orderly_end_of_a_node_proves_that_its_resources_stopped(read, after, possibly, stopped):
-    places = whereabouts(read(start(0, node="blue"), *after), "web")
+    places = resource_location(read(start(0, node="blue"), *after), "web")
     assert (places.running, places.possibly, places.stopped) == ((), possibly, stopped)
 
 
 def test_a_notification_or_a_cancelled_monitor_does_not_change_where_a_resource_runs(read):
     cancelled = controller(20, "red", "Result of monitor operation for web on red: Cancelled")
-    assert whereabouts(read(start(0), result(10, "notify"), cancelled), "web").running == ("red",)
+    assert resource_location(read(start(0), result(10, "notify"), cancelled), "web").running == ("red",)
 
 
 def test_what_a_node_in_maintenance_shows_may_run(read):
     shown = status(row("web", "Started red"), nodes="Node red: maintenance\nOnline: [ blue ]")
-    assert whereabouts(read(files={"status.txt": shown}), "web").possibly == ("red",)
+    assert resource_location(read(files={"status.txt": shown}), "web").possibly == ("red",)
 
 
 @pytest.mark.parametrize(
@@ -177,11 +177,11 @@ def test_a_stop_on_one_node_means_down_only_if_no_other_can_run_it(read, lines, 
 
 def test_a_host_that_heartbeat_pings_is_no_place_for_a_resource(read):
     ping = line(0, "red", "heartbeat", "info: Status update for node 192.0.2.254: status ping")
-    assert whereabouts(read(ping, start(10), start(20, "db", "blue")), "web").unknown == ("blue",)
+    assert resource_location(read(ping, start(10), start(20, "db", "blue")), "web").unknown == ("blue",)
 
 
 def test_a_configuration_without_nodes_does_not_make_all_nodes_known(read):
-    assert not whereabouts(read(stop(0), files={"crm.txt": GROUP}), "web").every_node_known
+    assert not resource_location(read(stop(0), files={"crm.txt": GROUP}), "web").every_node_known
 
 
 @pytest.mark.parametrize(("second", "is_up"), [(0, None), (100, False)])

@@ -14,7 +14,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import linked_resources
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, is_user_service, parents_of, resource_of
-from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.history.last_state import cluster_nodes, resource_location
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import OcfRc, Source
@@ -59,14 +59,14 @@ def inquiry_into(incident: Incident, resource: str, node: str, time_us: int | No
     if configured is None or parameters is None:
         return None
     trouble = Trouble(TroubleKind.OPERATION, resource, node, time_us, agent=configured.agent, named=parameters)
-    homes = tuple(other for other in whereabouts(incident, resource).running if other != node)
+    homes = tuple(other for other in resource_location(incident, resource).running if other != node)
     peers = homes or tuple(other for other in cluster_nodes(incident) if other != node)
     return Inquiry(incident, trouble, node, peers, (), ())
 
 
 def runs_elsewhere(inquiry: Inquiry) -> bool:
     """Say whether the resource runs on the first peer."""
-    return any(peer in whereabouts(inquiry.incident, inquiry.resource).running for peer in inquiry.peers[:1])
+    return any(peer in resource_location(inquiry.incident, inquiry.resource).running for peer in inquiry.peers[:1])
 
 
 def with_doubts(inquiry: Inquiry, faults: list[Fault]) -> tuple[Fault, ...]:

@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.faults import symptom_title_tests
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
-from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
+from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost
 from ha_report.incident.cluster_config.lookups import configurations, sbd_settings
-from ha_report.incident.history.last_state import whereabouts
+from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines, without_header
@@ -53,8 +53,8 @@ def _provider_not_first(inquiry: Inquiry) -> TestResult:
         return TestResult(holds=False, fact=fact, sources=(there[0].source,))
     if inquiry.named.get("operation") != "start":
         return TestResult(None)  # a probe runs on every node, and before anything starts
-    is_ordered = is_tied(inquiry.incident, "order", name, provider.id)
-    if is_ordered and is_tied(inquiry.incident, "colocation", name, provider.id):
+    is_ordered = is_linked(inquiry.incident, "order", name, provider.id)
+    if is_ordered and is_linked(inquiry.incident, "colocation", name, provider.id):
         fact = Phrase("{resource} is configured to start after {provider}, on the same node.", **words)
         return TestResult(holds=False, fact=fact, sources=(provider.source,))
     if is_ordered and not stays:
@@ -71,9 +71,9 @@ def _provider_not_first(inquiry: Inquiry) -> TestResult:
 def _how_to_tie(incident: Incident, name: str, provider: str) -> dict[str, str]:
     """Return between which resources constraints are missing; where they would form a loop, what has to be reordered."""
     first, then = outermost(incident, provider), outermost(incident, name)
-    if first == then or is_tied(incident, "order", provider, name):
+    if first == then or is_linked(incident, "order", provider, name):
         return {"misordered": name}
-    kinds = [kind for kind in ("order", "colocation") if not is_tied(incident, kind, name, provider)]
+    kinds = [kind for kind in ("order", "colocation") if not is_linked(incident, kind, name, provider)]
     return {"first": first, "then": then, **{kind: kind for kind in kinds}}
 
 
@@ -99,7 +99,7 @@ def not_mounted(inquiry: Inquiry) -> TestResult:
 
 def _fails_everywhere(inquiry: Inquiry) -> TestResult:
     """Rule out a cause in the resource's parameters if it runs on another node."""
-    places = whereabouts(inquiry.incident, inquiry.resource) if inquiry.resource and inquiry.node else None
+    places = resource_location(inquiry.incident, inquiry.resource) if inquiry.resource and inquiry.node else None
     if places is None or not places.running or inquiry.node in places.running:
         return TestResult(None)
     fact = Phrase("The same configuration works on {nodes}.", nodes=listed(places.running))

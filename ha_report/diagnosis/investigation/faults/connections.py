@@ -8,10 +8,10 @@ from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.ports_and_routes import free_port
 from ha_report.diagnosis.investigation.faults.service_config import number_of, where_set
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.constraint_graph import is_tied, outermost
+from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost
 from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
-from ha_report.incident.history.last_state import cluster_nodes, whereabouts
+from ha_report.incident.history.last_state import cluster_nodes, resource_location
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.model.configuration import ListeningPort
 from ha_report.incident.model.core import has_name
@@ -43,7 +43,7 @@ def _second_copy(inquiry: Inquiry) -> Fault | None:
     """Return a process of the service that listens on a node where no resource accounts for it."""
     own = (row for row in listeners_on(inquiry.incident, inquiry.node) if row.pid and _is_own(inquiry, row))
     copy = next((row for row in own if not _owners(inquiry, row)), None)
-    if copy is None or inquiry.node in whereabouts(inquiry.incident, inquiry.resource).running:
+    if copy is None or inquiry.node in resource_location(inquiry.incident, inquiry.resource).running:
         return None
     process = f"{copy.process} (pid {copy.pid})"
     fact = Phrase(
@@ -139,7 +139,7 @@ def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | 
         owner is None
         or period is None
         or inquiry.trouble.operation != "start"
-        or is_tied(incident, "order", inquiry.resource, owner)
+        or is_linked(incident, "order", inquiry.resource, owner)
     ):
         return None
     stays = (stay for stay in run_intervals_of(incident, owner) if stay.node == host and stay.first.is_exact)
@@ -153,7 +153,7 @@ def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | 
         **words,
     )
     first, then = outermost(incident, owner), outermost(incident, inquiry.resource)
-    if first == then or is_tied(incident, "order", owner, inquiry.resource):
+    if first == then or is_linked(incident, "order", owner, inquiry.resource):
         title = Phrase("it needs {server}, but is ordered to start before it", **words)
         fix: tuple[str, ...] = (
             Phrase("Change the group or the order constraint, so that {server} starts before {resource}.", **words),

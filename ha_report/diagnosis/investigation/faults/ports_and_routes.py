@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.service_config import service_lines, where_set
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.constraint_graph import is_tied
+from ha_report.incident.cluster_config.constraint_graph import is_linked
 from ha_report.incident.cluster_config.lookups import configurations, resource_of
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.history.run_intervals import run_intervals_of
@@ -176,7 +176,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
     begin_us = inquiry.trouble.period.begin_us if inquiry.trouble.period else 0
     stays = (stay for stay in run_intervals_of(incident, owner.id) if stay.node == inquiry.node)
     was_running = any(stay.begin_us < begin_us <= (stay.end_us or begin_us) for stay in stays)
-    if was_running or all(is_tied(incident, kind, inquiry.resource, owner.id) for kind in ("order", "colocation")):
+    if was_running or all(is_linked(incident, kind, inquiry.resource, owner.id) for kind in ("order", "colocation")):
         return None  # no constraint is missing
     fact = Phrase("{address} is the address of {owner}, which was not running on {node}.", owner=owner.id, **words)
     step = Phrase(

@@ -18,7 +18,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.history.absences import absence_at
-from ha_report.incident.history.later_recovery import end_of_set_up, is_of_set_up
+from ha_report.incident.history.later_recovery import end_of_set_up, is_during_set_up
 from ha_report.incident.history.remaining_effects import membership_after, rejoined_after_boot
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, Source, base_name
@@ -50,7 +50,7 @@ def daemon_error(incident: Incident) -> Iterator[Finding]:
     for problem in daemon_problems(incident):
         if not _is_explained(incident, problem.names.get("resource")):
             finding = _finding(incident, problem)
-            is_past = problem.symptom.down != FAULT and is_of_set_up(problem.last_us, set_up_us)
+            is_past = problem.symptom.down != FAULT and is_during_set_up(problem.last_us, set_up_us)
             yield _as_setup_notice(finding) if is_past else _adjust_for_membership(incident, problem, finding)
 
 

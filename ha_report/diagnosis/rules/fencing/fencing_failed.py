@@ -61,7 +61,7 @@ from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import began
+from ha_report.incident.wording.statements import describe_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, finding_rank
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -162,7 +162,7 @@ def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
     broken = (line for failure in _device_failures(incident, attempts) for line in result_lines(incident, failure))
     return finding._replace(
         severity=_severity(incident, fencing, failed),
-        title=with_reason(began(incident, [failed._replace(occurrences=1)], None).text, finding.title),
+        title=with_reason(describe_start(incident, [failed._replace(occurrences=1)], None).text, finding.title),
         parts=(
             *finding.parts,
             *_circumstances(incident, attempts, failed),

@@ -61,7 +61,7 @@ from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import abbreviated_list, listed
-from ha_report.incident.wording.statements import began
+from ha_report.incident.wording.statements import describe_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -236,7 +236,7 @@ def _remedy(incident: Incident, *, has_no_devices: bool) -> Iterator[str]:
 
 def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
     absences = [episodes(incident)[departure].fact for departure in lost]
-    loss = began(incident, [fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
+    loss = describe_start(incident, [fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
     return Finding(
         severity="warning",
         confidence=CERTAIN,

@@ -28,7 +28,7 @@ from ha_report.incident.lines.status_lines import line_of
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.node_views import last_views
-from ha_report.incident.nodes.partitions import is_quorum_known, needs_quorum
+from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import abbreviated_list, listed
@@ -98,7 +98,7 @@ def not_running(incident: Incident) -> Iterator[Finding]:
 
 def failed_before_quorum(incident: Incident) -> list[str]:
     """Return the resources that stopped after a failure, but would stay down anyway for lack of quorum."""
-    if not needs_quorum(incident):
+    if not is_blocked_by_lost_quorum(incident):
         return []
     failed = {failure.resource for failure in failures(incident) if not failure.is_probe}
     return [name for name in stopped_everywhere(incident) if name in failed and is_down_now(incident, name)]
@@ -109,7 +109,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
 
     `stopped` are the resources that did not fail, and `failed` those that failed before.
     """
-    if not needs_quorum(incident):
+    if not is_blocked_by_lost_quorum(incident):
         if not is_quorum_known(incident):
             yield from _nodes_that_wait(incident)
         return

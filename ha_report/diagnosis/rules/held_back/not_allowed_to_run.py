@@ -54,7 +54,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of, unclean_nodes, warning_of_pcs
 from ha_report.incident.model.core import Evidence, base_name
 from ha_report.incident.nodes.conflicting_memberships import lacks_quorum_by_split
-from ha_report.incident.nodes.partitions import needs_quorum
+from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Depth, Finding, Topic
@@ -122,7 +122,7 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
 def _stopped(incident: Incident) -> list[str]:
     """Return the resources that are known to be down without a failure that explains it, fence devices last."""
     failed = {failure.resource for failure in failures(incident) if not failure.is_probe}
-    failed = {name for name in failed if needs_quorum(incident) or not is_held_by_setting(incident, name)}
+    failed = {name for name in failed if is_blocked_by_lost_quorum(incident) or not is_held_by_setting(incident, name)}
     names = [name for name in stopped_everywhere(incident) if name not in failed and is_down_now(incident, name)]
     unintended = (name for name in names if name not in stopped_as_configured(incident))
     return sorted(unintended, key=lambda name: not is_user_service(incident, name))

@@ -27,7 +27,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import unclean_nodes
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import PROMOTED, UNPROMOTED, ResourceState, base_name
-from ha_report.incident.nodes.partitions import needs_quorum
+from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed
@@ -73,7 +73,7 @@ def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Fi
 
 def _has_other_cause(incident: Incident, name: str, found: Obstacles) -> bool:
     """Say whether missing promotion scores only follow from a failure, a pending fencing or lost quorum."""
-    is_unsettled = needs_quorum(incident) or bool(unclean_nodes(incident))
+    is_unsettled = is_blocked_by_lost_quorum(incident) or bool(unclean_nodes(incident))
     has_failed = found.is_after_failure and any(failure.resource == name for failure in failures(incident))
     return is_unsettled or (has_failed and found.roots[0].value is None)
 
@@ -101,7 +101,7 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     Nothing is reported while quorum is missing, or a node is unclean or joining: other rules cover that.
     """
     states = {node.name: (node.state or "online").lower() for node in incident.nodes}
-    if needs_quorum(incident) or not all(
+    if is_blocked_by_lost_quorum(incident) or not all(
         state.startswith(("online", "standby", "offline")) for state in states.values()
     ):
         return

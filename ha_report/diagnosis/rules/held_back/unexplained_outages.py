@@ -8,7 +8,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import finding_on_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.last_state import is_down_now, whereabouts
+from ha_report.incident.history.last_state import is_down_now, resource_location
 from ha_report.incident.history.waiting_resources import roots_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
@@ -36,7 +36,7 @@ def service_down(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fi
 def _without_obstacle(incident: Incident, names: list[str]) -> Finding:
     is_planned = any(link.kind == "starts" for link in outage_chains(incident).get(names[0], ()))
     why = Phrase("the start is still pending") if is_planned else Phrase("the reason is not known")
-    proof = quotes(incident, whereabouts(incident, names[0]).sources[:1])
+    proof = quotes(incident, resource_location(incident, names[0]).sources[:1])
     steps = Phrase("Check what the cluster plans, and each node's score:"), show_scores(incident)
     finding = not_started(incident, names, why, "", proof, steps, confidence=LIKELY)
     return finding._replace(severity="warning", claim=finding.claim._replace(depth=Depth.STATE))

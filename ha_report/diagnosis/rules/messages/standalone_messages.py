@@ -20,8 +20,8 @@ from ha_report.incident.history.later_recovery import (
     cluster_recovered_after,
     end_of_set_up,
     is_about_unnamed_dc,
+    is_during_set_up,
     is_node_accounted_for,
-    is_of_set_up,
 )
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
@@ -82,7 +82,9 @@ def finding_for_message(incident: Incident, event: Event) -> Finding | None:
 
 
 def _is_still_relevant(incident: Incident, event: Event) -> bool:
-    if is_of_set_up(event.time_us, end_of_set_up(incident)) or (event.time_us is None and collected_nodes(incident)):
+    if is_during_set_up(event.time_us, end_of_set_up(incident)) or (
+        event.time_us is None and collected_nodes(incident)
+    ):
         return False
     if is_about_other_unit(incident, event.program, event.text) and not _ends_log_without_cluster(incident, event):
         return False

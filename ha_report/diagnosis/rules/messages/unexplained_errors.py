@@ -19,7 +19,7 @@ from ha_report.incident.history.later_recovery import (
     cluster_has_worked,
     cluster_recovered_after,
     end_of_set_up,
-    is_of_set_up,
+    is_during_set_up,
 )
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity, crashed_script, without_traceback
@@ -84,7 +84,7 @@ def _cluster_errors(incident: Incident, covered: set[str]) -> list[_ErrorGroup]:
     groups: dict[tuple[str | None, ...], list[Event]] = defaultdict(list)
     set_up_us = end_of_set_up(incident)
     for event, shape in _errors(incident).items():
-        if shape not in covered and not (is_of_set_up(event.time_us, set_up_us) or is_harmless(event.text)):
+        if shape not in covered and not (is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text)):
             writer = base_name(event.resource or "") or event.program or crashed_script(event.text)
             groups[writer, event.writer, shape].append(event)
     ranked = sorted(

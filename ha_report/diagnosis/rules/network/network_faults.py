@@ -41,7 +41,7 @@ from ha_report.incident.nodes.partitions import Partition, links_lost, partition
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.results.finding import Claim, Finding, Topic
 from ha_report.incident.wording.phrases import listed
-from ha_report.incident.wording.statements import began
+from ha_report.incident.wording.statements import describe_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -102,7 +102,7 @@ def _cause_of_split(incident: Incident, partition: Partition, fact: Fact) -> Fin
     """Return the title, cause and steps: a frozen host, else a network card or the change just before."""
     stalls = stalls_of_split(incident, partition)
     if len(stalls) == 1 and (frozen := stalls[0].node):
-        why = began(incident, stalls, None).text
+        why = describe_start(incident, stalls, None).text
         steps = tuple(stall_steps(incident, frozen, stall_seconds(stalls[0]) or None))
         return Finding(
             title=headline(incident, fact, why),

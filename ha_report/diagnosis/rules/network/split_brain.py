@@ -56,7 +56,7 @@ from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions, stops_without_quorum
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
 from ha_report.incident.wording.phrases import abbreviated_list, listed
-from ha_report.incident.wording.statements import began
+from ha_report.incident.wording.statements import describe_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -140,7 +140,7 @@ def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
 def frozen_hosts(incident: Incident, partition: Partition) -> Iterator[str]:
     """Yield a sentence for each host that reported a pause at the time of a split."""
     for stall in stalls_of_split(incident, partition):
-        yield began(incident, [stall]).sentence
+        yield describe_start(incident, [stall]).sentence
 
 
 def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source | Event | None]:

@@ -38,7 +38,7 @@ from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
-from ha_report.incident.wording.statements import began
+from ha_report.incident.wording.statements import describe_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -144,7 +144,7 @@ def _title(incident: Incident, episode: Episode, quorum: Fact | None) -> Phrase:
     """Return the title of a loss whose cause is not known.  A node without quorum may itself be the one that is cut off."""
     departure = episode.departure
     if quorum and departure.kind == "lost":
-        effect = began(incident, [quorum], None).text
+        effect = describe_start(incident, [quorum], None).text
         return Phrase("{title}; {effect}", title=headline(incident, episode.fact), effect=effect)
     has_signs = departure.proof or departure.back_us or episode.onset is Onset.ABRUPT
     if has_signs and episode.onset not in (Onset.LEFT, Onset.REQUEST):

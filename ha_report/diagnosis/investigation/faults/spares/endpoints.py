@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
-from ha_report.incident.cluster_config.constraint_graph import is_tied
+from ha_report.incident.cluster_config.constraint_graph import is_linked
 from ha_report.incident.cluster_config.ip_addresses import addresses
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.model.configuration import ListeningPort
@@ -125,7 +125,7 @@ def _foreign_address(service: SpareComparison, need: Need, address: str, bound: 
     ):
         return None
     providers = [resource.id for resource, other in addresses(service.incident) if other == address]
-    is_ordered = any(is_tied(service.incident, "order", service.inquiry.resource, name) for name in providers)
+    is_ordered = any(is_linked(service.incident, "order", service.inquiry.resource, name) for name in providers)
     if is_ordered or network_at(service.incident, node, None) is None:
         return None
     words = {"file": _file(need), "address": address, **service.nodes}

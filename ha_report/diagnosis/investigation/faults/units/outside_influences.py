@@ -20,7 +20,7 @@ from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
 from ha_report.incident.lines.message_form import clause_of, is_complaint
 from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_on
+from ha_report.incident.nodes.unit_setup import PACEMAKER_DROP_IN, unit_on
 from ha_report.incident.results.finding import Part
 from ha_report.incident.tolerances import UNIT_AFTERMATH, UNITS_STOP_TOGETHER, UPGRADE_STOPS_UNIT
 from ha_report.incident.troubles.model import TimeRange
@@ -261,7 +261,7 @@ def peer_differences(case: UnitInquiry) -> Iterator[Fault]:
     peer = case.on_peer()
     if peer is None or not (case.unit.is_whole and peer[1].is_whole):
         return
-    lines = (line for line in (*case.unit.lines, *peer[1].lines) if not (line.path or "").endswith(OF_PACEMAKER))
+    lines = (line for line in (*case.unit.lines, *peer[1].lines) if not (line.path or "").endswith(PACEMAKER_DROP_IN))
     names = [
         name for name in dict.fromkeys(line.name for line in lines) if name not in _NOT_COMPARED and case.differs(name)
     ]

@@ -21,7 +21,7 @@ from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.node_paths import cluster_links, is_below, is_volatile, status_of
-from ha_report.incident.nodes.unit_setup import OWN_FOLDERS, paths_in, unit_on
+from ha_report.incident.nodes.unit_setup import MANAGED_DIRECTORIES, paths_in, unit_on
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -279,8 +279,8 @@ def _not_applied(case: UnitInquiry, setting: UnitSetting, error: str, line: Jour
     if setting.name in ("Group", "SupplementaryGroups") and error == "No such process" and " " not in setting.value:
         title = Phrase("the group {name} does not exist", **words)
         fix = fix if case.differs(setting.name) else create_group(case.inquiry, setting.value)
-    elif setting.name in OWN_FOLDERS:
-        path = f"{OWN_FOLDERS[setting.name]}/{setting.value.split()[0]}"
+    elif setting.name in MANAGED_DIRECTORIES:
+        path = f"{MANAGED_DIRECTORIES[setting.name]}/{setting.value.split()[0]}"
         check = Phrase(
             "systemd must be able to create the directory {path} on {node}. See what is in the way:",
             path=path,

@@ -7,7 +7,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault, Inqu
 from ha_report.diagnosis.investigation.faults.units import outside_influences, prerequisites, results
 from ha_report.diagnosis.investigation.faults.units.sandbox import sandbox_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import UnitInquiry, journal_of
-from ha_report.incident.nodes.unit_setup import OF_PACEMAKER, unit_name, unit_on
+from ha_report.incident.nodes.unit_setup import PACEMAKER_DROP_IN, unit_name, unit_on
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import SECOND
 
@@ -66,7 +66,7 @@ def _unit_inquiry(inquiry: Inquiry) -> UnitInquiry:
     name = unit_name(trouble.agent) or ""
     unit = unit_on(incident, inquiry.node, name)
     case = UnitInquiry(inquiry, unit)
-    lines = (line for line in unit.lines if not (line.path or "").endswith(OF_PACEMAKER))
+    lines = (line for line in unit.lines if not (line.path or "").endswith(PACEMAKER_DROP_IN))
     if trouble.lasts is False:  # what has been written since did not cause it
         until_us = (trouble.time_us or 0) + SECOND
         lines = (line for line in lines if case.written_us(line.path) <= until_us)
