@@ -34,7 +34,7 @@ def test_the_lines_around_come_with_their_numbers(quoting):
 @pytest.mark.parametrize("known", [(), (1,), (40,), (3, 17, 18, 60), (60,)], ids=str)
 def test_a_stretch_is_told_alike_from_whatever_place_is_known(tmp_path, monkeypatch, few, known):
     """It is read forwards from a known line before it, or backwards from one behind it, where that is nearer."""
-    monkeypatch.setattr(quotes, "_FEW_LINES", few)
+    monkeypatch.setattr(quotes, "_SMALL_BLOCK", few)
     lines = [b"line %d" % number + b"." * (number % 3) + b"\n" for number in range(1, 61)]
     begins = array("q", (sum(map(len, lines[: number - 1])) for number in known))
     (tmp_path / "log").write_bytes(b"".join(lines))
