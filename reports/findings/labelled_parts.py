@@ -98,15 +98,18 @@ def without_quotation(title: str) -> str:
     return title.words["title"] if title.words.keys() in ({"title", "words"}, {"title", "quotation"}) else title
 
 
-def with_predicate(title: str, predicate: str) -> str:
-    """Replace the words that say what failed, such as "could not start", in the title of a failed operation."""
+def with_predicate(title: str, operation: str, predicate: str) -> str:
+    """If a title reports a failure of `operation`, replace its words for that, such as "could not start"."""
     if not isinstance(title, Phrase) or title.number is not None or not title:
         return title
     if title.template is None:
-        return Phrase.joined([with_predicate(title.parts[0], predicate), *title.parts[1:]], title.gap)
+        return Phrase.joined([with_predicate(title.parts[0], operation, predicate), *title.parts[1:]], title.gap)
     if "title" in title.words:  # another title, with something added to it
-        return Phrase(title.template, **{**title.words, "title": with_predicate(title.words["title"], predicate)})
-    return Phrase(title.template, **{**title.words, "attempted": predicate}) if "attempted" in title.words else title
+        inner = with_predicate(title.words["title"], operation, predicate)
+        return Phrase(title.template, **{**title.words, "title": inner})
+    if title.words.get("failed_operation") != operation:
+        return title
+    return Phrase(title.template, **{**title.words, "attempted": predicate})
 
 
 def short_title(title: str, most: int = LONGEST_TITLE) -> str:

@@ -53,9 +53,7 @@ def cause_statement(finding: Finding) -> Iterator[str]:
 
 
 def _cause_sentence(finding: Finding) -> str:
-    title = _title_without_recovery(finding)
-    if finding.claim.operation == "monitor":
-        title = with_predicate(title, Phrase("failed a health check"))
+    title = with_predicate(_title_without_recovery(finding), "monitor", Phrase("failed a health check"))
     return as_sentence(with_full_paths(title, finding))
 
 

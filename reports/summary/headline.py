@@ -63,10 +63,10 @@ def error_verdict(incident: Incident, finding: Finding) -> Verdict:
     """Return an error as the verdict; if a resource failed to start but runs elsewhere, the headline says so first."""
     verdict = finding_verdict(finding)
     running = resource_location(incident, finding.resource).running if finding.resource and finding.node else ()
-    if finding.claim.operation != "start" or not running or finding.node in running:
+    if not running or finding.node in running:
         return verdict
     predicate = Phrase("runs on {nodes}, but could not start", nodes=list_text(list(running)))
-    return verdict._replace(sentence=with_predicate(verdict.sentence, predicate))
+    return verdict._replace(sentence=with_predicate(verdict.sentence, "start", predicate))
 
 
 def finding_verdict(finding: Finding) -> Verdict:

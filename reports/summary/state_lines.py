@@ -257,7 +257,9 @@ def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iter
             is_requested = all(fact.how == "request" for fact in interruption.outages)
             (requested if is_requested else unplanned).setdefault(recovery.name, []).append(interruption)
     for heading, by_name in ((label, unplanned), (Phrase("Interrupted on request"), requested)):
-        if facts := ids_of(fact for of_service in by_name.values() for each in of_service for fact in each.outages):
+        if facts := ids_of(
+            fact for of_service in by_name.values() for interruption in of_service for fact in interruption.outages
+        ):
             yield StateLine("plain", heading, _with_lengths(incident, by_name), facts)
 
 

@@ -265,10 +265,7 @@ def _with_consequences(
         remedy=(*_still_needed(incident, failures, finding.remedy), *steps),
         workaround=steps,
         parts=(*finding.parts, *unknown, *limits),
-        claim=finding.claim._replace(
-            over_us=end_of_failures(incident, failures),
-            operation=first.operation if first.has_result and first.knows_operation and not first.is_probe else None,
-        ),
+        claim=finding.claim._replace(over_us=end_of_failures(incident, failures)),
     )
 
 

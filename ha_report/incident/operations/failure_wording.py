@@ -50,6 +50,12 @@ def attempted(failure: Failure) -> str:
     return _ATTEMPTED.get(failure.operation) or Phrase("failed its {operation}", operation=failure.operation)
 
 
+def attempt_values(failure: Failure) -> dict[str, str | None]:
+    """Return the values for "{attempted}" in a title; `failed_operation` lets outputs replace those words."""
+    is_confirmed = failure.has_result and failure.knows_operation and not failure.is_probe
+    return {"attempted": attempted(failure), "failed_operation": failure.operation if is_confirmed else None}
+
+
 def reported_reason(incident: Incident, failure: Failure) -> str | None:
     """Return the agent's exit reason, else what it logged, else what its programs printed.
 
@@ -104,7 +110,7 @@ def failure_title(failures: list[Failure], why: str) -> Phrase:
     return Phrase(
         "{resource} {attempted}{where}: {why}",
         resource=first.resource,
-        attempted=attempted(first),
+        **attempt_values(first),
         where=where_attempted(failures),
         why=why,
     )

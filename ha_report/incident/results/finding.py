@@ -60,7 +60,6 @@ class Claim(NamedTuple):
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
     only_quotes: bool = False  # its reason is a quoted message that no symptom or fact explains
     only_restates: bool = False  # its symptom says no more than that the service failed
-    operation: str | None = None  # the failed operation in its title; None for a probe, or if no result is known
 
     @property
     def is_about_future(self) -> bool:

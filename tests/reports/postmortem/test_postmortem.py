@@ -108,6 +108,7 @@ def test_summary_and_cause_state_the_cause_and_no_section_an_earlier_incident(se
         "Summary",
         "Cause",
     ]
+    assert found["Cause"].lstrip().startswith("web failed a health check on node01")
     assert re.search("(?m)^> .*has expired", found["Cause"])
     assert not [text for text in found.values() if "02:01:0" in text]
     assert "the cause has yet to be corrected" in found["What remains"]

@@ -92,8 +92,14 @@ def test_a_healthy_cluster_reminds_only_of_what_a_standby_holds_back():
     ],
 )
 def test_a_failed_start_on_another_node_says_first_where_the_resource_runs(attempted, node, expected):
-    title = Phrase("{resource} {attempted} on {node}", resource="web", attempted=attempted, node=node)
-    error = NO_ROUTE._replace(title=title, resource="web", node=node, claim=Claim(operation=attempted.split()[-1]))
+    title = Phrase(
+        "{resource} {attempted} on {node}",
+        resource="web",
+        attempted=attempted,
+        failed_operation=attempted.split()[-1],
+        node=node,
+    )
+    error = NO_ROUTE._replace(title=title, resource="web", node=node)
     assert verdict(shown(node01="online", node02="online"), error).sentence == expected
 
 

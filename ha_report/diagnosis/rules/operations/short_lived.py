@@ -131,7 +131,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
             ]
         ),
         parts=(Part(Aspect.MEANING, expiry_note),) if expiry else (),
-        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in failures)), operation="monitor"),
+        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in failures))),
         resource=resource,
         node=first.start.node,
         time=utc(first.end_us),

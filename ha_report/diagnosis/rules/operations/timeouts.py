@@ -19,7 +19,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
-from ha_report.incident.operations.failure_wording import attempted, reported_reason, where_attempted
+from ha_report.incident.operations.failure_wording import attempt_values, reported_reason, where_attempted
 from ha_report.incident.operations.folded_failures import sources_of
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import logged_for_run, timeouts_from
@@ -76,7 +76,7 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         title=Phrase(
             "{resource} {attempted}{where}: the {operation} timed out{after}",
             resource=first.resource,
-            attempted=attempted(first),
+            **attempt_values(first),
             where=where_attempted(failures),
             operation=first.operation,
             after=after_limit,
