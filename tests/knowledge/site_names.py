@@ -55,7 +55,7 @@ def _in_schema():
 def _in_values():
     yield from (f"symptom {row.id}" for row in built_in_symptoms() if row.event)
     yield from (f"candidates {name}" for name in shared_candidates())
-    yield from (f"group {name}" for name in model._GROUPS)  # noqa: SLF001
+    yield from (f"group {name}" for name in model._ALIASES)  # noqa: SLF001
     yield from (f"event {row.kind}" for rows in pattern_table()[1] for row in rows if row.kind)
 
 

@@ -20,7 +20,7 @@ def test_the_distance_of_a_line_is_from_the_last_known_begin_of_a_line(line, dis
 
 @pytest.mark.parametrize(("line", "place"), [(45, (490, 49)), (50, (490, 49)), (51, None)])
 def test_the_place_behind_a_line_is_that_of_the_next_event(line, place):
-    assert places().behind(line) == place
+    assert places().after(line) == place
 
 
 def test_lines_are_right_after_a_later_one_was_quoted(tmp_path):
