@@ -6,10 +6,10 @@ from functools import reduce
 
 from ha_report import __version__
 from ha_report.audit.accepted_deviations import Deviation, with_acceptance
-from ha_report.audit.coverage import coverage_notes, cut_files, differences_of, records_needs, untested_takeovers
 from ha_report.audit.problems import ProblemKind
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.audit.timeout_margins import margins_of
+from ha_report.audit.untested_needs import coverage_notes, cut_files, differences_of, records_needs, untested_takeovers
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
 from ha_report.incident.cluster_config.lookups import known_nodes

@@ -12,7 +12,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.results.audit import FenceTrial, FenceTrialResult
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.resources import parameters_on
-from ha_report.placement.cib_at_time import scheduled
+from ha_report.placement.cib_at_time import latest_cib
 from ha_report.translation import Phrase
 
 
@@ -30,7 +30,7 @@ class PowerQuery(NamedTuple):
 
 def power_queries(incident: Incident) -> Iterator[PowerQuery]:
     """Yield a query for each device, each of its online targets, and the nodes that would have to fence that target."""
-    if (cib := scheduled(incident)) is None:
+    if (cib := latest_cib(incident)) is None:
         return
     online = [node for node in cib.cluster.nodes if node.online and not node.unclean and not node.is_guest]
     for target in online:

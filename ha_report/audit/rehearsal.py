@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.audit.explanation import ScenarioExplainer, absent_nodes
 from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
 from ha_report.audit.fencing import FencingSetup
 from ha_report.audit.last_success import with_last_run
@@ -14,6 +13,7 @@ from ha_report.audit.resource_components import ResourceComponents
 from ha_report.audit.resource_failures import Reaction, failing_instances, monitor_interval_ms, reaction_to
 from ha_report.audit.simulate_failure import SimulationResult, fate_of, possible_obstacles, simulate, stopped_members
 from ha_report.audit.simulated_cluster import Baseline, Instance
+from ha_report.audit.why_service_is_down import ScenarioExplainer, absent_nodes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.results.audit import (
@@ -28,7 +28,7 @@ from ha_report.incident.results.audit import (
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement import what_if
 from ha_report.placement.cib.operations import OnFail
-from ha_report.placement.cib_at_time import EvaluatedCib, StateFile, latest, latest_configuration, time_of
+from ha_report.placement.cib_at_time import EvaluatedCib, StateFile, latest_configuration, latest_evaluation, time_of
 from ha_report.placement.model import Node
 from ha_report.translation import Phrase
 
@@ -40,7 +40,7 @@ NO_CIB = Phrase("No failover was rehearsed: that needs the CIB as XML (cib.xml, 
 def rehearsal_of(incident: Incident, trials: Sequence[FenceTrial] = (), *, with_resources: bool = True) -> Rehearsal:
     """Simulate the loss of each node and, if `with_resources` is true, the failure of each resource."""
     state: EvaluatedCib | StateFile | None
-    if state := latest(incident):
+    if state := latest_evaluation(incident):
         baseline = Baseline.at(state.placement)
     elif state := latest_configuration(incident):
         baseline = Baseline.of(state.root, time_of(incident, state))

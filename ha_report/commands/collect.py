@@ -23,7 +23,7 @@ from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import collect_options
 from ha_report.commands.collect_derived_files import write_configuration, write_differences
 from ha_report.commands.collect_job import CollectJob, fresh_job, retry_job
-from ha_report.commands.collect_options import Options
+from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.collect_progress import ProgressDisplay
 from ha_report.commands.interrupts import on_interrupt
 from ha_report.commands.knowledge_option import with_knowledge
@@ -51,19 +51,19 @@ def collect(**options: Any) -> None:
     ha-report collect -f "2007/9/5 12:30" -t 14:00 -n "node01 node02" incident
     ha-report collect --retry incident               when node02 is up again
     """  # noqa: D301 - click needs a literal backspace
-    _collect(Options(**options))
+    _collect(CollectOptions(**options))
 
 
 def gather_quickly(dest: Path, arguments: list[str]) -> Manifest:
     """Gather the state and the last hour of all nodes into a directory, without a report; `arguments` are further options."""
     quickly = ["--from", "1H", "--quick", "--no-compress", "--no-report", "--quiet", *arguments, str(dest)]
     with collect.make_context("collect", quickly) as context:
-        options = Options(**{name: context.params[name] for name in Options._fields})
+        options = CollectOptions(**{name: context.params[name] for name in CollectOptions._fields})
     with _access(options) as access:
         return _gather(options, fresh_job(options, access), access)
 
 
-def _collect(options: Options) -> None:
+def _collect(options: CollectOptions) -> None:
     """Run a collection: choose the nodes, gather and report, then list what is missing."""
     with _access(options) as access:
         job = retry_job(options) if options.retry else fresh_job(options, access)
@@ -80,7 +80,7 @@ def _collect(options: Options) -> None:
         sys.exit(PARTIAL)
 
 
-def _print_next_step(options: Options, dest: Path, manifest: Manifest) -> None:
+def _print_next_step(options: CollectOptions, dest: Path, manifest: Manifest) -> None:
     """Print the command that would collect what is missing, if there is one."""
     if any(node.refused() for node in manifest.nodes):
         click.echo(f"To gather it as root, run: {_retry_command(options._replace(sudo=True), dest)}", err=True)
@@ -91,7 +91,7 @@ def _print_next_step(options: Options, dest: Path, manifest: Manifest) -> None:
         click.echo(f"To try again with more time, run: {longer}", err=True)
 
 
-def _retry_command(options: Options, dest: Path) -> str:
+def _retry_command(options: CollectOptions, dest: Path) -> str:
     """Return the command that completes the bundle, with the options for ssh that were given."""
     words = ["ha-report", "collect", "--retry", str(dest)]
     given = {"-u": options.user, "-F": options.ssh_config}
@@ -105,7 +105,7 @@ def _retry_command(options: Options, dest: Path) -> str:
 
 
 @contextmanager
-def _access(options: Options) -> Iterator[Access]:
+def _access(options: CollectOptions) -> Iterator[Access]:
     """Yield the ssh settings; with --ask-password, the askpass script exists only within the context."""
     access = Access(
         options.ssh_command, options.ssh_config, options.user, options.ssh_options, options.ssh_timeout, options.sudo
@@ -131,7 +131,7 @@ def _print_plan(job: CollectJob) -> None:
         click.echo(program(job.window), nl=False)
 
 
-def _gather(options: Options, job: CollectJob, access: Access) -> Manifest:
+def _gather(options: CollectOptions, job: CollectJob, access: Access) -> Manifest:
     """Gather into a private staging folder, write the report there, and move the bundle to its destination."""
     redactor = Redactor(job.manifest.asked["secrets"]) if job.manifest.asked["sanitize"] else None
     if redactor is None:
@@ -155,7 +155,7 @@ def _gather(options: Options, job: CollectJob, access: Access) -> Manifest:
     return job.manifest
 
 
-def _load_finish() -> Callable[[Options, Path, Path, Manifest], None]:
+def _load_finish() -> Callable[[CollectOptions, Path, Path, Manifest], None]:
     """Import `finish`.  Its modules take two thirds of the start-up time, so they are loaded while the nodes work."""
     from ha_report.commands.collect_result import finish  # noqa: PLC0415 - see above
 

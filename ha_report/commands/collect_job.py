@@ -15,7 +15,7 @@ from collectors.node import ssh
 from collectors.node.program import CollectionScope
 from collectors.node.ssh import Access
 from ha_report import __version__
-from ha_report.commands.collect_options import Options
+from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.collect_progress import ProgressDisplay
 from ha_report.commands.redact import pseudonym_map_path
 from ha_report.errors import DestinationExists, NotANode, UserError
@@ -29,7 +29,7 @@ from ha_report.times import local_zone, parse_time
 class CollectJob:
     """A planned collection: the items of each node, the time window and the destination."""
 
-    options: Options
+    options: CollectOptions
     dest: Path
     manifest: Manifest
     wanted: Mapping[str, Collection[str] | None]
@@ -60,7 +60,7 @@ class CollectJob:
         )
 
 
-def fresh_job(options: Options, access: Access) -> CollectJob:
+def fresh_job(options: CollectOptions, access: Access) -> CollectJob:
     """Return the job of a new bundle."""
     now = datetime.now(timezone.utc).astimezone()
     begin, end = _window(options, now)
@@ -92,7 +92,7 @@ def fresh_job(options: Options, access: Access) -> CollectJob:
     )
 
 
-def retry_job(options: Options) -> CollectJob:
+def retry_job(options: CollectOptions) -> CollectJob:
     """Return the job that completes a bundle."""
     assert options.retry  # noqa: S101 - checked by the caller
     dest = options.retry if options.retry.name not in ("", "..") else options.retry.resolve()  # such as `.`
@@ -111,7 +111,7 @@ def retry_job(options: Options) -> CollectJob:
     return CollectJob(options, dest, manifest, wanted, here if here in wanted else None)
 
 
-def _window(options: Options, now: datetime) -> tuple[datetime, datetime]:
+def _window(options: CollectOptions, now: datetime) -> tuple[datetime, datetime]:
 
     zone = options.zone or local_zone()
     moments = []
@@ -128,7 +128,7 @@ def _window(options: Options, now: datetime) -> tuple[datetime, datetime]:
     return begin, min(end, now.astimezone(end.tzinfo))
 
 
-def _nodes(options: Options, access: Access) -> tuple[node_discovery.ClusterNodes, str | None]:
+def _nodes(options: CollectOptions, access: Access) -> tuple[node_discovery.ClusterNodes, str | None]:
     """Return the nodes to gather from, and which of them is this machine."""
     here = this_node()
     if options.single:

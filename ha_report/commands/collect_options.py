@@ -15,7 +15,7 @@ from ha_report.commands.options import combined, language, quiet, timezone
 WAIT_S = 60
 
 
-class Options(NamedTuple):
+class CollectOptions(NamedTuple):
     """The parsed command line of `collect`."""
 
     dest: Path | None

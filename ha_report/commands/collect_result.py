@@ -7,7 +7,7 @@ import click
 
 from collectors.archives import destination
 from collectors.archives.pack import BackgroundPacker
-from ha_report.commands.collect_options import Options
+from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.interrupts import on_interrupt, raise_interrupt
 from ha_report.commands.options import terminal
 from ha_report.errors import PARTIAL, NothingToRead, UserError
@@ -26,7 +26,7 @@ class _PartialResult(UserError):
     exit_code = PARTIAL
 
 
-def finish(options: Options, folder: Path, dest: Path, manifest: Manifest) -> None:
+def finish(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest) -> None:
     """Write the report into `folder` and move it to `dest`; the collected files are archived in the meantime.
 
     The caller defers Ctrl-C.  Here it cancels only the report or the archive, so the collected files are never lost.
@@ -68,7 +68,7 @@ def _finish_archive(packing: BackgroundPacker, dest: Path) -> None:
         raise _PartialResult(f"Stopped by Ctrl-C. {dest} is complete, but its archive was not written.") from None
 
 
-def _report(options: Options, folder: Path, dest: Path, manifest: Manifest) -> None:
+def _report(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest) -> None:
     """Print the verdict, then write the report into the bundle in `folder`."""
     try:
         with read_incident([str(folder)], options.zone, lambda _: None) as (incident, _):

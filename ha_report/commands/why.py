@@ -21,7 +21,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.wording.phrases import listed
 from ha_report.masking.mask import Mask
-from ha_report.placement.cib_at_time import EvaluatedCib, evaluated, latest, scheduler_inputs, state_at
+from ha_report.placement.cib_at_time import EvaluatedCib, evaluate_cib, latest_evaluation, scheduler_inputs, state_at
 from ha_report.placement.held_back import instances_by_name
 from ha_report.placement.intended_stops import present_state
 from ha_report.placement.moves import moves as moves_of
@@ -180,7 +180,7 @@ def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> Evaluated
     """Return the evaluation of the moment that the user asks for; None if no file has any state."""
     inputs = scheduler_inputs(incident)
     if at is None:
-        return latest(incident)
+        return latest_evaluation(incident)
     if not inputs:
         raise UserError(
             "--at needs scheduler inputs, and these files contain none.\n"
@@ -191,7 +191,7 @@ def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> Evaluated
     if state is None:
         first = f"{instant(inputs[0][0]):%Y-%m-%d %H:%M:%S} UTC"
         raise UserError(f"No scheduler input is that old.\nThe first one is from {first}; give a later time with --at.")
-    return evaluated(incident, state)
+    return evaluate_cib(incident, state)
 
 
 def _answers(state: EvaluatedCib, resource: str, node: str | None) -> list[PlacementAnswer]:

@@ -105,7 +105,7 @@ def _version(root: Element) -> tuple[int, ...]:
     return tuple(whole_number(root.attrib.get(name)) or 0 for name in _VERSION)
 
 
-def evaluated(incident: Incident, state: StateFile) -> EvaluatedCib:
+def evaluate_cib(incident: Incident, state: StateFile) -> EvaluatedCib:
     """Return the evaluation of a CIB for its time, or for the time when the files were gathered."""
     from ha_report.placement.schedule import evaluate, scheduler_result  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
@@ -121,10 +121,10 @@ def time_of(incident: Incident, state: StateFile) -> datetime | None:
 
 
 @per_incident
-def latest(incident: Incident) -> EvaluatedCib | None:
+def latest_evaluation(incident: Incident) -> EvaluatedCib | None:
     """Return the evaluation of the newest state; None if no file has one."""
     state = latest_state(incident)
-    return evaluated(incident, state) if state is not None else None
+    return evaluate_cib(incident, state) if state is not None else None
 
 
 class LatestCib(NamedTuple):
@@ -140,9 +140,9 @@ class LatestCib(NamedTuple):
 
 
 @per_incident
-def scheduled(incident: Incident) -> LatestCib | None:
+def latest_cib(incident: Incident) -> LatestCib | None:
     """Return the latest CIB, if possible one with the state of the nodes; None if there is none."""
-    if state := latest(incident):
+    if state := latest_evaluation(incident):
         return LatestCib(state.file, state.placement.cluster, has_state=True)
     for file, read in reversed(incident.cibs.items()):
         if (root := read()) is not None:

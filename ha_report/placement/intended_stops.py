@@ -13,7 +13,7 @@ from ha_report.incident.history.service_state import ServiceState, impaired_reso
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.knowledge.base import daemon_symptoms
 from ha_report.placement.cib.values import is_true
-from ha_report.placement.cib_at_time import latest
+from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, roots_of_reason
 
 NO_OWNER = ("0", "-1")
@@ -29,7 +29,7 @@ def present_state(incident: Incident) -> ServiceState:
 @per_incident
 def stopped_as_configured(incident: Incident) -> dict[str, Reason]:
     """Return the primitives that are not meant to run or to be promoted now, each with the reason."""
-    state = latest(incident) if impaired_resources(incident) else None
+    state = latest_evaluation(incident) if impaired_resources(incident) else None
     if state is None:
         return {}
     cluster = state.placement.cluster
@@ -83,7 +83,7 @@ def _was_interrupted(incident: Incident, name: str, reason: Reason) -> bool:
 
 def _is_passive_site(incident: Incident, name: str, ticket: str) -> bool:
     """Return whether booth handed a ticket to another site without an error, or this site never had it."""
-    state = latest(incident)
+    state = latest_evaluation(incident)
     recorded = state.placement.cluster.tickets.get(ticket) if state else None
     if recorded is None or is_true(recorded.get("granted")):  # unknown to the cluster, or in standby
         return False

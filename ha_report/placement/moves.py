@@ -14,7 +14,7 @@ from ha_report.incident.model.core import Event, Source, base_name
 from ha_report.incident.story.build_story import common_reason
 from ha_report.incident.tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
 from ha_report.incident.wording.statements import Statement, describe_start
-from ha_report.placement.cib_at_time import evaluated, scheduler_inputs, state_at
+from ha_report.placement.cib_at_time import evaluate_cib, scheduler_inputs, state_at
 from ha_report.placement.model import Node, Resource, Role
 from ha_report.placement.reasons.explain import Explainer, units_of
 from ha_report.placement.reasons.reason import NodeVerdict, Reason, SchedulerResult
@@ -93,7 +93,7 @@ def _decided(incident: Incident, name: str, time_us: int) -> Iterator[Move]:
     state = state_at(incident, time_us)
     if state is None or state.time_us != time_us:
         return
-    placement = evaluated(incident, state).placement
+    placement = evaluate_cib(incident, state).placement
     for unit in units_of(placement.cluster.resources, name):
         before, after = unit[0].current_node, _target(placement, unit)
         if before is after or (before is None and unit[0].removed):
@@ -120,7 +120,7 @@ def _lifted_obstacle(incident: Incident, name: str, node: Node | None, time_us: 
     state = state_at(incident, time_us - 1)
     if state is None or node is None:
         return ()
-    answers = Explainer(evaluated(incident, state).placement).answers(name)
+    answers = Explainer(evaluate_cib(incident, state).placement).answers(name)
     if not answers:
         text = Phrase("The resource had just been added")
         return (Reason("new", text),)

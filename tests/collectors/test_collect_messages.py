@@ -8,7 +8,7 @@ from collectors.collect import NodeProgress
 from collectors.description import description
 from collectors.node import ssh
 from ha_report.commands.collect import collect
-from ha_report.commands.collect_options import Options
+from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.collect_progress import ProgressDisplay
 from ha_report.commands.collect_result import finish
 from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
@@ -81,7 +81,7 @@ def test_the_verdict_says_first_if_the_cluster_runs_on_no_node(tmp_path, capsys,
         for name in ("node01", "node02")
     ]
     given = collect.make_context("collect", ["-d", "--lang", "en"]).params
-    options = Options(**{name: given[name] for name in Options._fields})
+    options = CollectOptions(**{name: given[name] for name in CollectOptions._fields})
     finish(options, tmp_path / "came", tmp_path / "incident", Manifest("1", None, NOW, NOW, NOW, {}, nodes))
     printed = capsys.readouterr().out.splitlines()
     verdict = [line for line in printed if line.startswith(("No ", "r_ip "))]

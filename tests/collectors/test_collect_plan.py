@@ -14,7 +14,7 @@ from collectors.node.program import CollectionScope, program
 from collectors.node.ssh import Access
 from ha_report.commands.collect import UNMASKED_WARNING, collect
 from ha_report.commands.collect_job import fresh_job, retry_job
-from ha_report.commands.collect_options import Options
+from ha_report.commands.collect_options import CollectOptions
 from ha_report.errors import DestinationExists
 from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 from tests.collectors.collecting import files_below
@@ -36,7 +36,7 @@ def run(*arguments):
 
 def options(*arguments):
     given = collect.make_context("collect", list(arguments)).params
-    return Options(**{name: given[name] for name in Options._fields})
+    return CollectOptions(**{name: given[name] for name in CollectOptions._fields})
 
 
 def job(*arguments):

@@ -4,7 +4,7 @@ import bz2
 
 import pytest
 
-from ha_report.placement.cib_at_time import latest, scheduler_inputs
+from ha_report.placement.cib_at_time import latest_evaluation, scheduler_inputs
 from ha_report.placement.moves import moves
 from ha_report.reading import read_incident
 from ha_report.times import SECOND
@@ -69,16 +69,16 @@ def test_inputs_are_in_the_order_of_time_and_each_second_has_its_last_decision(r
 def test_of_the_gathered_cibs_the_highest_version_counts(read, newer):
     files = {f"{node}/cib.xml": cib() for node in ("node01", "node02")}
     files[f"{newer}/cib.xml"] = cib().replace('epoch="5"', 'epoch="10"')
-    assert read(files, latest).file.endswith(f"{newer}/cib.xml")
+    assert read(files, latest_evaluation).file.endswith(f"{newer}/cib.xml")
 
 
 def test_an_input_without_the_state_of_nodes_does_not_count(read):
-    assert read(inputs(cib(), WITHOUT_STATE), latest).file.endswith("pe-input-0.bz2")
+    assert read(inputs(cib(), WITHOUT_STATE), latest_evaluation).file.endswith("pe-input-0.bz2")
 
 
 def test_a_gathered_cib_is_evaluated_for_the_end_of_the_logs(read):
     files = {"node01/cib.xml": cib()} | log(("12:00:00", "Start app ( node01 )"), day="2019-03-04")
-    assert read(files, latest).placement.cluster.now.isoformat() == "2019-03-04T12:00:00+00:00"
+    assert read(files, latest_evaluation).placement.cluster.now.isoformat() == "2019-03-04T12:00:00+00:00"
 
 
 MOVES = {

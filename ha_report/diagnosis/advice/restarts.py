@@ -16,7 +16,7 @@ from ha_report.incident.model.core import base_name, looks_like_fence_device
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.wording.phrases import listed
-from ha_report.placement.cib_at_time import StateFile, evaluated, latest
+from ha_report.placement.cib_at_time import StateFile, evaluate_cib, latest_evaluation
 from ha_report.placement.model import ResourceKind
 from ha_report.translation import Phrase
 
@@ -109,11 +109,11 @@ def _dependents(graph: _RestartGraph, name: str) -> Iterator[str]:
 @per_incident
 def _restart_graph(incident: Incident) -> _RestartGraph | None:
     """Build the graph from the newest CIB, preferably one with a status section; None without a CIB."""
-    state = latest(incident)
+    state = latest_evaluation(incident)
     is_current = state is not None and state.time_us is None
     if state is None:
         files = (StateFile(file, None, root) for file, read in incident.cibs.items() if (root := read()) is not None)
-        state = next((evaluated(incident, file) for file in files), None)
+        state = next((evaluate_cib(incident, file) for file in files), None)
     if state is None:
         return None
     moment = state.placement.cluster

@@ -24,7 +24,7 @@ from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY, milliseconds, score_sum, whole_number
-from ha_report.placement.cib_at_time import scheduled
+from ha_report.placement.cib_at_time import latest_cib
 from ha_report.placement.model import Resource, ResourceKind, Role, with_ancestors
 from ha_report.translation import Phrase
 
@@ -163,7 +163,7 @@ class CheckedService(NamedTuple):
 @per_incident
 def services(incident: Incident) -> list[CheckedService]:
     """Return the primitives that are not disabled and not inside a bundle; none without a CIB."""
-    cib = scheduled(incident)
+    cib = latest_cib(incident)
     absent = frozenset(node.name for node in (cib.cluster.nodes if cib else ()) if not node.is_available)
     found = []
     for resource in primitives(incident):
@@ -179,7 +179,7 @@ def services(incident: Incident) -> list[CheckedService]:
 @per_incident
 def instances_of(incident: Incident) -> dict[str, list[Resource]]:
     """Return the instances of each primitive outside bundles."""
-    cib = scheduled(incident)
+    cib = latest_cib(incident)
     found = defaultdict(list)
     for outer in cib.cluster.resources if cib else ():
         for inner in outer.walk() if outer.kind != ResourceKind.BUNDLE else ():
@@ -209,7 +209,7 @@ def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ..
 
     Node health is ignored, since it is temporary.
     """
-    cib = scheduled(incident)
+    cib = latest_cib(incident)
     nodes = [node for node in cib.cluster.nodes if not node.is_in_bundle] if cib else []
     is_symmetric = cib is not None and is_on(cib.cluster.options, "symmetric-cluster")
     is_exclusive = any(holder.exclusive_probes for holder in with_ancestors(resource))

@@ -35,7 +35,7 @@ from ha_report.placement.assignment.assign import reaches_threshold
 from ha_report.placement.assignment.capacity import placement_strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.values import boolean, is_true, line_of
-from ha_report.placement.cib_at_time import LatestCib, scheduled
+from ha_report.placement.cib_at_time import LatestCib, latest_cib
 from ha_report.placement.model import Resource, ResourceKind
 
 
@@ -48,7 +48,7 @@ def _leftover_constraints(incident: Incident) -> Verdicts:
 
 
 def _leftover(incident: Incident, constraint: Constraint, name: str) -> Verdicts:
-    cib = scheduled(incident)
+    cib = latest_cib(incident)
     resource = cib.cluster.resource(name) if cib else None
     if resource and not any(row.scores for row in resource.locations if row.id.startswith(MOVE_CONSTRAINT_PREFIXES)):
         return  # its lifetime has ended
@@ -81,7 +81,7 @@ def _node_in(incident: Incident, constraint: Constraint) -> str | None:
 
 @check("fail-counts")
 def _fail_counts(incident: Incident) -> Verdicts:
-    cib = scheduled(incident)
+    cib = latest_cib(incident)
     if cib is None or not cib.has_state:
         yield NO_CIB
         return
@@ -135,7 +135,7 @@ def _maintenance(incident: Incident) -> Verdicts:
 
 def _node_lines(incident: Incident, name: str, attribute: str) -> list[Source | None]:
     """Return the line of the CIB with an attribute or the state of a node, else that of a status."""
-    cib = scheduled(incident)
+    cib = latest_cib(incident)
     if cib and (node := cib.cluster.node(name)):
         return [cib.source(line_of(node.attributes.get(attribute)) or node.state_line or node.line)]
     return [Source(line.file, line.line) for line in status_line(incident, name)]
@@ -165,7 +165,7 @@ def _spare_node(incident: Incident) -> Verdicts:
 
 @check("capacity")
 def _capacity(incident: Incident) -> Verdicts:
-    cib = scheduled(incident)
+    cib = latest_cib(incident)
     if cib is None or (placement_strategy(cib.cluster) != "default" and not cib.has_state):
         yield NO_CIB
     elif placement_strategy(cib.cluster) != "default":

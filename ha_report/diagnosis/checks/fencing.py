@@ -60,7 +60,7 @@ from ha_report.incident.nodes.fence_devices import (
 )
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
-from ha_report.placement.cib_at_time import scheduled
+from ha_report.placement.cib_at_time import latest_cib
 
 HOST_LISTS = ("pcmk_host_list", "pcmk_host_map")
 _DEFAULT_FENCING_MS = 60_000
@@ -228,7 +228,7 @@ def _device_state(incident: Incident) -> Verdicts:
 def _device_placement(incident: Incident) -> Verdicts:
     if fences_by_watchdog(incident) or not devices(incident):
         return
-    cib, instances = scheduled(incident), instances_of(incident)
+    cib, instances = latest_cib(incident), instances_of(incident)
     if cib is None or any(device.id not in instances for device in devices(incident)):
         yield NO_CIB
         return

@@ -20,7 +20,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, Source, base_name
 from ha_report.placement.cib.elements import children
 from ha_report.placement.cib.values import whole_number
-from ha_report.placement.cib_at_time import scheduled
+from ha_report.placement.cib_at_time import latest_cib
 from ha_report.times import SECOND
 
 if TYPE_CHECKING:
@@ -97,7 +97,7 @@ def _duration_ms(event: Event, begin_us: int | None) -> float | None:
 
 def _runs_in_cib(incident: Incident) -> Iterator[_Run]:
     """Yield the last runs in the history of the CIB."""
-    cib = scheduled(incident)
+    cib = latest_cib(incident)
     for (node, name), history in cib.cluster.histories.items() if cib else ():
         for entry in children(history, "lrm_rsc_op"):
             call, duration_ms, interval_ms, changed = (

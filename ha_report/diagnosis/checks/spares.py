@@ -39,7 +39,7 @@ from ha_report.incident.nodes.service_needs import certificates_of, has_same_set
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.tolerances import EXPIRES_SOON
 from ha_report.incident.wording.phrases import format_date_time, listed
-from ha_report.placement.cib_at_time import scheduled
+from ha_report.placement.cib_at_time import latest_cib
 
 _ACCOUNTS = ("user", "pgdba")
 
@@ -50,7 +50,7 @@ def _service_check(name: str) -> Callable[[Callable[[Incident, CheckedService], 
 
 
 def _check_all_services(check_service: Callable[[Incident, CheckedService], Verdicts], incident: Incident) -> Verdicts:
-    if scheduled(incident) is None:
+    if latest_cib(incident) is None:
         yield NO_CIB
     for service in services(incident):
         yield from check_service(incident, service)
@@ -139,7 +139,7 @@ def _interface_names(incident: Incident) -> Verdicts:
 
 @_service_check("agents-installed")
 def _agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
-    name, agent, cib = service.configured.id, service.configured.agent, scheduled(incident)
+    name, agent, cib = service.configured.id, service.configured.agent, latest_cib(incident)
     bans = (ban for instance in service.instances for ban in instance.bans if ban.operation != "start")
     refused = {ban.node.name: ban.line for ban in bans if ban.node and ban.rc == OcfRc.NOT_INSTALLED}
     yield from _data_verdicts(

@@ -43,7 +43,7 @@ from ha_report.incident.model.node_system import SystemSetting
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import is_true, line_of, whole_number
-from ha_report.placement.cib_at_time import scheduled
+from ha_report.placement.cib_at_time import latest_cib
 
 _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
 _CONNECTED = lazy_compile(r"Connected|Established|Sync|PausedSync|Verify|WFBitMap|WFSyncUUID|StartingSync|Ahead|Behind")
@@ -246,7 +246,7 @@ def _hana_attributes(incident: Incident, names: re.Pattern[str]) -> dict[str, So
 
 
 def _attribute_line(incident: Incident, node: str, name: str) -> Source | None:
-    value, cib = incident.attributes[node][name].strip(), scheduled(incident)
+    value, cib = incident.attributes[node][name].strip(), latest_cib(incident)
     in_cib = cib.cluster.node(node) if cib else None
     if cib and in_cib and in_cib.attributes.get(name) == value:
         return cib.source(line_of(in_cib.attributes[name]))

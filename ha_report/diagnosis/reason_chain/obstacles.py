@@ -16,10 +16,10 @@ from ha_report.incident.history.service_state import impaired_resources
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.results.finding import Aspect, Part
-from ha_report.placement.cib_at_time import latest
+from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
-from ha_report.placement.reasons.pasted import not_listed, shown_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
+from ha_report.placement.reasons.without_cib import not_listed, shown_reasons
 
 _MAX_RESOURCES = 100  # limits the cost: explaining one resource visits all others
 _PROMOTION_BLOCKERS = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")
@@ -117,7 +117,7 @@ def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
 
 
 def _obstacles_from(incident: Incident, answers: list[PlacementAnswer]) -> Obstacles:
-    state, main_reasons = latest(incident), [_deciding_reason(answer) for answer in answers]
+    state, main_reasons = latest_evaluation(incident), [_deciding_reason(answer) for answer in answers]
     roots = dict.fromkeys(root for reason in main_reasons for root in without_dependencies(reason))
     failed = any(is_after_failure(link) for answer in answers for reason in answer.reasons for link in links_of(reason))
     links = tuple(reason for reason in main_reasons if reason not in roots)[:1]

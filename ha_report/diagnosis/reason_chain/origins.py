@@ -21,7 +21,7 @@ from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
 from ha_report.incident.wording.phrases import shortened
 from ha_report.placement.cib.values import is_true
-from ha_report.placement.cib_at_time import latest
+from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import NO_OWNER
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, configured_id
@@ -42,7 +42,7 @@ def with_origins(incident: Incident, reason: Reason, depth: int = 0) -> Reason:
 @per_incident
 def latest_answers(incident: Incident, name: str) -> list[PlacementAnswer]:
     """Return the scheduler's answers for a resource in the newest CIB; none without one."""
-    state = latest(incident)
+    state = latest_evaluation(incident)
     return state.explainer().answers(name) if state else []
 
 
@@ -116,7 +116,7 @@ def _promotion_score_origins(incident: Incident, reason: Reason) -> Iterator[Rea
 
 
 def _ticket_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
-    state, ticket = latest(incident), reason.name or ""
+    state, ticket = latest_evaluation(incident), reason.name or ""
     recorded = state.placement.cluster.tickets.get(ticket, {}) if state else {}
     grant_times = (fact.span[0] for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket)
     if is_true(recorded.get("granted")):
@@ -173,7 +173,7 @@ def why_no_device_vote(incident: Incident) -> Iterator[Reason]:
 
 def _capacity_users(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the resource that takes most of the capacity which another one lacks on a node."""
-    state, name = latest(incident), reason.name or ""
+    state, name = latest_evaluation(incident), reason.name or ""
     resources = [part for top in state.placement.cluster.resources for part in top.walk()] if state else []
     placed = (
         resource
@@ -193,7 +193,7 @@ def _capacity_users(incident: Incident, reason: Reason) -> Iterator[Reason]:
 
 def _pending_fencing(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the nodes that have to be fenced before a planned start (`requires` in Pacemaker Explained)."""
-    state = latest(incident)
+    state = latest_evaluation(incident)
     for node in state.placement.cluster.nodes if state and reason.name == "requires" else ():
         if state and node.unclean and not node.is_guest:
             text = Phrase("The start waits until {node} is fenced", node=node.name)

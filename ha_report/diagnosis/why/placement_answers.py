@@ -15,7 +15,7 @@ from ha_report.incident.results.placement_answers import (
     NodeAnswer,
     ResourceAnswers,
 )
-from ha_report.placement.cib_at_time import latest, up_to_date
+from ha_report.placement.cib_at_time import latest_evaluation, up_to_date
 from ha_report.placement.model import Resource
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.times import utc
@@ -28,7 +28,7 @@ MOST_ANSWERS = 800
 
 def answers_of(incident: Incident) -> ClusterAnswers | None:
     """Return the answers for the newest CIB, or None if no CIB has a status section."""
-    state = latest(incident)
+    state = latest_evaluation(incident)
     if state is None:
         return None
     from ha_report.placement.held_back import instances_by_name, is_held_back  # noqa: PLC0415 - a report without a CIB needs no scheduler

@@ -7,7 +7,7 @@ from functools import cache
 import pytest
 
 from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.placement.cib_at_time import latest
+from ha_report.placement.cib_at_time import latest_evaluation
 from reports.exports import report_json
 from tests.diagnosis.advice.safe_commands import harms_of_report
 from tests.support.all_cases import FIELD, each_case, label_of
@@ -31,7 +31,7 @@ def explains_state(incident, report):
         name for each in report.state.outages if each.trouble == "down" for name in primitives_in(incident, each.name)
     }
     if not down or not any(down.intersection(finding.claim.outages) for finding in report.findings):
-        return not down or latest(incident) is None  # without a CIB, the files may hold no reason
+        return not down or latest_evaluation(incident) is None  # without a CIB, the files may hold no reason
     first = report.findings[0]
     errors = (each.claim for each in report.findings if each.severity == "error" and not each.claim.is_cause_unknown)
     is_cause_known = any(down.intersection(claim.outages) for claim in errors)

@@ -22,7 +22,7 @@ from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, i
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.placement.cib.resources import parameters_on
-from ha_report.placement.cib_at_time import scheduled
+from ha_report.placement.cib_at_time import latest_cib
 
 # Parameters that name what a service reads or runs.  What others name, it may create; for a missing httpd, agents find another.
 _READ = lazy_compile(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")
@@ -95,7 +95,7 @@ def _parameters(incident: Incident, resource: ConfiguredResource, node: str) -> 
     if not resource.by_rule:
         levels = (*reversed(parents_of(incident, resource.id)), resource)
         return {name: value for level in levels for name, value in level.parameters.items()}
-    if (cib := scheduled(incident)) is None:
+    if (cib := latest_cib(incident)) is None:
         return None
     instance, host = (
         cib.cluster.resource(resource.id) or cib.cluster.resource(f"{resource.id}:0"),

@@ -56,8 +56,8 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
-from ha_report.placement.reasons.pasted import state_of
 from ha_report.placement.reasons.reason import links_of
+from ha_report.placement.reasons.without_cib import state_of
 from ha_report.times import utc
 from ha_report.translation import Phrase
 

@@ -19,7 +19,7 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
-from ha_report.placement.reasons.pasted import bans_on
+from ha_report.placement.reasons.without_cib import bans_on
 from ha_report.translation import Phrase
 
 

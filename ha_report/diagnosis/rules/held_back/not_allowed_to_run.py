@@ -60,10 +60,10 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Depth, Finding, Topic
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
-from ha_report.placement.cib_at_time import latest
+from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
-from ha_report.placement.reasons.pasted import not_listed
 from ha_report.placement.reasons.reason import without_dependencies
+from ha_report.placement.reasons.without_cib import not_listed
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -133,7 +133,7 @@ def _as_configured(incident: Incident) -> Iterator[Finding]:
     roots = {name: next(without_dependencies(reason)) for name, reason in stopped_as_configured(incident).items()}
     stopped = (name for name in roots if is_down_now(incident, name))
     for names in grouped(stopped, lambda name: roots[name].element).values():
-        root, state = roots[names[0]], latest(incident)
+        root, state = roots[names[0]], latest_evaluation(incident)
         yield Finding(
             severity="notice",
             confidence=CERTAIN,

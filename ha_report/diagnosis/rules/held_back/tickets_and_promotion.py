@@ -33,7 +33,7 @@ from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.intended_stops import stopped_as_configured
-from ha_report.placement.reasons.pasted import not_listed
+from ha_report.placement.reasons.without_cib import not_listed
 from ha_report.translation import Phrase
 
 _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")

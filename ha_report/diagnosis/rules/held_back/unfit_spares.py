@@ -13,14 +13,16 @@ from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.cib.values import INFINITY
-from ha_report.placement.cib_at_time import latest
+from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
 
 def unhealthy_nodes(incident: Incident) -> Iterator[Finding]:
     """Yield a finding for nodes whose health bans resources, unless an outage finding already reports them."""
-    state = latest(incident) if properties_of(incident).get("node-health-strategy", "none") != "none" else None
+    state = (
+        latest_evaluation(incident) if properties_of(incident).get("node-health-strategy", "none") != "none" else None
+    )
     if state is None:
         return
     from ha_report.placement.reasons.banned_from_node import bad_health  # noqa: PLC0415 - few clusters use node health
@@ -53,7 +55,7 @@ def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
 
 
 def _finding(incident: Incident, subject: str, reasons: list[Reason]) -> Finding:
-    state, chains = latest(incident), tuple(with_origins(incident, reason) for reason in reasons)
+    state, chains = latest_evaluation(incident), tuple(with_origins(incident, reason) for reason in reasons)
     found = Obstacles(state.file if state else "", chains, is_after_failure=False)
     title = Phrase("{subject}: {why}", subject=subject, why=root_clauses(chains)[0])
     return Finding(
