@@ -9,7 +9,7 @@ import jsonschema
 import pytest
 from click.testing import CliRunner
 
-from ha_report.audit.audit import _ALSO_REHEARSED, names_of_checks
+from ha_report.audit.audit import _OBSTACLES_BY_CHECK, names_of_checks
 from ha_report.commands.main import main
 from tests.audit.clusters import APP, audited, ban, bundle, cib, device, running, service
 from tests.support.paths import ROOT
@@ -77,7 +77,7 @@ def test_a_fault_that_the_rehearsal_shows_is_not_reported_again_by_its_check(tmp
 
     assert rules(BANNED) == {"failover-no-node"}
     assert rules(cib(constraints=ban("node02", name="cli-ban-app-on-node02"), count=3)) == {"leftover-constraints"}
-    assert _ALSO_REHEARSED.keys() <= names_of_checks()
+    assert _OBSTACLES_BY_CHECK.keys() <= names_of_checks()
 
 
 def test_json_follows_its_schema_and_links_problems_to_scenarios():
