@@ -1,0 +1,101 @@
+"""A plugin that fails a complete run if the product has a sentence template that no test emits."""
+
+import ast
+import os
+import tempfile
+from pathlib import Path
+
+import pytest
+
+from ha_report.translation import Phrase
+from tests.sentences.recording.template_recorder import PACKAGES, VARIABLE, record_reads
+
+RECORDING = Path(__file__).with_name("recording")
+# What these tests emit depends on timing, or on the examples that a version of Hypothesis draws.
+UNREPEATABLE = ("cluster", "hypothesis")
+SELECTING_OPTIONS = ("keyword", "markexpr", "deselect", "ignore", "ignore_glob", "lf", "stepwise", "collectonly")
+RECORD = pytest.StashKey[str]()  # the file that all processes of a run append to
+UNEMITTED = pytest.StashKey[list]()
+
+
+def templates_of(root):
+    """Return the templates of the product, each with a place where it is written."""
+    return {
+        call.args[0].value: f"{path.relative_to(root)}:{call.lineno}"
+        for package in PACKAGES
+        for path in sorted((root / package).rglob("*.py"))
+        for call in ast.walk(ast.parse(path.read_bytes()))
+        if has_template(call)
+    }
+
+
+def has_template(node):
+    is_call_with_literal = isinstance(node, ast.Call) and node.args and isinstance(node.args[0], ast.Constant)
+    return is_call_with_literal and ast.unparse(node.func) in ("Phrase", "Phrase.counted")
+
+
+def unemitted(config):
+    """Return a line for each template that this run has not emitted."""
+    emitted = set(Path(config.stash[RECORD]).read_text(encoding="ascii").splitlines())
+    return [f"{place}: {text!r}" for text, place in templates_of(config.rootpath).items() if ascii(text) not in emitted]
+
+
+def is_whole_suite(config):
+    has_paths = config.args_source is pytest.Config.ArgsSource.ARGS
+    is_selection = has_paths or any(config.getoption(name, None) for name in SELECTING_OPTIONS)
+    return config.getoption("complete") and not is_selection
+
+
+def pytest_addoption(parser):
+    parser.addoption("--unemitted", type=Path, metavar="FILE", help="list the sentence templates that no test emitted")
+
+
+def pytest_configure(config):
+    if hasattr(config, "workerinput"):
+        config.stash[RECORD] = config.workerinput[VARIABLE]
+    elif is_whole_suite(config) or config.getoption("unemitted"):
+        file = tempfile.NamedTemporaryFile(prefix="emitted-templates-")  # noqa: SIM115 - open for the whole run
+        config.add_cleanup(file.close)
+        config.stash[RECORD] = file.name
+    else:
+        config.stash[RECORD] = ""
+    if config.stash[RECORD]:
+        record_reads(Phrase)
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_configure_node(node):
+    """Pass the file on to a worker of pytest-xdist."""
+    node.workerinput[VARIABLE] = node.config.stash[RECORD]
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_protocol(item):
+    """Record during a test and its fixtures, also in the processes that they start."""
+    if not item.config.stash[RECORD] or any(map(item.get_closest_marker, UNREPEATABLE)):
+        return (yield)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv(VARIABLE, item.config.stash[RECORD])
+        patch.setenv("PYTHONPATH", str(RECORDING), prepend=os.pathsep)
+        return (yield)
+
+
+def pytest_sessionfinish(session):
+    """Judge only if every test ran and passed: one that did not may be the one that emits a template."""
+    config = session.config
+    if hasattr(config, "workerinput") or not config.stash[RECORD]:
+        return
+    lines = unemitted(config)
+    if path := config.getoption("unemitted"):
+        path.write_text("".join(f"{line}\n" for line in lines), encoding="utf-8")
+    skipped = config.pluginmanager.getplugin("terminalreporter").stats.get("skipped")
+    if lines and is_whole_suite(config) and session.exitstatus == pytest.ExitCode.OK and not skipped:
+        config.stash[UNEMITTED] = lines
+        session.exitstatus = pytest.ExitCode.TESTS_FAILED
+
+
+def pytest_terminal_summary(terminalreporter, config):
+    if lines := config.stash.get(UNEMITTED, None):
+        terminalreporter.section("sentence templates that no test emits", red=True)
+        terminalreporter.write_line("\n".join(lines))
+        terminalreporter.write_line("Add a case that shows each sentence, or delete it: see tests/README.md.", red=True)

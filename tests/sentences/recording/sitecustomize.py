@@ -1,0 +1,24 @@
+"""Starts the recorder in a Python that a test runs, if and when it imports `Phrase`; this folder is on its PYTHONPATH."""
+
+import sys
+from importlib.machinery import PathFinder, SourceFileLoader
+
+
+class RecordingLoader(SourceFileLoader):
+    def exec_module(self, module):
+        from template_recorder import record_reads  # noqa: PLC0415 - most processes never get here
+
+        super().exec_module(module)
+        record_reads(module.Phrase)
+
+
+class Finder:
+    @staticmethod
+    def find_spec(name, path, _target=None):
+        spec = PathFinder.find_spec(name, path) if name == "ha_report.translation" else None
+        if spec and isinstance(spec.loader, SourceFileLoader):
+            spec.loader = RecordingLoader(name, spec.origin)
+        return spec
+
+
+sys.meta_path.insert(0, Finder)
