@@ -24,6 +24,8 @@ import pytest
 
 from tests.support.paths import ADMINS_PATH, ROOT, SHARED
 
+pytest_plugins = ["tests.sentences.plugin"]
+
 OCF_AGENT = Path("/usr/lib/ocf/resource.d/heartbeat/IPaddr2")
 CLUSTER_PROGRAMS = "pacemakerd crm_mon cibadmin corosync crm sshd rsyslogd ip ifconfig unshare nsenter".split()
 CLUSTER_PROGRAMS += ["systemctl", "dbus-daemon", "socat"]  # for the nodes with systemd
