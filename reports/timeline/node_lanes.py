@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_of, written_by
+from ha_report.incident.history.dc_and_modes import dc_times
 from ha_report.incident.history.model import Membership, NodePeriod, Span
-from ha_report.incident.history.nodes import dc_times
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, Source

@@ -126,7 +126,9 @@ def quorum_lost_in(incident: Incident, episode: Episode) -> Fact | None:
 
 
 def _has_departure_between(incident: Incident, first_us: int, last_us: int) -> bool:
-    return any(first_us < each.departure.time_us <= last_us for each in episodes_during(incident, (first_us, last_us)))
+    return any(
+        first_us < episode.departure.time_us <= last_us for episode in episodes_during(incident, (first_us, last_us))
+    )
 
 
 def is_fenced_for_failure(incident: Incident, episode: Episode) -> bool:

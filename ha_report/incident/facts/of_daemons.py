@@ -111,7 +111,7 @@ def _boot_after(incident: Incident, fencing: Fencing) -> Boot | None:
 def _last_activity(incident: Incident, notice: Event) -> Event | None:
     earlier = logged_by(incident, notice.writer, 0, notice.time_us or 0, "stack-started", *_FENCING_ACTIVITY)
     last = next(
-        (each for each in reversed(earlier) if each.kind == "stack-started" or each.node == notice.writer), None
+        (event for event in reversed(earlier) if event.kind == "stack-started" or event.node == notice.writer), None
     )
     return last if notice.writer and last and last.kind in _FENCING_ACTIVITY else None
 

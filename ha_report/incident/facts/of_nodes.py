@@ -7,6 +7,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, lo
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
 from ha_report.incident.facts.of_failures import failure_effects
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
+from ha_report.incident.history.dc_and_modes import dc_times
 from ha_report.incident.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
@@ -15,7 +16,6 @@ from ha_report.incident.history.mode_switches import (
     times_on,
 )
 from ha_report.incident.history.model import Membership, Span
-from ha_report.incident.history.nodes import dc_times
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.reboot_causes import boot_ends
 from ha_report.incident.history.statuses import statuses

@@ -1,4 +1,4 @@
-"""Facts on services that ran nowhere or twice, and on their moves and restarts."""
+"""Facts on services that ran nowhere, or had no promoted instance."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
@@ -11,7 +11,6 @@ from ha_report.incident.facts.of_cluster import without_quorum
 from ha_report.incident.facts.of_failures import last_failure
 from ha_report.incident.facts.of_nodes import absent, id_of_absence
 from ha_report.incident.facts.of_runs import BoundedRun, done_us, killed_starts, runs_of, unanswered_start_us
-from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, all_gaps_of
@@ -137,7 +136,7 @@ class _Runs:
 
     def __init__(self, runs: Sequence[BoundedRun]) -> None:
         self._beginning = {run.first.begin_us: run for run in reversed(runs)}
-        self._ended = sorted((run for run in runs if run.fact.end), key=_end_us)
+        self._ended = sorted((run for run in runs if run.fact.end), key=run_end_us)
         ends = [run.fact.end or Bounds() for run in self._ended]
         self._by_latest_end = dict(zip((end.latest_us for end in ends), self._ended, strict=True))
         self._earliest = list(accumulate((end.earliest_us for end in ends), last_of))
@@ -153,7 +152,7 @@ class _Runs:
 
     def ended_by(self, time_us: int) -> tuple[BoundedRun, Bounds] | None:
         """Return the last run that had ended by `time_us`, and the bounds of the time when all such runs had ended."""
-        index = bisect_right(self._ended, time_us, key=_end_us) - 1
+        index = bisect_right(self._ended, time_us, key=run_end_us) - 1
         if index < 0:
             return None
         run = self._ended[index]
@@ -166,7 +165,8 @@ class _Runs:
         return run, within(self._earliest[index], None if is_open else self._latest[index])
 
 
-def _end_us(run: BoundedRun) -> int:
+def run_end_us(run: BoundedRun) -> int:
+    """Return when the period after a run began; END_OF_TIME if there is none."""
     return (run.after.begin_us if run.after else None) or END_OF_TIME
 
 
@@ -310,7 +310,7 @@ def _without_promoted(incident: Incident, name: str, runs: list[BoundedRun]) -> 
         if last and end and is_gap and is_observed(incident, name, from_us, to_us):
             gap = Fact(FactKind.NOT_PROMOTED, end, run.fact.begin, name, sources=run.fact.sources[:1])
             yield _with_cause(incident, gap, last)
-        if last is None or _end_us(run) >= _end_us(last):
+        if last is None or run_end_us(run) >= run_end_us(last):
             last = run
     end = last.fact.end if last else None
     if _ends_unpromoted(incident, name) and (last is None or end is not None):
@@ -326,94 +326,3 @@ def _ends_unpromoted(incident: Incident, name: str) -> bool:
     is_known = location.runs and location.every_node_known and not (location.possibly or location.unknown)
     is_promoted = any(period.role == "Promoted" for period in history_of(incident).last(name).values())
     return name in promoted_nowhere(incident) or (is_known and not is_promoted and last_status(incident) is not None)
-
-
-def moves(incident: Incident, kind: FactKind) -> list[Fact]:
-    """Return when a resource went from one node to another, or with RESTARTED when it started again on its node."""
-    return numbered(fact for fact in _moves(incident) if fact.kind is kind)
-
-
-@per_incident
-def _moves(incident: Incident) -> list[Fact]:
-    gaps = {
-        (fact.resource, fact.end): fact for kind in (FactKind.UNSEEN, FactKind.DOWN) for fact in outages(incident, kind)
-    }
-    found: list[Fact] = []
-    for name, runs in runs_of(incident, FactKind.RAN).items():
-        is_clone = name in multi_node_resources(incident)
-        for sequence in grouped(runs, lambda run: run.first.node).values() if is_clone else (runs,):
-            pairs = (
-                (before, after)
-                for before, after in pairwise(sequence)
-                if _end_us(before) <= (after.first.begin_us or 0)
-            )
-            found += filter(
-                None,
-                (_move(incident, *pair, gaps.get((name, pair[1].fact.begin)), is_clone=is_clone) for pair in pairs),
-            )
-    return found
-
-
-def _move(
-    incident: Incident, before: BoundedRun, after: BoundedRun, gap: Fact | None, *, is_clone: bool
-) -> Fact | None:
-    """Return the move or restart between two runs; none if the resource was disabled, or ran where no log shows it."""
-    source, target = before.fact.node, after.fact.node
-    fact = Fact(
-        FactKind.MOVED,
-        before.fact.end or Bounds(),
-        after.fact.begin,
-        after.fact.resource,
-        target,
-        sources=after.fact.sources[:1],
-    )
-    if (
-        source is None
-        or target is None
-        or (gap and gap.node is None and gap.how != PeriodCause.FAILURE.value)
-        or (gap and gap.how == "disabled")
-    ):
-        return None
-    fact = fact._replace(follows=gap and gap.id)
-    between = _end_us(before), after.fact.begin.earliest_us or 0
-    is_seen = after.fact.how == "started" and (
-        is_clone or not may_have_run_until(incident, after.first.resource, *between)
-    )
-    is_seen = is_seen and not killed_starts(incident, after.first.resource).touches(*between)
-    if source != target:
-        return fact._replace(others=(source,), how="started" if is_seen else "found")
-    has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
-    return fact._replace(kind=FactKind.RESTARTED) if is_seen and (has_failed or not is_clone) else None
-
-
-def ran_twice(incident: Incident) -> list[Fact]:
-    """Return when a service that is not a clone certainly ran on two nodes at once."""
-    found: list[Fact] = []
-    for name, runs in runs_of(incident, FactKind.RAN).items():
-        if name not in multi_node_resources(incident) and is_user_service(incident, name):
-            found += _overlaps(runs)
-    return numbered(found)
-
-
-def _overlaps(runs: list[BoundedRun]) -> Iterator[Fact]:
-    running: list[Fact] = []
-    for fact in (run.fact for run in runs if run.fact.node):
-        running = [
-            earlier
-            for earlier in running
-            if earlier.end is None or (earlier.end.earliest_us or 0) > (fact.time_us or END_OF_TIME)
-        ]
-        for other in (earlier for earlier in running if earlier.node != fact.node):
-            ends = [earlier.end for earlier in (fact, other) if earlier.end]
-            end = (
-                Bounds(
-                    first_of(*(bounds.earliest_us for bounds in ends)), first_of(*(bounds.latest_us for bounds in ends))
-                )
-                if ends
-                else None
-            )
-            sources = (*fact.sources[:1], *other.sources[:1])
-            yield Fact(
-                FactKind.RAN_TWICE, fact.begin, end, fact.resource, fact.node, (other.node or "",), sources=sources
-            )
-        running.append(fact)

@@ -25,7 +25,7 @@ def ping_losses(incident: Incident) -> list[Fact]:
 def _attribute_changes(incident: Incident) -> list[Event]:
     configured = ping_attributes(incident)
     changes = events_of(incident, "attribute-changed")
-    return distinct_events(each for each in changes if each.reason in configured or "ping" in (each.reason or ""))
+    return distinct_events(event for event in changes if event.reason in configured or "ping" in (event.reason or ""))
 
 
 def _from_status(incident: Incident) -> Iterator[Fact]:

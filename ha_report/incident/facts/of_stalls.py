@@ -137,7 +137,8 @@ def hangs(incident: Incident) -> list[Hang]:
     if not events_of(incident, *HANG_EVENT_KINDS):
         return []
     timeouts = sorted(
-        (each for each in failures(incident) if each.timed_out and each.node and each.time_us), key=_failed_us
+        (failure for failure in failures(incident) if failure.timed_out and failure.node and failure.time_us),
+        key=_failed_us,
     )
     by_node = grouped(timeouts, lambda failure: failure.node)
     runs = (run for on_node in by_node.values() for run in in_runs(on_node, _is_soon_after))

@@ -3,23 +3,23 @@
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from enum import Enum
-from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of, logged_about, logged_by
+from ha_report.incident.event_lookups import END_OF_TIME, logged_about, logged_by
 from ha_report.incident.grouping import Row, grouped
+from ha_report.incident.history.away_periods import AwayPeriods, away_periods
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, boot_ends, panic_of
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import Event, Source
+from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencing_succeeded, fencings
 from ha_report.incident.nodes.membership_changes import times_as_member
-from ha_report.incident.nodes.partitions import Partition, departures_of_absent, partitions
+from ha_report.incident.nodes.partitions import departures_of_absent
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_check, remote_nodes
 from ha_report.incident.nodes.signs_of_life import in_ring_until, last_line, last_own_line, silent_since
 from ha_report.incident.tolerances import (
@@ -61,8 +61,6 @@ _ONSET_BY_STATE = {
     Membership.LOST: Onset.LOST,
 }
 _WENT_DOWN = (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
-_BEFORE_ABSENCE = (Membership.STARTING, Membership.PENDING, Membership.UNKNOWN, Membership.UNCLEAN)
-_LAYER_START_MESSAGES = ("Corosync Cluster ", "Starting heartbeat")
 
 
 class Absence(NamedTuple):
@@ -107,7 +105,7 @@ def absences(incident: Incident) -> tuple[Absence, ...]:
 @per_incident
 def absences_of(incident: Incident, node: str) -> list[Absence]:
     """Return the absences of a node in order of time."""
-    runs = list(_away_periods(incident, node))
+    runs = list(away_periods(incident, node))
     spans = list(_end_times(runs))
     departures = _by_episode(spans, _departures(incident).get(node, []), lambda item: item.time_us)
     requests = _by_episode(spans, fence_requests(incident).get(node, []), lambda item: item.time_us)
@@ -155,48 +153,7 @@ def _end_us(absence: Absence) -> int:
     return absence.end.latest_us or END_OF_TIME if absence.end else END_OF_TIME
 
 
-class _AwayPeriods(NamedTuple):
-    before: NodePeriod | None
-    periods: tuple[NodePeriod, ...]
-    after: NodePeriod | None
-
-
-def _away_periods(incident: Incident, node: str) -> Iterator[_AwayPeriods]:
-    """Yield each sequence of periods in which the node was not a member, from the first that proves its absence."""
-    periods = history_of(incident).nodes.get(node, ())
-    indexes = range(len(periods))
-    for is_member, group in groupby(indexes, key=lambda index: _is_member(incident, periods[index])):
-        run = list(group)
-        first = None if is_member else next((index for index in run if _begins_absence(incident, periods, index)), None)
-        if first is not None:
-            after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
-            yield _AwayPeriods(periods[first - 1] if first else None, tuple(periods[first : run[-1] + 1]), after)
-
-
-def _is_member(incident: Incident, period: NodePeriod) -> bool:
-    """Say whether a node was a member; of two equal sides of a split, neither is the one that is away."""
-    if period.state != Membership.CUT_OFF:
-        return period.state == Membership.ONLINE
-    during = _splits(incident).touching(period.begin_us or 0, period.end_us or END_OF_TIME)
-    return not any(period.node in partition.cut_off for partition in during)
-
-
-def _begins_absence(incident: Incident, periods: Sequence[NodePeriod], index: int) -> bool:
-    period = periods[index]
-    if period.state == Membership.STARTING:  # a member that starts again had gone down unnoticed
-        return index > 0 and periods[index - 1].state == Membership.ONLINE and period.source in _layer_starts(incident)
-    if period.state == Membership.UNCLEAN:  # a member is unclean, too, while it waits to be fenced
-        return index == len(periods) - 1 and not _is_shown_online(incident, period.node)
-    if period.state == Membership.BOOTED and index == 0:  # the logs begin with a boot
-        return all(later.state != Membership.ONLINE for later in periods)
-    return period.state not in _BEFORE_ABSENCE
-
-
-def _is_shown_online(incident: Incident, node: str) -> bool:
-    return any(row.name == node and "(online)" in (row.state or "") for row in incident.nodes)
-
-
-def _end_times(runs: Sequence[_AwayPeriods]) -> Iterator[int]:
+def _end_times(runs: Sequence[AwayPeriods]) -> Iterator[int]:
     """Yield when each absence ended; these times divide the node's events among its absences."""
     return ((run.after.begin_us if run.after else None) or END_OF_TIME for run in runs)
 
@@ -224,7 +181,7 @@ def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: lis
     )
 
 
-def _completed(incident: Incident, absence: Absence, run: _AwayPeriods) -> Absence:
+def _completed(incident: Incident, absence: Absence, run: AwayPeriods) -> Absence:
     restart_us = _restart_us(absence)
     until_us = first_of(restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, _end_time(run))
     absence = absence._replace(last_sign=last_line(incident, absence.node, until_us or END_OF_TIME - 1))
@@ -233,7 +190,7 @@ def _completed(incident: Incident, absence: Absence, run: _AwayPeriods) -> Absen
     return absence._replace(begin=begin, halt=_halt(absence, begin))
 
 
-def _end_time(run: _AwayPeriods) -> int | None:
+def _end_time(run: AwayPeriods) -> int | None:
     return run.after.begin_us - ROUNDING if run.after and run.after.begin_us else None
 
 
@@ -249,7 +206,7 @@ def _alive_us(absence: Absence) -> int | None:
     return last_of(absence.last_sign and absence.last_sign.time_us, logged_us)
 
 
-def _onset(incident: Incident, absence: Absence, run: _AwayPeriods) -> Onset:
+def _onset(incident: Incident, absence: Absence, run: AwayPeriods) -> Onset:
     first, departure, fenced = absence.periods[0], absence.departure, absence.fenced
     ending = absence.boots[0].how if absence.boots else ShutdownKind.UNKNOWN
     if _exited_on_late_fencing_notice(incident, absence, run) or _has_lost_corosync(incident, absence):
@@ -285,7 +242,7 @@ def _has_lost_corosync(incident: Incident, absence: Absence) -> bool:
     return any(line in corosync_stops_under_pacemaker(incident) for line in absence.departure.proof)
 
 
-def _exited_on_late_fencing_notice(incident: Incident, absence: Absence, run: _AwayPeriods) -> bool:
+def _exited_on_late_fencing_notice(incident: Incident, absence: Absence, run: AwayPeriods) -> bool:
     """Say whether Pacemaker exited because it heard of its node's fencing only after the boot that followed it."""
     time_us = absence.noticed_us or 0
     was_notified = logged_by(incident, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
@@ -314,7 +271,7 @@ def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departur
     return has_log and not has_exit_messages and (_alive_us(absence) or 0) <= silent_us + slack_us
 
 
-def _begin(incident: Incident, absence: Absence, run: _AwayPeriods) -> Bounds:
+def _begin(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
     first, departure = absence.periods[0], absence.departure
     if absence.onset is Onset.FENCED:
         done_us = absence.fenced.end_us if absence.fenced else None
@@ -367,7 +324,7 @@ def _halt(absence: Absence, begin: Bounds) -> Bounds:
     )
 
 
-def _end(incident: Incident, absence: Absence, run: _AwayPeriods) -> Bounds | None:
+def _end(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds | None:
     last, after = absence.periods[-1], run.after
     away_us = last_of(*(period.begin_us for period in absence.periods if period.state != Membership.UNKNOWN))
     if after is None:
@@ -390,18 +347,3 @@ def _departures(incident: Incident) -> dict[str, list[Departure]]:
 @per_incident
 def _fencings(incident: Incident) -> dict[str, list[Fencing]]:
     return grouped(fencings(incident), lambda fencing: fencing.node)
-
-
-@per_incident
-def _splits(incident: Incident) -> TimeIndex[Partition]:
-    return TimeIndex(partitions(incident), lambda item: (item.begin_us, item.end_us or END_OF_TIME))
-
-
-@per_incident
-def _layer_starts(incident: Incident) -> set[Source]:
-    starts = events_of(incident, "stack-started")
-    return {
-        Source(event.file, event.line)
-        for event in starts
-        if any(words in event.text for words in _LAYER_START_MESSAGES)
-    }

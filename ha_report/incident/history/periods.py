@@ -11,6 +11,7 @@ from typing import NamedTuple
 from ha_report.incident.cluster_config.lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.grouping import grouped
+from ha_report.incident.history.dc_and_modes import modes
 from ha_report.incident.history.disabled_periods import REMOVED, disabled_or_removed_spans
 from ha_report.incident.history.log_times import LogTimes
 from ha_report.incident.history.mode_switches import has_left_running
@@ -27,7 +28,7 @@ from ha_report.incident.history.model import (
     Span,
     State,
 )
-from ha_report.incident.history.nodes import modes, node_periods
+from ha_report.incident.history.nodes import node_periods
 from ha_report.incident.history.results import result_observations
 from ha_report.incident.history.statuses import (
     ClusterStatus,

@@ -1,0 +1,106 @@
+"""Facts on resources that moved, were restarted, or ran on two nodes at once."""
+
+from collections.abc import Iterator
+from itertools import pairwise
+
+from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.facts.model import Fact, FactKind, numbered
+from ha_report.incident.facts.of_outages import outages, run_end_us
+from ha_report.incident.facts.of_runs import BoundedRun, killed_starts, runs_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.model import PeriodCause
+from ha_report.incident.history.time_bounds import Bounds, first_of
+from ha_report.incident.history.unobserved_runs import may_have_run_until
+from ha_report.incident.incident import Incident, per_incident
+
+
+def moves(incident: Incident, kind: FactKind) -> list[Fact]:
+    """Return when a resource went from one node to another, or with RESTARTED when it started again on its node."""
+    return numbered(fact for fact in _moves(incident) if fact.kind is kind)
+
+
+@per_incident
+def _moves(incident: Incident) -> list[Fact]:
+    gaps = {
+        (fact.resource, fact.end): fact for kind in (FactKind.UNSEEN, FactKind.DOWN) for fact in outages(incident, kind)
+    }
+    found: list[Fact] = []
+    for name, runs in runs_of(incident, FactKind.RAN).items():
+        is_clone = name in multi_node_resources(incident)
+        for sequence in grouped(runs, lambda run: run.first.node).values() if is_clone else (runs,):
+            pairs = (
+                (before, after)
+                for before, after in pairwise(sequence)
+                if run_end_us(before) <= (after.first.begin_us or 0)
+            )
+            found += filter(
+                None,
+                (_move(incident, *pair, gaps.get((name, pair[1].fact.begin)), is_clone=is_clone) for pair in pairs),
+            )
+    return found
+
+
+def _move(
+    incident: Incident, before: BoundedRun, after: BoundedRun, gap: Fact | None, *, is_clone: bool
+) -> Fact | None:
+    """Return the move or restart between two runs; none if the resource was disabled, or ran where no log shows it."""
+    source, target = before.fact.node, after.fact.node
+    fact = Fact(
+        FactKind.MOVED,
+        before.fact.end or Bounds(),
+        after.fact.begin,
+        after.fact.resource,
+        target,
+        sources=after.fact.sources[:1],
+    )
+    if (
+        source is None
+        or target is None
+        or (gap and gap.node is None and gap.how != PeriodCause.FAILURE.value)
+        or (gap and gap.how == "disabled")
+    ):
+        return None
+    fact = fact._replace(follows=gap and gap.id)
+    between = run_end_us(before), after.fact.begin.earliest_us or 0
+    is_seen = after.fact.how == "started" and (
+        is_clone or not may_have_run_until(incident, after.first.resource, *between)
+    )
+    is_seen = is_seen and not killed_starts(incident, after.first.resource).touches(*between)
+    if source != target:
+        return fact._replace(others=(source,), how="started" if is_seen else "found")
+    has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
+    return fact._replace(kind=FactKind.RESTARTED) if is_seen and (has_failed or not is_clone) else None
+
+
+def ran_twice(incident: Incident) -> list[Fact]:
+    """Return when a service that is not a clone certainly ran on two nodes at once."""
+    found: list[Fact] = []
+    for name, runs in runs_of(incident, FactKind.RAN).items():
+        if name not in multi_node_resources(incident) and is_user_service(incident, name):
+            found += _overlaps(runs)
+    return numbered(found)
+
+
+def _overlaps(runs: list[BoundedRun]) -> Iterator[Fact]:
+    running: list[Fact] = []
+    for fact in (run.fact for run in runs if run.fact.node):
+        running = [
+            earlier
+            for earlier in running
+            if earlier.end is None or (earlier.end.earliest_us or 0) > (fact.time_us or END_OF_TIME)
+        ]
+        for other in (earlier for earlier in running if earlier.node != fact.node):
+            ends = [earlier.end for earlier in (fact, other) if earlier.end]
+            end = (
+                Bounds(
+                    first_of(*(bounds.earliest_us for bounds in ends)), first_of(*(bounds.latest_us for bounds in ends))
+                )
+                if ends
+                else None
+            )
+            sources = (*fact.sources[:1], *other.sources[:1])
+            yield Fact(
+                FactKind.RAN_TWICE, fact.begin, end, fact.resource, fact.node, (other.node or "",), sources=sources
+            )
+        running.append(fact)

@@ -1,0 +1,73 @@
+"""Finds the parts of a node's history in which it was not a member; each becomes one absence."""
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of
+from ha_report.incident.history.model import Membership, NodePeriod
+from ha_report.incident.history.periods import history_of
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Source
+from ha_report.incident.nodes.partitions import Partition, partitions
+
+_BEFORE_ABSENCE = (Membership.STARTING, Membership.PENDING, Membership.UNKNOWN, Membership.UNCLEAN)
+_LAYER_START_MESSAGES = ("Corosync Cluster ", "Starting heartbeat")
+
+
+class AwayPeriods(NamedTuple):
+    """Consecutive periods in which a node was not a member, with the periods before and after them."""
+
+    before: NodePeriod | None
+    periods: tuple[NodePeriod, ...]
+    after: NodePeriod | None
+
+
+def away_periods(incident: Incident, node: str) -> Iterator[AwayPeriods]:
+    """Yield each sequence of periods in which the node was not a member, from the first that proves its absence."""
+    periods = history_of(incident).nodes.get(node, ())
+    indexes = range(len(periods))
+    for is_member, group in groupby(indexes, key=lambda index: _is_member(incident, periods[index])):
+        run = list(group)
+        first = None if is_member else next((index for index in run if _begins_absence(incident, periods, index)), None)
+        if first is not None:
+            after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
+            yield AwayPeriods(periods[first - 1] if first else None, tuple(periods[first : run[-1] + 1]), after)
+
+
+def _is_member(incident: Incident, period: NodePeriod) -> bool:
+    """Say whether a node was a member; of two equal sides of a split, neither is the one that is away."""
+    if period.state != Membership.CUT_OFF:
+        return period.state == Membership.ONLINE
+    during = _splits(incident).touching(period.begin_us or 0, period.end_us or END_OF_TIME)
+    return not any(period.node in partition.cut_off for partition in during)
+
+
+def _begins_absence(incident: Incident, periods: Sequence[NodePeriod], index: int) -> bool:
+    period = periods[index]
+    if period.state == Membership.STARTING:  # a member that starts again had gone down unnoticed
+        return index > 0 and periods[index - 1].state == Membership.ONLINE and period.source in _layer_starts(incident)
+    if period.state == Membership.UNCLEAN:  # a member is unclean, too, while it waits to be fenced
+        return index == len(periods) - 1 and not _is_shown_online(incident, period.node)
+    if period.state == Membership.BOOTED and index == 0:  # the logs begin with a boot
+        return all(later.state != Membership.ONLINE for later in periods)
+    return period.state not in _BEFORE_ABSENCE
+
+
+def _is_shown_online(incident: Incident, node: str) -> bool:
+    return any(row.name == node and "(online)" in (row.state or "") for row in incident.nodes)
+
+
+@per_incident
+def _splits(incident: Incident) -> TimeIndex[Partition]:
+    return TimeIndex(partitions(incident), lambda item: (item.begin_us, item.end_us or END_OF_TIME))
+
+
+@per_incident
+def _layer_starts(incident: Incident) -> set[Source]:
+    starts = events_of(incident, "stack-started")
+    return {
+        Source(event.file, event.line)
+        for event in starts
+        if any(words in event.text for words in _LAYER_START_MESSAGES)
+    }
