@@ -93,7 +93,7 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
         edges.append(edge)
         kept[edge.target] = graph.inherit_depth(claims[edge.source], kept[edge.target])
     ranks = _prefer_known_cause(incident, kept, ranks_of(incident, kept, rules_by_id))
-    findings = finish_findings(incident, claims, edges, list(ranks))
+    findings = finish_findings(incident, claims, edges, list(ranks), rules_by_id)
     return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
 
 

@@ -225,3 +225,9 @@ def confusable(names):
 def test_no_two_modules_differ_by_a_plural_or_by_word_order():
     assert confusable(["lost_nodes", "node_lost", "nodes"]) == [{"lost_nodes", "node_lost"}]
     assert confusable(path.stem for path in SOURCES) == []
+
+
+def test_the_diagnosis_singles_out_no_rule_by_its_name():
+    comparison = re.compile(r"""(?:\.rule|\brule\.id)(?: [!=]= | (?:not )?in |\.startswith\()[({]?["_A-Z]""")
+    assert comparison.search('if effect.rule == "fenced-alive":')
+    assert [path.name for path in SOURCES if "diagnosis" in path.parts and comparison.search(path.read_text())] == []

@@ -1,6 +1,6 @@
 """Turns the ranked claims into finished findings, by adding their causes, their impact and related errors."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
 
 from ha_report.diagnosis.advice import for_this_cluster
@@ -12,7 +12,7 @@ from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.diagnosis.investigation.related_changes import with_changes
 from ha_report.diagnosis.investigation.trigger_in_headline import fitted
-from ha_report.diagnosis.rule_definition import with_shown_confidence
+from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import fact_with_id, facts_of
@@ -38,7 +38,11 @@ _MAX_QUOTED = 2  # limit on the lines quoted from a cause, and on unexplained er
 
 
 def finish_findings(
-    incident: Incident, claims: Sequence[Finding], edges: Sequence[Edge], order: Sequence[int]
+    incident: Incident,
+    claims: Sequence[Finding],
+    edges: Sequence[Edge],
+    order: Sequence[int],
+    rules: Mapping[str, Rule],
 ) -> list[Finding]:
     """Return the finished findings for the claim numbers in `order`."""
     causes = {edge.target: edge.source for edge in edges if edge.relation == Relation.CAUSES}
@@ -47,7 +51,8 @@ def finish_findings(
     for number in order:
         finding = _with_monitor(incident, claims[number], monitors.get(number))
         if number in causes:
-            finding = _with_cause(incident, finding, claims[causes[number]], order.index(causes[number]))
+            cause = causes[number]
+            finding = _with_cause(incident, finding, rules[finding.rule], claims[cause], order.index(cause))
         findings.append(with_misspelt_node(incident, finding))
     for addition in (_with_card_fault, _with_fence_race, _with_lost_quorum):
         _add_once(incident, findings, addition)
@@ -138,7 +143,7 @@ def _with_monitor(incident: Incident, start: Finding, monitor: Finding | None) -
     return with_explained_facts(start, [failed])._replace(time=monitor.time, parts=(part, *start.parts))
 
 
-def _with_cause(incident: Incident, effect: Finding, cause: Finding, index: int) -> Finding:
+def _with_cause(incident: Incident, effect: Finding, rule: Rule, cause: Finding, index: int) -> Finding:
     """Add a cause to a finding that does not quote it yet.
 
     A finding that only reports a state also takes the cause's remedy.
@@ -148,7 +153,7 @@ def _with_cause(incident: Incident, effect: Finding, cause: Finding, index: int)
     effect = effect._replace(claim=effect.claim._replace(caused_by=index))
     linked = inherit_depth(cause, effect)._replace(evidence=(*effect.evidence, *cause.evidence[:_MAX_QUOTED]))
     sentence = Phrase("Most likely cause: {why}.", why=cause.title)
-    if effect.rule == "fenced-alive":  # it has a cause of its own, and both need their steps
+    if rule.follows_fencing:  # it has a cause of its own, and both need their steps
         if cause.claim.is_cause_unknown and any(
             fact_with_id(incident, fact_id).kind is FactKind.FENCED for fact_id in cause.claim.facts
         ):
