@@ -108,7 +108,6 @@ def test_summary_and_cause_state_the_cause_and_no_section_an_earlier_incident(se
         "Summary",
         "Cause",
     ]
-    assert found["Cause"].lstrip().startswith("web failed a health check on node01")
     assert re.search("(?m)^> .*has expired", found["Cause"])
     assert not [text for text in found.values() if "02:01:0" in text]
     assert "the cause has yet to be corrected" in found["What remains"]
@@ -183,3 +182,7 @@ def test_the_trigger_is_told_without_the_account_of_the_employee():
 def test_rounding_keeps_a_bound_true():
     assert for_how_long(Bounds(170_000_000, None)) == "for at least 2 min"
     assert for_how_long(Bounds(0, 130_000_000)) == "for at most 3 min"
+
+
+def test_a_monitor_is_called_a_health_check(sections):
+    assert sections(EXPIRED[:6])["Cause"].lstrip().startswith("web failed a health check on node01")
