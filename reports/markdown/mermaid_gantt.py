@@ -11,6 +11,8 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.facts.model import Fact
+from ha_report.incident.wording.times import for_how_long
 from reports.content.report_data import Bar, Lane, Mark, Report
 from reports.markdown.escaping import shortened
 from reports.text.control_characters import one_line
@@ -44,7 +46,7 @@ STATES = {
     "apart": "on several nodes",
     "clone": "on several nodes",
     "promoted-twice": "promoted on several nodes",
-    "down": "runs nowhere",
+    "down": "down",
     "possibly": "possibly running on {node}",
     "unsure": "not known to be running",
     "disabled": "stopped on purpose",
@@ -82,6 +84,7 @@ class GanttRow(NamedTuple):
     tags: str  # "crit" is red, "active" lasts until the end, "done" ended before; "milestone" is one moment
     begin: datetime
     end: datetime
+    outage: Fact | None = None  # it has the length, which is less exact than the drawn one
 
     @property
     def is_trouble(self) -> bool:
@@ -150,7 +153,7 @@ def bar_rows(bar: Bar, window: Window, say: Language) -> Iterator[GanttRow]:
     begin, end = max(bar.begin, window[0]), min(bar.end, window[1])
     if begin < end:
         text = say(STATES[bar.state], node=name_of(bar.node or ""))
-        yield GanttRow(text, tags_of(bar.state, lasts=end == window[1]), begin, end)
+        yield GanttRow(text, tags_of(bar.state, lasts=end == window[1]), begin, end, bar.outage)
 
 
 def tags_of(state: str, *, lasts: bool) -> str:
@@ -167,7 +170,7 @@ def joined(rows: Iterable[GanttRow]) -> list[GanttRow]:
     merged: list[GanttRow] = []
     for row in rows:
         if merged and merged[-1].text == row.text and merged[-1].end == row.begin:
-            merged[-1] = row._replace(begin=merged[-1].begin)
+            merged[-1] = row._replace(begin=merged[-1].begin, outage=None)
         else:
             merged.append(row)
     return merged
@@ -177,6 +180,8 @@ def with_duration(row: GanttRow, window: Window, say: Language) -> GanttRow:
     """Add the duration to the text of a problem that began and ended within the window."""
     if not row.is_trouble or row.begin == window[0] or row.end == window[1]:
         return row
+    if row.outage:
+        return row._replace(text=f"{row.text} {say(for_how_long(row.outage.length))}".rstrip())
     length = duration_text(row.begin, row.end)
     return row._replace(text=say("{state} for {duration}", state=row.text, duration=length))
 

@@ -11,17 +11,17 @@ from string import ascii_uppercase
 
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.event_lookups import events_at
-from ha_report.incident.facts.of_cluster import reunion_us
+from ha_report.incident.facts.network_episodes import fact_of_partition
 from ha_report.incident.history.model import Span
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, Source
-from ha_report.incident.nodes.partitions import partitions
+from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
 from ha_report.incident.wording.phrases import listed
 from ha_report.numerals import natural_sort_key
-from ha_report.times import instant, microseconds
+from ha_report.times import instant, microseconds, utc
 from reports.content.event_importance import table_of
 from reports.content.report_data import Bar, Lane, Mark, Timeline
 from reports.text.formatting import message_text
@@ -38,7 +38,7 @@ from reports.timeline.marks import (
     node_marks,
     transition_marks,
 )
-from reports.timeline.node_lanes import Lines, missing_lines, node_bars, node_spans
+from reports.timeline.node_lanes import Lines, dated_periods, missing_lines, node_bars, node_spans
 from reports.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
 
 UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
@@ -123,9 +123,10 @@ def _marks(incident: Incident) -> dict[str, list[Mark]]:
 
 
 def _node_lanes(incident: Incident, spans: Mapping[str, Sequence[Span]], lines: Lines, end_us: int) -> list[Lane]:
-    marks, missing, periods = node_marks(incident), missing_lines(incident), history_of(incident).nodes
+    marks, missing = node_marks(incident), missing_lines(incident)
     bars = {
-        name: (*node_bars(periods.get(name, ()), spans[name], lines, end_us), *missing.get(name, ())) for name in spans
+        name: (*node_bars(dated_periods(incident, name), spans[name], lines, end_us), *missing.get(name, ()))
+        for name in spans
     }
     lanes = [Lane(name, "node", bars[name], tuple(marks.get(name, ()))) for name in spans]
     return [lane for lane in lanes if lane.bars or lane.marks]
@@ -141,17 +142,16 @@ def _lines(incident: Incident, spans: Mapping[str, Sequence[Span]]) -> Lines:
     return {source: Evidence(*source, message_text(event.text)[:LONGEST_QUOTE]) for source, event in events.items()}
 
 
+def _split_bar(incident: Incident, partition: Partition, timeline_end: datetime) -> Bar:
+    fact = fact_of_partition(incident, partition)
+    end = utc(fact.end.time_us if fact.end else None) or timeline_end
+    sides = " | ".join(listed(side) for side in partition.sides)
+    return Bar(instant(fact.time_us or partition.begin_us), min(end, timeline_end), "parted", sides)
+
+
 def _cluster_lanes(incident: Incident, end: datetime) -> list[Lane]:
     """Return the lanes for partitions, transitions and configuration changes."""
-    split = tuple(
-        Bar(
-            instant(partition.begin_us),
-            min(end, instant(end_us)) if (end_us := reunion_us(incident, partition)) else end,
-            "parted",
-            " | ".join(listed(side) for side in partition.sides),
-        )
-        for partition in partitions(incident)
-    )
+    split = tuple(_split_bar(incident, partition, end) for partition in partitions(incident))
     lanes = [
         Lane("partitions", "partitions", split),
         Lane("transitions", "transitions", (), tuple(transition_marks(incident))),

@@ -1,7 +1,7 @@
 """Facts on where resources ran and were promoted, with bounds on when each run began and ended."""
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
@@ -16,10 +16,12 @@ from ha_report.incident.event_lookups import (
 )
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered, order_of
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.absences import absence_at
+from ha_report.incident.history.absences import absence_at, absences
+from ha_report.incident.history.downtime import Downtime
 from ha_report.incident.history.mode_switches import cluster_maintenance
 from ha_report.incident.history.model import DOES_NOT_RUN, RUNS, PeriodCause, ResourcePeriod, State
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.incident.history.statuses import recorded_operation_times
 from ha_report.incident.history.time_bounds import Bounds, first_of, last_of, within
 from ha_report.incident.history.unobserved_runs import unobserved_times
@@ -332,3 +334,40 @@ def _results(incident: Incident, resource: str) -> dict[str | None, list[Event]]
 @per_incident
 def _ends_of_units(incident: Incident) -> set[Source]:
     return {Source(event.file, event.line) for event in events_of(incident, "unit-failed", "unit-stopped")}
+
+
+def dated_run_intervals(incident: Incident) -> list[RunInterval]:
+    """Return the history's run intervals, each with an end that lies within the bounds of its fact."""
+    ends = _corrected_ends(incident)
+    return [
+        run._replace(end_us=max(end_us, run.begin_us)) if (end_us := ends.get((run.resource, run.end_us))) else run
+        for run in all_run_intervals(incident)
+    ]
+
+
+def dated_gaps(incident: Incident, gaps: Iterable[Downtime]) -> Iterator[Downtime]:
+    """Yield the history's downtimes, each beginning where `dated_run_intervals` ends the run before it."""
+    ends = _corrected_ends(incident)
+    for gap in gaps:
+        begin_us = ends.get((gap.resource, gap.begin_us))
+        if begin_us is None:
+            yield gap
+        elif begin_us < (gap.end_us or END_OF_TIME):
+            yield gap._replace(begin_us=begin_us)
+
+
+@per_incident
+def _corrected_ends(incident: Incident) -> dict[tuple[str, int | None], int]:
+    """Map a resource and the time at which its node was lost to the nearest time at which it can have stopped.
+
+    The history ends a run when contact is lost, but a node whose corosync died keeps its services until it is fenced.
+    """
+    by_resource = runs_of(incident, FactKind.RAN) if absences(incident) else {}
+    ends: dict[tuple[str, int | None], int] = {}
+    for run in (run for runs in by_resource.values() for run in runs):
+        after, end = run.after, run.fact.end
+        if after and after.begin_us and after.cause == PeriodCause.LOST_NODE and end:
+            ends[after.resource, after.begin_us] = min(
+                max(after.begin_us, end.earliest_us or 0), end.latest_us or END_OF_TIME
+            )
+    return ends

@@ -3,7 +3,7 @@
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.episodes import episodes, quorum_lost_in
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.wording.statements import describe_start, recurred
+from ha_report.incident.wording.statements import describe_recurrence, describe_start
 from tests.incident.excerpts import controller, corosync, fenced, line, lost, seconds, stack_started, stack_stopped
 
 
@@ -55,5 +55,5 @@ def test_the_loss_of_quorum_belongs_to_the_last_node_that_left(read):
 
 def test_repeated_attempts_to_fence_do_not_share_one_time(read):
     incident = read(lost(0, "blue"), *(fenced(second, "blue", "Timer expired") for second in (10, 30, 50)))
-    text = recurred(facts_of(incident, FactKind.FENCING_FAILED)).text
+    text = describe_recurrence(facts_of(incident, FactKind.FENCING_FAILED)).text
     assert text == "The fencing of blue failed 3 times, first at 10:00:10"

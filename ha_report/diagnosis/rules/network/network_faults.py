@@ -128,7 +128,8 @@ def _with_network_fault(incident: Incident, partition: Partition, fact: Fact) ->
         nodes=listed(partition.cut_off),
     )
     cause = Phrase(
-        "{nodes|The nodes} kept running, so the fault is most likely in the network.", nodes=listed(_nodes(partition))
+        "{nodes|The nodes} kept running, so the fault is most likely in the network.",
+        nodes=listed(sorted(_nodes(partition))),
     )
     return Finding(
         title=headline(incident, fact),
@@ -227,7 +228,7 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
             claim=Claim(stated=ids_of(*stalls)),
             cause=WHY_FROZEN,
             node=node,
-            time=utc(stalls[0].time_us),
+            time=utc(stalls[0].end.time_us if stalls[0].end else None),
             evidence=quotes(incident, [stall.sources[0] for stall in (longest, *stalls[:3])]),
             parts=deciding_timeout(incident, node),
             remedy=tuple(stall_steps(incident, node or Phrase("the node"), stall_seconds(longest))),
