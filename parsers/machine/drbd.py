@@ -10,7 +10,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.shell_prompt import command_in
 from ha_report.incident.model.configuration import DrbdConnection, DrbdResource, MachineFacts
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.model.node_system import Setting
 
 _PROC = lazy_compile(
     r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"
@@ -70,8 +70,8 @@ def _replaces(field: str, known_state: str | None) -> bool:
 
 def read_conf(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the resources and the common section; subsections are flattened, since they vary between versions."""
-    sections: list[tuple[str | None, list[SystemSetting], Source]] = []
-    options: list[SystemSetting] = []
+    sections: list[tuple[str | None, list[Setting], Source]] = []
+    options: list[Setting] = []
     depth = 0
     for words, end, source in _statements(lines, file):
         if end == "{" and depth == 0:
@@ -79,7 +79,7 @@ def read_conf(lines: Sequence[str], file: str) -> MachineFacts:
             if words == ["common"] or words[-2:-1] == ["resource"]:
                 sections.append((words[-1] if words[1:] else None, options, source))
         elif end == ";" and depth and words[1:] and words[0] in _OPTIONS:
-            options.append(SystemSetting(words[0], words[1], source))
+            options.append(Setting(words[0], words[1], source))
         depth = max(0, depth + (end == "{") - (end == "}"))
     return MachineFacts(drbd_resources=tuple(DrbdResource(name, tuple(rows), at) for name, rows, at in sections))
 

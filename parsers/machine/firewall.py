@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import BlockingRule, MachineFacts
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.model.node_system import Setting
 from parsers.machine.firewall_defaults import closed_tables, closed_zones
 from parsers.machine.firewall_output import outgoing_blocks
 
@@ -71,7 +71,7 @@ def _saved_rule(chain: str, columns: Sequence[str]) -> str:
     return " ".join(["-A", chain, *conditions, *further.split(), "-j", target])
 
 
-def _verdicts(rules: Sequence[str], file: str) -> Iterator[SystemSetting]:
+def _verdicts(rules: Sequence[str], file: str) -> Iterator[Setting]:
     for number, text in enumerate(rules, start=1):
         if verdict := _VERDICT.search(text):
             if verdict[0].lower() == "accept":
@@ -80,7 +80,7 @@ def _verdicts(rules: Sequence[str], file: str) -> Iterator[SystemSetting]:
                 kind = "policy"
             else:
                 kind = "block"
-            yield SystemSetting(text, kind, Source(file, number))
+            yield Setting(text, kind, Source(file, number))
 
 
 def _blocking(rules: Sequence[str], file: str) -> Iterator[BlockingRule]:

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import MachineFacts, SbdHeader, SbdSetting, SbdSlot
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.model.node_system import Setting
 
 _SLOT = lazy_compile(
     r"^\d{1,3}\s+(?P<node>[\w.-]+)\s+(?P<message>clear|test|reset|off|exit|crashdump)(?:\s+(?P<sender>[\w.-]+))?\s*$"
@@ -33,7 +33,7 @@ def read_slots(lines: Sequence[str], file: str) -> MachineFacts:
         elif match := _DISK.search(line):
             disk, watchdog = match["disk"], None
         elif match := _WATCHDOG.match(line):
-            watchdogs.append(SystemSetting(match["device"], match["driver"], source))
+            watchdogs.append(Setting(match["device"], match["driver"], source))
         elif (match := _TIMEOUT.match(line)) and match["name"] == "watchdog":
             watchdog = int(match["seconds"]), source
         elif match and watchdog:

@@ -23,9 +23,9 @@ from itertools import count
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import ClusterLink, Member
+from ha_report.incident.model.configuration import Link, Member
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.model.node_system import Setting
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine, number
 
@@ -61,14 +61,14 @@ def read(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     facts.values["settings"] = tuple(_settings(blocks))
 
 
-def _settings(blocks: Sequence[_Block]) -> Iterator[SystemSetting]:
+def _settings(blocks: Sequence[_Block]) -> Iterator[Setting]:
     """Yield all settings but the secret key; nodes and interfaces are numbered in order."""
     numbers = {"nodelist.node": count(), "totem.interface": count(), "totem.interface.member": count()}
     for block in blocks:
         path = f"{block.name}.{next(numbers[block.name])}" if block.name in numbers else block.name
         for name, (value, source) in block.values.items():
             if name != "key":
-                yield SystemSetting(f"{path}.{name}", value, source)
+                yield Setting(f"{path}.{name}", value, source)
 
 
 def _read_shared(blocks: Sequence[_Block], facts: FactsBuilder) -> None:
@@ -125,8 +125,8 @@ def _member(block: _Block) -> Member:
     return Member(block.get("name"), node_id, tuple(addresses), votes, block.source)
 
 
-def _link(block: _Block, index: int) -> ClusterLink:
+def _link(block: _Block, index: int) -> Link:
     """Return an interface of totem: a ring until 2.4, a link from 3.0 on."""
     name = block.get("ringnumber") or block.get("linknumber") or str(index)
     address = block.get("bindnetaddr") or block.get("mcastaddr")
-    return ClusterLink(name, None, address, None, block.source)
+    return Link(name, None, address, None, block.source)

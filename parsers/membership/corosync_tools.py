@@ -15,7 +15,7 @@ import re
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import ClusterLink, Member
+from ha_report.incident.model.configuration import Link, Member
 from ha_report.incident.model.core import Source
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine, number
@@ -56,7 +56,7 @@ DEVICE_ROW = lazy_compile(r"0(?:x0{8})?\s+(?P<votes>\d{1,6})\s+Qdevice\b.*")
 
 def read_cfgtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     """Add the links with their state, for each node if the output has it."""
-    links: list[ClusterLink] = []
+    links: list[Link] = []
     name, address, peer = "", None, None  # in the headings above the current line
     for source, text in lines:
         if found := _LOCAL.fullmatch(text):
@@ -69,11 +69,11 @@ def read_cfgtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
         elif found := _PEER_HEAD.fullmatch(text):
             peer = found["id"]
         elif found := _STATUS.fullmatch(text):
-            links.append(ClusterLink(name, None, address, found["state"] or None, source))
+            links.append(Link(name, None, address, found["state"] or None, source))
         elif found := _PEER.fullmatch(text):
-            links.append(ClusterLink(name, found["id"], address, _state(found["state"]), source))
+            links.append(Link(name, found["id"], address, _state(found["state"]), source))
         elif found := _PEER_LINK.fullmatch(text):
-            links.append(ClusterLink(found["id"], peer, found["address"], _state_of_peer_link(found["state"]), source))
+            links.append(Link(found["id"], peer, found["address"], _state_of_peer_link(found["state"]), source))
         elif not _IGNORED_LINE.fullmatch(text):
             facts.undecoded.append(source)
     facts.values["links"] = tuple(links)

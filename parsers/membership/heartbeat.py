@@ -13,7 +13,7 @@ Source: Heartbeat's ha.cf(5), heartbeat/config.c (get_msec); tools/cl_status.c.
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.model.configuration import ClusterLink, Member
+from ha_report.incident.model.configuration import Link, Member
 from parsers.membership.builder import FactsBuilder, StrippedLine
 
 _DIRECTIVE = lazy_compile(r"(?P<name>[a-z_]+)(?:\s+|=\s*)(?P<value>(?:[^#\s]+(?:\s+[^#\s]+)*)?)\s*(?:#.*)?")
@@ -35,14 +35,14 @@ CL_STATUS_SIGNATURE = lazy_compile(r"Heartbeat is (?:running|stopped) on this ma
 def read_ha_cf(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     """Add the facts in ha.cf."""
     nodes: list[Member] = []
-    links: list[ClusterLink] = []
+    links: list[Link] = []
     for source, text in lines:
         found = _DIRECTIVE.fullmatch(text)
         name, value = found.groups() if found else ("", "")
         if name == "node":
             nodes += [Member(word, None, (), None, source) for word in value.split()]
         elif name in _MEDIA:
-            links += [ClusterLink(device, None, address, None, source) for device, address in _media(name, value)]
+            links += [Link(device, None, address, None, source) for device, address in _media(name, value)]
             media = facts.values.get("transport", "").split()
             facts.set("transport", " ".join(dict.fromkeys([*media, name])), source)
         elif name == "deadtime":
@@ -72,7 +72,5 @@ def _seconds(value: str) -> float | None:
 def read_cl_status(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     """Add the links and their state; other lines of the tool do not show what their states belong to."""
     matches = ((_LINK.fullmatch(text), source) for source, text in lines)
-    if links := tuple(
-        ClusterLink(row["link"], row["node"], None, row["state"], source) for row, source in matches if row
-    ):
+    if links := tuple(Link(row["link"], row["node"], None, row["state"], source) for row, source in matches if row):
         facts.set("links", links, links[0].source)

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, prompt_in
 from ha_report.incident.model.configuration import Member, MembersSeen
-from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.model.node_system import Setting
 from ha_report.placement.cib.values import boolean
 from parsers.membership.builder import FactsBuilder, StrippedLine
 from parsers.membership.corosync_tools import DEVICE_ROW
@@ -84,7 +84,7 @@ def read_members(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
         elif (row := DEVICE_ROW.fullmatch(text)) and "device_votes" not in facts.values:
             facts.set("device_votes", int(row["votes"]), source)
         elif (row := _LOADED.fullmatch(text)) and row["name"] != "totem.key":
-            loaded.append(SystemSetting(row["name"], row["value"], source))
+            loaded.append(Setting(row["name"], row["value"], source))
     if pair := next((setting for setting in loaded if setting.name == "quorum.two_node"), None):
         facts.set("two_node", boolean(pair.value), pair.source)
     facts.values |= {"nodes": tuple(known["member"]), "lost_nodes": tuple(known["lost"]), "loaded": tuple(loaded)}

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import Denial, SystemFacts, SystemSetting
+from ha_report.incident.model.node_system import Denial, Setting, SystemFacts
 from ha_report.times import SECOND
 from parsers.logs.line_headers import parse_stamp
 from parsers.system.local_times import NodeTime
@@ -32,20 +32,20 @@ def modes(lines: Sequence[str], file: str) -> SystemFacts:
     return SystemFacts(security_modes=tuple(_modes(lines, file)))
 
 
-def _modes(lines: Sequence[str], file: str) -> Iterator[SystemSetting]:
+def _modes(lines: Sequence[str], file: str) -> Iterator[Setting]:
     listed_mode = None  # of the profiles that aa-status lists below a heading
     for number, whole in enumerate(lines, start=1):
         line, source = whole[:_MAX_LENGTH].rstrip(), Source(file, number)
         if match := _SELINUX.fullmatch(line):
-            yield SystemSetting("SELinux", match[1], source)
+            yield Setting("SELinux", match[1], source)
         elif match := _APPARMOR.fullmatch(line):
-            yield SystemSetting("AppArmor", "enabled" if match[1] == "loaded" else "disabled", source)
+            yield Setting("AppArmor", "enabled" if match[1] == "loaded" else "disabled", source)
         elif match := _HEADING.fullmatch(line):
             listed_mode = match[1]
         elif listed_mode and line.startswith(" "):
-            yield SystemSetting(f"AppArmor {line.strip()}", listed_mode, source)
+            yield Setting(f"AppArmor {line.strip()}", listed_mode, source)
         elif match := _PROFILE.fullmatch(line):
-            yield SystemSetting(f"AppArmor {match[1]}", match[2], source)
+            yield Setting(f"AppArmor {match[1]}", match[2], source)
 
 
 def denials(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:

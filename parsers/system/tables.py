@@ -9,7 +9,7 @@ from ipaddress import ip_address
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import VersionFacts
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import HostEntry, Mount, SystemFacts, SystemSetting, UnitFile
+from ha_report.incident.model.node_system import HostEntry, Mount, Setting, SystemFacts, UnitFile
 
 _MAX_LENGTH = 8192  # characters of a line
 _HOST = lazy_compile(r"\w[\w.-]*")
@@ -90,13 +90,13 @@ def packages(versions: VersionFacts) -> SystemFacts:
     """Return the installed packages, if the list is complete rather than limited to cluster packages."""
     if versions.packages.keys().isdisjoint(_BASE_PACKAGES):
         return SystemFacts()
-    return SystemFacts(packages=tuple(SystemSetting(name, *version) for name, version in versions.packages.items()))
+    return SystemFacts(packages=tuple(Setting(name, *version) for name, version in versions.packages.items()))
 
 
 def sysctls(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the settings that `sysctl -a` prints."""
     matches = ((_SYSCTL.fullmatch(line), source) for line, source in _rows(lines, file))
-    found = (SystemSetting(match[1], " ".join(match[2].split()), source) for match, source in matches if match)
+    found = (Setting(match[1], " ".join(match[2].split()), source) for match, source in matches if match)
     return SystemFacts(sysctls=tuple(row for row in found if not _VOLATILE_SYSCTL.fullmatch(row.name)))
 
 
@@ -118,5 +118,5 @@ def lvm_settings(lines: Sequence[str], file: str) -> SystemFacts:
         elif value := match["value"]:
             number, counted = number + text.count("\n", counted, match.start()), match.start()
             value = f"[{', '.join(filter(None, _IN_LIST.findall(value)))}]" if value[0] == "[" else value.strip('"')
-            found.append(SystemSetting("/".join([*sections, match["name"]]), value, Source(file, number)))
+            found.append(Setting("/".join([*sections, match["name"]]), value, Source(file, number)))
     return SystemFacts(lvm_settings=tuple(found))

@@ -8,7 +8,7 @@ from itertools import groupby
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import SystemFacts, SystemSetting, UnitSetting
+from ha_report.incident.model.node_system import Setting, SystemFacts, UnitSetting
 
 # Properties that should be equal on all nodes; this excludes the state, and limits derived from the memory size.
 _COMPARED = lazy_compile(
@@ -35,17 +35,17 @@ def read(lines: Sequence[str], file: str) -> SystemFacts:
     if copied := _UNIT_FILE.search(f"/{file}"):
         return SystemFacts(unit_lines=tuple(_assignments(lines, file, copied[0])))
     end = next((number for number, line in enumerate(lines) if line.startswith(_HEADING)), len(lines))
-    compared: list[SystemSetting] = []
-    properties: list[SystemSetting] = []
+    compared: list[Setting] = []
+    properties: list[Setting] = []
     for _, paragraph in groupby(enumerate(lines[:end], start=1), key=lambda row: not row[1]):
         matches = ((_PROPERTY.match(line, 0, _MAX_LENGTH), number) for number, line in paragraph)
-        rows = [SystemSetting(match[1], match[2], Source(file, number)) for match, number in matches if match]
+        rows = [Setting(match[1], match[2], Source(file, number)) for match, number in matches if match]
         values = {row.name: row.value for row in rows}
         unit = values.get("Id", "")
         properties += [row._replace(name=f"{unit} {row.name}") for row in rows if unit and row.value]
         if unit.endswith(".service") and values.get("LoadState") == "loaded":
             same = (row for row in rows if _COMPARED.fullmatch(row.name))
-            compared += [SystemSetting(f"{unit} {row.name}", row.value or "-", row.source) for row in same]
+            compared += [Setting(f"{unit} {row.name}", row.value or "-", row.source) for row in same]
     return SystemFacts(
         unit_settings=tuple(compared),
         unit_properties=tuple(properties),

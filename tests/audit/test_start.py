@@ -13,8 +13,8 @@ from ha_report.incident.model.node_system import (
     Agent,
     HostEntry,
     PathStatus,
+    Setting,
     SystemFacts,
-    SystemSetting,
     UnitFile,
 )
 from ha_report.incident.results.audit import StartPrediction
@@ -80,7 +80,7 @@ WORKING = SystemFacts(
     paths=(PROGRAM, CONFIG, PID, CACHE),
     accounts=(Account("shop", True, LINE, 900),),
     hosts=(HostEntry("192.0.2.9", ("db.example",), LINE),),
-    packages=(SystemSetting("shop", "1", LINE),),
+    packages=(Setting("shop", "1", LINE),),
     agents=(Agent("ocf:heartbeat:shop", True, LINE),),
 )
 SPARES = {
@@ -94,7 +94,7 @@ SPARES = {
     "readable by its owner": ({"paths": (file(CONFIG.path, 0o600, "shop"),)}, None),
     "no account": ({"accounts": (Account("shop", False, LINE),)}, "will fail.*node01 has the account shop; node02"),
     "no host name": ({"hosts": (HostEntry("::1", ("localhost",), LINE),)}, "at risk.*db.example is in /etc/hosts on node01"),
-    "no package": ({"packages": (SystemSetting("tar", "1", LINE),)}, "at risk.*node01 has the package shop; node02"),
+    "no package": ({"packages": (Setting("tar", "1", LINE),)}, "at risk.*node01 has the package shop; node02"),
 }  # fmt: skip
 
 

@@ -4,6 +4,7 @@ import json
 import shlex
 import subprocess
 import sys
+from importlib.util import find_spec
 from pathlib import Path
 
 import click
@@ -68,7 +69,7 @@ LATE = {
     "dateutil.tz",
     "email.parser",
 }
-MOST_OWN_MODULES, MOST_EXPRESSIONS = 640, 650  # a small report has a twentieth less; each costs up to a millisecond
+MOST_OWN_MODULES, MOST_EXPRESSIONS = 665, 650  # a little more than a small report has; each costs up to a millisecond
 COUNTED = """
 import json, re, sys
 compiled, compile = [], re._compile
@@ -101,8 +102,11 @@ def test_a_report_on_a_log_loads_no_scheduler_and_no_reader_of_documents(tmp_pat
 @pytest.mark.parametrize(
     ("view", "unused"),
     [
-        (["--format", "nagios"], "event_rows event_table proof_lines remedy_steps report_data terminal_style timeline"),
-        (["--brief"], "event_rows event_table excerpts report_data timeline"),
+        (
+            ["--format", "nagios"],
+            "content.event_table content.report_data findings.proof_lines findings.remedy_steps terminal timeline",
+        ),
+        (["--brief"], "content.event_importance content.event_table content.excerpts content.report_data timeline"),
         ([], "html markdown postmortem"),
     ],
     ids=["nagios", "brief", "whole"],
@@ -111,7 +115,9 @@ def test_a_view_loads_nothing_that_only_others_show(view, unused):
     command = [sys.executable, "-c", COUNTED, "show", *view, demo.path("nic")]
     modules, _ = json.loads(subprocess.run(command, check=True, capture_output=True).stdout.splitlines()[-1])
     assert "reports.summary.summary_data" in modules
-    assert not {f"reports.{name}" for name in unused.split()} & set(modules)
+    names = {f"reports.{name}" for name in unused.split()}
+    assert all(map(find_spec, names))
+    assert not names & set(modules)
 
 
 LATE_WORK = """

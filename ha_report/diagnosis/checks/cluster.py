@@ -19,7 +19,7 @@ from ha_report.incident.cluster_config.lookups import (
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Configuration, ConfiguredResource, StackFacts
 from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.model.node_system import Setting
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.cib.options import is_on
@@ -223,14 +223,14 @@ def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ..
 
 
 @per_incident
-def corosync_files(incident: Incident, field: str) -> dict[str | None, dict[str, SystemSetting]]:
+def corosync_files(incident: Incident, field: str) -> dict[str | None, dict[str, Setting]]:
     """Return for each node the newest "settings" of corosync.conf, or those that corosync has "loaded"."""
     files = ((file.node, file.facts) for file in incident.facts if isinstance(file.facts, StackFacts))
     return {node: {row.name: row for row in rows} for node, facts in files if (rows := getattr(facts, field))}
 
 
 @per_incident
-def corosync_settings(incident: Incident) -> dict[str, SystemSetting]:
+def corosync_settings(incident: Incident) -> dict[str, Setting]:
     """Return the settings that corosync runs with, else those of its file; empty if neither is known."""
     loaded = (rows for rows in corosync_files(incident, "loaded").values() if "totem.version" in rows)
     return next(loaded, None) or max(corosync_files(incident, "settings").values(), key=len, default={})

@@ -43,8 +43,8 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import node_list, properties_of, property_source
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import ClusterLink, StackFacts
-from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.model.configuration import Link, StackFacts
+from ha_report.incident.model.node_system import Setting
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
@@ -63,7 +63,7 @@ def _needs_corosync(incident: Incident) -> UnmetCondition:
     return [] if is_heartbeat(incident) else [MissingInput("corosync.conf")]
 
 
-def _comparable(settings: Mapping[str, SystemSetting]) -> dict[str, SystemSetting]:
+def _comparable(settings: Mapping[str, Setting]) -> dict[str, Setting]:
     """Return the settings that must match on all nodes.
 
     Node entries are keyed by id, since their order is irrelevant.
@@ -78,7 +78,7 @@ def _comparable(settings: Mapping[str, SystemSetting]) -> dict[str, SystemSettin
     return found
 
 
-def _value(setting: SystemSetting | None) -> str:
+def _value(setting: Setting | None) -> str:
     return setting.value if setting else Phrase("not set")
 
 
@@ -162,7 +162,7 @@ def _consensus(incident: Incident) -> Verdicts:
 @check("links")
 def _links(incident: Incident) -> Verdicts:
     names = {str(member.id): member.name for member in node_list(incident)}
-    states: dict[tuple[str | None, str], dict[str | None, ClusterLink]] = defaultdict(dict)
+    states: dict[tuple[str | None, str], dict[str | None, Link]] = defaultdict(dict)
     for file in incident.facts:
         for link in file.facts.links if isinstance(file.facts, StackFacts) else ():
             if link.state and link.peer != str(getattr(file.facts, "local_id", "")):

@@ -39,7 +39,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of as status_line
 from ha_report.incident.model.configuration import ConfiguredResource, DrbdConnection
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.model.node_system import Setting
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import is_true, line_of, whole_number
@@ -50,7 +50,7 @@ _CONNECTED = lazy_compile(r"Connected|Established|Sync|PausedSync|Verify|WFBitMa
 _HANA = ("SAPHana", "SAPHanaController")
 
 
-def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dict[str, SystemSetting], Source] | None:
+def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dict[str, Setting], Source] | None:
     """Return a DRBD resource's options, merged with the common section, and its line in drbd.conf; None if unknown."""
     name = resource.parameters.get("drbd_resource")
     sections = [(node, row) for node, facts in machine_facts(incident) for row in facts.drbd_resources]
@@ -61,7 +61,7 @@ def _drbd_options(incident: Incident, resource: ConfiguredResource) -> tuple[dic
     return {option.name: option for option in (*common, *section.options)}, section.source
 
 
-def _value(options: dict[str, SystemSetting], name: str, default: str) -> str:
+def _value(options: dict[str, Setting], name: str, default: str) -> str:
     return options[name].value if name in options else default
 
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import OutgoingBlock, SystemSetting
+from ha_report.incident.model.node_system import OutgoingBlock, Setting
 
 
 class Interface(NamedTuple):
@@ -162,7 +162,7 @@ class Member(NamedTuple):
     source: Source
 
 
-class ClusterLink(NamedTuple):
+class Link(NamedTuple):
     """A path that the membership layer uses: a ring, a link, an interface of Heartbeat."""
 
     name: str  # number of the ring or link, or Heartbeat's interface
@@ -193,7 +193,7 @@ class StackFacts:
     transport: str | None = None  # "knet", "udpu", "udp"; Heartbeat: "bcast", "ucast", ... several with blanks
     nodes: tuple[Member, ...] = ()
     lost_nodes: tuple[Member, ...] = ()  # former members that Pacemaker still lists
-    links: tuple[ClusterLink, ...] = ()
+    links: tuple[Link, ...] = ()
     local_id: int | None = None  # node id of the node that was asked
     token_ms: int | None = None  # None: corosync's default applies
     deadtime_s: float | None = None  # Heartbeat
@@ -205,8 +205,8 @@ class StackFacts:
     wait_for_all: bool | None = None
     logfile: str | None = None
     shared_settings: dict[str, str] = field(default_factory=dict)  # of corosync.conf; must be equal on all nodes
-    settings: tuple[SystemSetting, ...] = ()  # all of corosync.conf, by their keys in corosync-cmapctl: "totem.token"
-    loaded: tuple[SystemSetting, ...] = ()  # the runtime values, from corosync-cmapctl
+    settings: tuple[Setting, ...] = ()  # all of corosync.conf, by their keys in corosync-cmapctl: "totem.token"
+    loaded: tuple[Setting, ...] = ()  # the runtime values, from corosync-cmapctl
     members_seen: tuple[MembersSeen, ...] = ()  # a text can have the outputs of several nodes
     sources: dict[str, Source] = field(default_factory=dict)
     undecoded: tuple[Source, ...] = ()
@@ -341,7 +341,7 @@ class DrbdResource(NamedTuple):
     """A resource in drbd.conf, or the section that all resources have in common."""
 
     name: str | None  # None: common
-    options: tuple[SystemSetting, ...]  # those on replication and fencing
+    options: tuple[Setting, ...]  # those on replication and fencing
     source: Source
 
 
@@ -368,11 +368,9 @@ class MachineFacts(NamedTuple):
     ended_units: tuple[EndedUnit, ...] = ()
     nodes: tuple[CollectedNode, ...] = ()
     sbd_headers: tuple[SbdHeader, ...] = ()
-    watchdogs: tuple[SystemSetting, ...] = ()  # each device with the name of its driver
+    watchdogs: tuple[Setting, ...] = ()  # each device with the name of its driver
     drbd_resources: tuple[DrbdResource, ...] = ()
-    firewall_rules: tuple[
-        SystemSetting, ...
-    ] = ()  # each text with "accept", "block", or "policy": it blocks all the rest
+    firewall_rules: tuple[Setting, ...] = ()  # each text with "accept", "block", or "policy": it blocks all the rest
     outgoing_blocks: tuple[OutgoingBlock, ...] = ()
     closed_firewalls: tuple[ClosedFirewall, ...] = ()
     undecoded: tuple[Source, ...] = ()

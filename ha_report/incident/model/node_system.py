@@ -53,7 +53,7 @@ class Mount(NamedTuple):
     source: Source
 
 
-class SystemSetting(NamedTuple):
+class Setting(NamedTuple):
     """A name with its value, such as a sysctl or a setting of lvm.conf."""
 
     name: str  # "net.ipv4.ip_nonlocal_bind", "global/system_id_source"
@@ -214,21 +214,19 @@ class SystemFacts(NamedTuple):
     hosts: tuple[HostEntry, ...] = ()  # all lines of the file
     fstab: tuple[Mount, ...] = ()
     mounts: tuple[Mount, ...] = ()
-    sysctls: tuple[SystemSetting, ...] = ()
-    lvm_settings: tuple[SystemSetting, ...] = ()
+    sysctls: tuple[Setting, ...] = ()
+    lvm_settings: tuple[Setting, ...] = ()
     unit_files: tuple[UnitFile, ...] = ()
-    packages: tuple[SystemSetting, ...] = ()  # all that are installed, with their versions
+    packages: tuple[Setting, ...] = ()  # all that are installed, with their versions
     package_changes: tuple[PackageChange, ...] = ()
     sudo_commands: tuple[SudoCommand, ...] = ()
     agents: tuple[Agent, ...] = ()
     config_files: tuple[ConfigFile, ...] = ()
     folder_entries: tuple[FolderEntries, ...] = ()
-    unit_settings: tuple[SystemSetting, ...] = ()  # "nginx.service Restart"
-    unit_properties: tuple[
-        SystemSetting, ...
-    ] = ()  # named like `unit_settings`; includes the state, omits empty values
+    unit_settings: tuple[Setting, ...] = ()  # "nginx.service Restart"
+    unit_properties: tuple[Setting, ...] = ()  # named like `unit_settings`; includes the state, omits empty values
     unit_lines: tuple[UnitSetting, ...] = ()
-    security_modes: tuple[SystemSetting, ...] = ()  # "SELinux", "AppArmor", "AppArmor /usr/sbin/named"
+    security_modes: tuple[Setting, ...] = ()  # "SELinux", "AppArmor", "AppArmor /usr/sbin/named"
     denials: tuple[Denial, ...] = ()
     needs: tuple[Need, ...] = ()
     boots: tuple[ListedBoot, ...] = ()

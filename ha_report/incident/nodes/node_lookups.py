@@ -5,7 +5,7 @@ Each result carries its source line.  None means unknown.
 
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import FileSystem, ListeningPort, MachineFacts
-from ha_report.incident.model.node_system import Account, Agent, HostEntry, Mount, PathStatus, SystemSetting, UnitFile
+from ha_report.incident.model.node_system import Account, Agent, HostEntry, Mount, PathStatus, Setting, UnitFile
 from ha_report.incident.nodes.node_paths import is_below, path_ancestors, status_of
 from ha_report.incident.nodes.node_system import system_of
 
@@ -56,13 +56,13 @@ def host_entry(incident: Incident, node: str, name: str) -> HostEntry | None:
     return next((row for row in system_of(incident, node).hosts if name.lower() in map(str.lower, row.names)), None)
 
 
-def sysctl_of(incident: Incident, node: str, name: str) -> SystemSetting | None:
+def sysctl_of(incident: Incident, node: str, name: str) -> Setting | None:
     """Return a setting of the kernel."""
     return next((row for row in reversed(system_of(incident, node).sysctls) if row.name == name), None)
 
 
 @per_incident
-def packages_of(incident: Incident, node: str) -> dict[str, SystemSetting]:
+def packages_of(incident: Incident, node: str) -> dict[str, Setting]:
     """Return the installed packages by name; none if they are not known."""
     return {row.name: row for row in system_of(incident, node).packages}
 

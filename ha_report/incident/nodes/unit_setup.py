@@ -11,7 +11,7 @@ from typing import NamedTuple, TypeVar
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.node_system import SystemSetting, UnitSetting
+from ha_report.incident.model.node_system import Setting, UnitSetting
 from ha_report.incident.nodes.node_system import system_of
 
 PACEMAKER_DROP_IN = "/50-pacemaker.conf"  # the drop-in that a unit has while the cluster runs it
@@ -24,7 +24,7 @@ MANAGED_DIRECTORIES = {
 }
 _UNIT_FOLDERS = ("/etc", "/run", "/usr/lib", "/lib")  # the first that has a unit counts
 _TYPES = (".service", ".socket", ".mount", ".timer", ".path")
-_Row = TypeVar("_Row", SystemSetting, UnitSetting)
+_Row = TypeVar("_Row", Setting, UnitSetting)
 _DEFAULTS = ("no", "0", "infinity")
 _COMMAND = lazy_compile(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
 _FILE = lazy_compile(r"(.*) \(ignore_errors=(yes|no)\)")
@@ -38,7 +38,7 @@ class Unit(NamedTuple):
     """A unit on one node; it is empty if the files do not have it."""
 
     name: str
-    properties: Mapping[str, Sequence[SystemSetting]]
+    properties: Mapping[str, Sequence[Setting]]
     lines: tuple[UnitSetting, ...] = ()  # of its files, in the order in which systemd reads them
     is_whole: bool = False  # the unit file itself is among them, not only drop-ins
 
@@ -51,7 +51,7 @@ class Unit(NamedTuple):
             for name in listed.value.split()
         ]
 
-    def shown(self, name: str) -> SystemSetting | None:
+    def shown(self, name: str) -> Setting | None:
         """Return a property of `systemctl show`."""
         return next(reversed(self.properties.get(name, ())), None)
 
@@ -109,8 +109,8 @@ def unit_on(incident: Incident, node: str, name: str) -> Unit:
 
 
 @per_incident
-def _properties(incident: Incident, node: str) -> dict[str, dict[str, list[SystemSetting]]]:
-    found: dict[str, dict[str, list[SystemSetting]]] = defaultdict(dict)
+def _properties(incident: Incident, node: str) -> dict[str, dict[str, list[Setting]]]:
+    found: dict[str, dict[str, list[Setting]]] = defaultdict(dict)
     for key, rows in grouped(system_of(incident, node).unit_properties, lambda row: row.name).items():
         unit, _, name = key.partition(" ")
         found[unit][name] = _last_gathered(rows)

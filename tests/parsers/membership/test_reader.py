@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ha_report.incident.model.configuration import ClusterLink, Member
+from ha_report.incident.model.configuration import Link, Member
 from ha_report.incident.model.core import Source
 from parsers.membership import cluster_conf, reader
 from parsers.text import xml_tree
@@ -101,8 +101,8 @@ def test_corosync_conf_of_1_and_2_tells_rings_and_no_nodes():
     )
     facts = read(text)
     assert facts.links == (
-        ClusterLink("0", None, "10.67.16.0", None, at(4)),
-        ClusterLink("1", None, "10.10.10.0", None, at(9)),
+        Link("0", None, "10.67.16.0", None, at(4)),
+        Link("1", None, "10.10.10.0", None, at(9)),
     )
     assert facts.nodes == (Member(None, None, ("10.10.10.17",), None, at(12)),)
     assert (facts.token_ms, facts.two_node, facts.quorate) == (5000, None, None)

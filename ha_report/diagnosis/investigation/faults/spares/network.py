@@ -13,7 +13,7 @@ from ha_report.incident.cluster_config.lookups import agent_type, configurations
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model.configuration import Interface, ListeningPort
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.model.node_system import SystemSetting
+from ha_report.incident.model.node_system import Setting
 from ha_report.incident.nodes.need_tests import need_tests_on
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
@@ -134,7 +134,7 @@ def _is_activation_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:
     return holder.pid == 1 and bool(unit.words("TriggeredBy"))
 
 
-def _rules(inquiry: Inquiry, node: str) -> dict[str, SystemSetting]:
+def _rules(inquiry: Inquiry, node: str) -> dict[str, Setting]:
     files = (facts for owner, facts in machine_facts(inquiry.incident) if owner == node)
     return {rule.name: rule for facts in files for rule in facts.firewall_rules}
 

@@ -14,7 +14,7 @@ from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.model.node_system import Account, SystemSetting
+from ha_report.incident.model.node_system import Account, Setting
 from ha_report.incident.nodes.need_tests import Ownership, are_needs_tested, need_tests_on
 from ha_report.incident.nodes.node_lookups import account_of
 from ha_report.incident.nodes.node_system import system_of
@@ -59,7 +59,7 @@ def _lower_limit(service: SpareComparison, name: str, needed: int) -> Fault | No
     return service.fault("other-setting", name, sentence, [on_spare.source, on_active.source], step)
 
 
-def _limit(setting: SystemSetting) -> float:
+def _limit(setting: Setting) -> float:
     return float(setting.value) if setting.value.isdecimal() else math.inf
 
 
@@ -160,7 +160,7 @@ def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
             yield inquiry.risk("no-dependency", name, fact, step, system.UNIT.given(unit=name))
 
 
-def _other_setting(inquiry: Inquiry, on_spare: SystemSetting, on_active: SystemSetting) -> str:
+def _other_setting(inquiry: Inquiry, on_spare: Setting, on_active: Setting) -> str:
     values = {"own": on_spare.value, "good": on_active.value}
     words = {"path": on_spare.name, "node": inquiry.node, "peer": inquiry.peers[0]}
     return Phrase("{path} is {own} on {node}, and {good} on {peer}.", **words, **values)
