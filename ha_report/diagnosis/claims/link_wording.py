@@ -161,7 +161,7 @@ def _with_cause(incident: Incident, effect: Finding, rule: Rule, cause: Finding,
         sentence = Phrase("Most likely reason for the fencing: {why}.", why=cause.title)
         return linked._replace(cause=Phrase.joined([effect.cause, sentence]), remedy=(*effect.remedy, *cause.remedy))
     if effect.claim.depth != Depth.STATE:
-        if effect.confidence == CERTAIN:  # the link is less sure than the finding
+        if linked.confidence == CERTAIN:  # the link is less sure than the finding
             sentence = Phrase("Related finding: {why}.", why=cause.title)
         return linked._replace(cause=Phrase.joined([effect.cause, sentence]))
     return linked._replace(

@@ -182,7 +182,7 @@ def _caveat(explanation: Explanation) -> str:
             "That message is from the same time, but it may have nothing to do with {resource}.",
             resource=trouble.resource,
         )
-    if headline.origin is MessageOrigin.SERVICE and trouble.operation == "start":
+    if headline.origin is MessageOrigin.SERVICE and unit_name(trouble.agent) and not trouble.timed_out:
         return ""
     node = trouble.node or Phrase("the node")
     return Phrase("The quoted error was logged on {node} at that time. It is a lead, not a proven cause.", node=node)
@@ -338,6 +338,8 @@ def _remedy(
             steps = *frame.before, *frame.after
         if (known is None and draft.claim.depth is not Depth.CAUSE) or steps == (*frame.before, *frame.after):
             first = first or _correction_steps(incident, trouble, reason, alike)
+    elif headline and steps == (*frame.before, *frame.after) and unit_name(trouble.agent):
+        first = first or _correction_steps(incident, trouble, headline, alike)
     # The steps after a failed stop protect the data, and stay first.
     kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
     kept = kept or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])

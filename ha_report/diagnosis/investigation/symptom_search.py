@@ -20,6 +20,7 @@ from ha_report.incident.lines.message_form import without_varying_numbers
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.lines.timestamps import stamp_of
 from ha_report.incident.nodes.fence_devices import fence_agent_text
+from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.troubles import from_failures
@@ -83,15 +84,15 @@ def _about(
     """Return the row of an agent for the messages that are not about another unit than that of the trouble."""
     while found := symptom_in_messages(agent, texts, operation, rc, trouble.resource):
         row = found.symptom
-        if not _names_other_unit(trouble, row, found.message):
+        if not _does_not_apply(trouble, row, found.message):
             break
-        texts = [text for text in texts if not _names_other_unit(trouble, row, searched(text))]
+        texts = [text for text in texts if not _does_not_apply(trouble, row, searched(text))]
     return found
 
 
-def _names_other_unit(trouble: Trouble, row: Symptom, message: str) -> bool:
+def _does_not_apply(trouble: Trouble, row: Symptom, message: str) -> bool:
     match = row.search(message)
-    return match is not None and is_of_other_unit(row, match, trouble.agent)
+    return match is not None and (is_of_other_unit(row, match, trouble.agent) or _is_about_parameter(trouble, row))
 
 
 def _of_service(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
@@ -145,6 +146,11 @@ def _in_lines(incident: Incident, trouble: Trouble, lines: Iterable[ProgramMessa
     agents = dict.fromkeys((trouble.agent, trouble.agent_type))
     found = _best(filter(None, (_about(trouble, agent, texts) for agent in agents)))
     return found and found._replace(of_service=True)
+
+
+def _is_about_parameter(trouble: Trouble, row: Symptom) -> bool:
+    """Say whether a row blames a parameter of a systemd resource, which has none."""
+    return unit_name(trouble.agent) is not None and "parameter" in row.title_names and not row.is_site_specific
 
 
 def _is_silent(incident: Incident, trouble: Trouble) -> bool:

@@ -25,7 +25,7 @@ CAUSES = {
     "rsync-port-taken": ("its port 873 is already in use by rsync", "If it has a unit, disable that too"),
     "slapd-schema": ("could not start", "corp.schema"),
     "squid-swap-dirs": ("/var/spool/squid/00 is missing", "the program itself advises: \"Run 'squid -z'"),
-    "tomcat-keystore-password": ("IOException: keystore password was incorrect", "the setting"),
+    "tomcat-keystore-password": ("IOException: keystore password was incorrect", "What changed"),
 }
 
 

@@ -39,10 +39,10 @@ def test_without_a_port_a_listener_that_the_peer_lacks_is_only_a_difference(tmp_
     ("on_peer", "log"), [(",8(tills)", ""), ("", line(10, "gpasswd[5]: user clerk removed by root from group tills"))]
 )
 def test_a_lost_group_is_given_back_and_the_directory_keeps_its_owner(tmp_path, on_peer, log):
-    accounts = ACCOUNT.format(on_peer), ACCOUNT.format("")
-    finding = examiner(tmp_path)(
-        "/data/spool: Permission denied", "user=clerk", ("", log), paths=(SPOOL, SPOOL), accounts=accounts
-    )
+    log += exits("/data/spool: Permission denied")
+    opened = opener(tmp_path)(log, own="User=clerk", paths_txt=SPOOL, accounts_txt=ACCOUNT.format(""))
+    (tmp_path / "node01/accounts.txt").write_text(ACCOUNT.format(on_peer))
+    finding = first_of(opened)
     assert "clerk is not in the group tills" in finding.title
     assert "$ usermod -aG tills clerk" in finding.remedy
     assert not any("chown" in step or "SELinux" in step for step in finding.remedy)
@@ -55,8 +55,8 @@ def test_the_command_that_moved_the_target_of_a_link_is_the_trigger(tmp_path):
 
 
 def test_a_missing_path_is_traced_to_a_file_system_that_is_not_mounted(tmp_path):
-    fstab = "/dev/sda1 / ext4 defaults 0 1\n/dev/sdb1 /data xfs defaults 0 0\n"
-    finding = first_of(opener(tmp_path)(exits(NO_FILE), paths_txt=MISSING, disks_txt=mounts("rw"), fstab=fstab))
+    fstab = "# ha-report: fstab\n/dev/sda1 / ext4 defaults 0 1\n/dev/sdb1 /data xfs defaults 0 0\n"
+    finding = first_of(opener(tmp_path)(exits(NO_FILE), paths_txt=MISSING, disks_txt=mounts("rw"), fstab_txt=fstab))
     assert "because /data is not mounted" in finding.title
     assert finding.remedy[0] == "Mount /data on node02."
 
@@ -70,3 +70,18 @@ def test_an_unknown_cause_has_no_part_labelled_as_the_cause(tmp_path):
 def test_with_an_unknown_cause_the_first_step_is_about_what_changed(tmp_path):
     finding = first_of(opener(tmp_path)(sudo("touch /var/lib/books/a") + exits("FATAL ledger year is wrong")))
     assert "What changed" in finding.remedy[0]
+
+
+@pytest.mark.parametrize(
+    ("words", "headline"),
+    [
+        ("listen tcp :443: bind: permission denied", "permission to open port 443"),
+        ("unknown user till", "the account till does not exist"),
+        ("open(/srv/a.db) failed: No such file or directory", "/srv/a.db does not exist"),
+        ("cannot resolve hostname db7", "db7 cannot be resolved"),
+        ("inotify_add_watch: No space left on device", "it has reached a limit"),
+        ("locale.Error: unsupported locale setting", "logged: "),  # a unit has no parameter "locale"
+    ],
+)
+def test_a_message_is_sorted_into_its_class(tmp_path, words, headline):
+    assert headline in first_of(opener(tmp_path)(exits(words))).title

@@ -297,9 +297,7 @@ def correction(node: str, error: str, files: Sequence[str] = ()) -> tuple[str, .
     message = classified(error)
     words = {"node": node}
     paths = [
-        path
-        for path in message.paths
-        if has_fixed_content(path) and not is_program(path) and "/usr/lib/python" not in path
+        path for path in message.paths if not is_log(path) and not is_program(path) and "/usr/lib/python" not in path
     ]
     if len(paths) == 1 and message.errors == {Error.MISSING}:
         return (Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=node),)

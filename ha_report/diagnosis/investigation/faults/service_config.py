@@ -47,7 +47,7 @@ def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     lines = service_lines(inquiry)
     yield from _differences(inquiry, {line.path for line in lines})
     for message in inquiry.messages if inquiry.node == inquiry.trouble.node else ():
-        if Error.DENIED not in message.errors:
+        if Error.DENIED not in message.errors and not message.programs:
             yield from (_rejected(inquiry, message, *place) for place in _places(message, lines))
     yield _mentioned(inquiry, lines)
 
