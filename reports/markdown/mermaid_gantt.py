@@ -46,7 +46,7 @@ STATES = {
     "apart": "on several nodes",
     "clone": "on several nodes",
     "promoted-twice": "promoted on several nodes",
-    "down": "down",
+    "down": "runs nowhere",
     "possibly": "possibly running on {node}",
     "unsure": "not known to be running",
     "disabled": "stopped on purpose",
@@ -153,6 +153,8 @@ def bar_rows(bar: Bar, window: Window, say: Language) -> Iterator[GanttRow]:
     begin, end = max(bar.begin, window[0]), min(bar.end, window[1])
     if begin < end:
         text = say(STATES[bar.state], node=name_of(bar.node or ""))
+        if bar.state == "down" and bar.number:  # other members of the group ran for a part of the time
+            text = say("interrupted")
         yield GanttRow(text, tags_of(bar.state, lasts=end == window[1]), begin, end, bar.outage)
 
 
@@ -181,7 +183,7 @@ def with_duration(row: GanttRow, window: Window, say: Language) -> GanttRow:
     if not row.is_trouble or row.begin == window[0] or row.end == window[1]:
         return row
     if row.outage:
-        return row._replace(text=f"{row.text} {say(for_how_long(row.outage.length))}".rstrip())
+        return row._replace(text=f"{row.text} {say.text(for_how_long(row.outage.length))}".rstrip())
     length = duration_text(row.begin, row.end)
     return row._replace(text=say("{state} for {duration}", state=row.text, duration=length))
 
