@@ -19,6 +19,8 @@ _MAX_FAILURES, _MAX_JOB_LINES, _MAX_RANGES = 5, 5000, 20
 _LOGS_OF_CRON = ("syslog", "messages", "cron", "cron.log", "journal.log")
 _CRON = lazy_compile(r"(?i)\bCROND?\[\d+\]: \(\S+\) CMD \((?P<job>.+)\)")
 _TIMER = lazy_compile(r"systemd\[1\]: Starting (?P<job>.+?)(?: - .*|\.\.\.)$")  # jobs.txt has only the units of timers
+# sysstat only records the load, and does so every few minutes, so it often runs just before a failure.
+_SYSSTAT = lazy_compile(r"\b(?:sa1|sysstat-collect)\b")
 
 
 class ScheduledJob(NamedTuple):
@@ -49,7 +51,7 @@ def _jobs(incident: Incident, failure: Failure, lines: list[Evidence], time_us: 
     days = {stamp_at(time_us, incident.zone).day, stamp_at(time_us).day, None}
     for line in lines:
         stamp, found = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
-        if not (stamp and found and stamp.day in days):
+        if not (stamp and found and stamp.day in days) or _SYSSTAT.search(found["job"]):
             continue
         ahead_s = [
             (failed_s - stamp.second) % DAY_S
