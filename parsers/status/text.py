@@ -92,6 +92,10 @@ class SnapshotReader:
         )  # each guest has a hidden connection resource
         return (self._listing == "all" or not snapshot.resources) and listed < (self.header.instances or 0)
 
+    def lacks_resources(self) -> bool:
+        """Return whether the output neither lists a resource nor says that there is none."""
+        return not (self.snapshot.resources or self._listing == "part" or self.header.instances == 0)
+
     def _end_paragraph(self) -> None:
         self._after_blank = True
         if self._section in (StatusSection.HEADER, StatusSection.NODES, StatusSection.WARNINGS):
@@ -260,6 +264,7 @@ def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
         position += reader.take(printed, position)
     last = _completed(reader)
     last.is_cut_off = reader.is_cut_off()
+    last.lacks_resources = reader.lacks_resources()
     if reader.newest and last.time_us and last.time_us < (reader.newest.time_us or 0):
         reader.earlier.append(Snapshot(file, FORMAT, last.time_us, last.cluster, nodes=last.nodes))
         last = reader.newest

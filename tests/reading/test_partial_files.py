@@ -203,3 +203,12 @@ def test_a_preference_is_not_said_to_keep_a_resource_from_starting(tmp_path):
     text = shown("--all", tmp_path)[1]
     assert "Until someone removes cli-prefer-web, web moves back there" in text
     assert "is not started" not in text
+
+
+@pytest.mark.parametrize(
+    ("rest", "is_known"), [("", False), ("Full list of resources:", False), ("No resources", True)]
+)
+def test_a_status_that_ends_before_its_resources_does_not_show_that_nothing_is_down(tmp_path, rest, is_known):
+    status = f"Stack: corosync\nCurrent DC: red - partition with quorum\n\nOnline: [ red blue ]\n\n{rest}\n"
+    _, text = shown(write(tmp_path, {"status.txt": status}))
+    assert ("Nothing is down" in text, "Current state not known" in text) == (is_known, not is_known)

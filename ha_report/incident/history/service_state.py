@@ -111,7 +111,7 @@ def service_state(incident: Incident, as_configured: frozenset[str] = frozenset(
         resources_unknown=len(names) - len(stopped) - len(running),
         degraded=degraded_clones(incident),
         flapping=flapping_services(incident),
-        is_cut_off=(status := last_status(incident)) is not None and status.snapshot.is_cut_off,
+        is_cut_off=_is_status_incomplete(incident),
         in_maintenance=_in_maintenance(incident),
     )
 
@@ -129,6 +129,14 @@ def down_resources(incident: Incident) -> frozenset[str]:
         if (is_down := is_down_now(incident, name))
         or (is_down is None and (name in failed or _was_seen(incident, name)) and not _is_unmonitored(incident, name))
     )
+
+
+def _is_status_incomplete(incident: Incident) -> bool:
+    """Return whether the last status is truncated, or all statuses are excerpts without the resources."""
+    status = last_status(incident)
+    if status is not None and status.snapshot.is_cut_off:
+        return True
+    return bool(incident.snapshots) and all(snapshot.lacks_resources for snapshot in incident.snapshots)
 
 
 def _confirmed_us(incident: Incident) -> int | None:
