@@ -12,6 +12,13 @@ from tests.support.each_row import by_id, for_each
 from tests.support.incidents import diagnosed, set_date
 
 FAILED_S = int(datetime(2026, 11, 23, 2, 5, 30, tzinfo=timezone.utc).timestamp())
+# The examples of these rows name no port, so no fact could contradict them.
+WITH_PORT = {
+    "agent-port-taken": "bind to 0.0.0.0:8080 failed: Address already in use",
+    "postgresql-port-taken": "Is another postmaster already running on port 8080?",
+}
+# One of its messages states the cause and the other the port, so neither is both certain and open to contradiction.
+UNTESTABLE = "mysql-port-taken"
 ROOT_MOUNT = "# ha-report: mounts\n/dev/vda1 / ext4 rw 0 0\n"
 
 
@@ -77,12 +84,16 @@ def facts(test, subject, chance):
     return {"disks.txt": df(100)}, {"disks.txt": df(chance.randrange(1, 85))}
 
 
-@for_each([row for row in symptoms() if row.test and "stonith" not in row.agents[0]], by_id)
+@for_each([row for row in symptoms() if row.test and row.id != UNTESTABLE and "stonith" not in row.agents[0]], by_id)
 def test_a_certain_cause_is_no_longer_certain_if_its_fact_is_contradicted(row, tmp_path):
-    match = row.search(LineReader().read(row.examples[0]).message)
+    match = row.search(WITH_PORT.get(row.id) or LineReader().read(row.examples[0]).message)
     whole = {"no_space": "/srv/spool/queue: {}", "port_taken": "{}: Address already in use"}
     said = whole.get(row.test, "{}").format(match[0])
-    subject = next((value for name, value in match.groupdict().items() if value and f"{{{name}" in row.subject), "")
+    subject = next(
+        (value for name, value in match.groupdict().items() if value and f"{{{name}" in row.subject), row.subject
+    )
+    if subject == "{port}":
+        said, subject = match.string, "8080"
     agent = row.agents[0].replace("ocf:*", "ocf:shop:tally").replace("*", subject)
     agreeing, contradicting = facts(row.test, subject, random.Random(row.id))  # noqa: S311
     before = examined(tmp_path / "agrees", agent, said, agreeing)

@@ -14,7 +14,7 @@ import hypothesis.strategies as st
 import pytest
 
 from collectors.redaction.mask_file import BLOCK, OVERLAP_BYTES, Redactor
-from collectors.redaction.secret_names import SYSTEM_PATH
+from collectors.redaction.secret_names import PLACEHOLDER, SYSTEM_PATH
 from tests.support.each_row import for_each
 
 SECRETS = [
@@ -156,6 +156,7 @@ def test_any_value_of_a_cib_is_masked_wherever_it_stands(secret, before):
     hypothesis.assume(
         not secret.isdigit() and not SYSTEM_PATH.fullmatch(secret.encode())
     )  # the path of a secret is none
+    hypothesis.assume(not PLACEHOLDER.fullmatch(secret.encode()))  # such as "undefined"
     known = redactor(secret)
     hypothesis.assume(known.known.bounded(secret.encode()) is not None)
     for text in (secret.encode(), quote(secret, safe="").encode(), json.dumps(secret)[1:-1].encode()):
