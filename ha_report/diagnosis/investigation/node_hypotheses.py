@@ -94,7 +94,7 @@ def _of_stall(incident: Incident, stall: Fact, clause: str, cause: str) -> Hypot
         cause,
         parts=deciding_timeout(incident, stall.node),
         sources=stall.sources,
-        fix=tuple(stall_steps(incident, stall.node or "", stall_seconds(stall) or None)),
+        fix=tuple(stall_steps(incident, stall.node or "", stall_seconds(stall))),
         thing=f"stall of {stall.node}",
     )
 

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import distinct_events, events_of, logged_by
+from ha_report.incident.event_lookups import distinct_events, events_of, logged_by, time_or_end
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered_by_key, order_of
 from ha_report.incident.facts.of_fencing import result_facts
 from ha_report.incident.history.time_bounds import Bounds, at
@@ -40,12 +40,23 @@ def dead_daemons(incident: Incident) -> list[Fact]:
 @per_incident
 def death_facts(incident: Incident) -> dict[Event, Fact]:
     """Return the fact for each event of `daemon_deaths` and `corosync_stops_under_pacemaker`."""
-    died = {event: _death(event) for event in daemon_deaths(incident)}
+    died = {
+        event: _death(event)._replace(occurrences=_death_count(incident, event)) for event in daemon_deaths(incident)
+    }
     stopped = {
         event: _death(event)._replace(how="stopped", detail=COROSYNC, reason=None)
         for event in corosync_stops_under_pacemaker(incident)
     }
     return numbered_by_key(died | stopped)
+
+
+def _death_count(incident: Incident, death: Event) -> int:
+    """Return how many deaths an event stands for: a daemon that fails at once is restarted many times a second."""
+    if death.kind != "daemon-respawned":
+        return 1
+    time_us = time_or_end(death)
+    restarts = logged_by(incident, death.writer, time_us, time_us + ROUNDING, death.kind)
+    return sum((restart.file, restart.value) == (death.file, death.value) for restart in restarts) or 1
 
 
 def _death(event: Event) -> Fact:

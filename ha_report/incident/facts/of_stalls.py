@@ -1,7 +1,7 @@
 """Facts on machines that were frozen for some seconds, or that hung.
 
-Sources: exec/main.c and totemsrp.c of corosync, which report long scheduling pauses; heartbeat.c; kernel/watchdog.c,
-kernel/hung_task.c and kernel/rcu/tree_stall.h of Linux.
+Sources: exec/main.c and totemsrp.c of corosync, which report long scheduling pauses; heartbeat.c; kernel/watchdog.c
+and kernel/hung_task.c of Linux.
 """
 
 from typing import NamedTuple
@@ -50,7 +50,7 @@ def stalls(incident: Incident) -> list[Fact]:
 
 
 def stall_seconds(stall: Fact) -> float:
-    """Return the length of a stall; 0 if its report gives none."""
+    """Return the length of a stall."""
     return float(stall.detail or 0)
 
 
@@ -67,7 +67,7 @@ def _is_stall(report: Event) -> bool:
     if report.kind == "late-heartbeat":
         return report.node == report.writer and pause_ms(report) >= _SHORTEST_DEADTIME_MS
     shortest_ms = _SHORTEST_DEADTIME_MS if "Dispatch function" in report.text else _SHORTEST_PAUSE_MS
-    return report.kind == "cpu-stuck" or pause_ms(report) >= shortest_ms
+    return pause_ms(report) >= shortest_ms
 
 
 def _stall(report: Event) -> Fact:
@@ -75,11 +75,11 @@ def _stall(report: Event) -> Fact:
     is_stuck = report.kind == "cpu-stuck"  # the kernel reports this while it lasts
     return Fact(
         FactKind.STALLED,
-        at(end_us - round(length_ms * MILLISECOND)) if end_us and length_ms else Bounds(None, end_us),
+        at(end_us and end_us - round(length_ms * MILLISECOND)),
         Bounds(end_us, None) if is_stuck else at(end_us),
         node=report.writer,
         how="cpu stuck" if is_stuck else "paused",
-        detail=f"{round(length_ms / SECOND_MS, 1):g}" if length_ms else None,
+        detail=f"{round(length_ms / SECOND_MS, 1):g}",
         sources=distinct_sources(report),
     )
 

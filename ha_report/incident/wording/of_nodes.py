@@ -134,7 +134,7 @@ def _fencing_failed(slots: Slots) -> Phrase:
 
 def stall_length(stall: Fact) -> Phrase:
     """Return how long a stall lasted, as in "for 14.3 s"."""
-    return Phrase("for {seconds} s", seconds=stall.detail) if stall.detail else Phrase("for a while")
+    return Phrase("for {seconds} s", seconds=stall.detail)
 
 
 def _stalled(slots: Slots) -> Phrase:
@@ -146,7 +146,7 @@ def _daemon_died(slots: Slots) -> Phrase:
         return Phrase("corosync on {node|this node} was stopped {when|} while Pacemaker was running", **slots.words)
     if slots.fact.how == "signal":
         return Phrase("{detail|A daemon} on {node|a node} died with signal {reason} {when|}", **slots.words)
-    return Phrase("{detail|A daemon} on {node|a node} died {when|}", **slots.words)
+    return repeated(Phrase("{detail|A daemon} on {node|a node} died", **slots.words), slots)
 
 
 def _has_no_ping(slots: Slots) -> Phrase:

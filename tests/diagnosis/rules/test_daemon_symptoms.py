@@ -118,7 +118,7 @@ def test_corosync_that_was_killed_is_known_by_the_connection_that_pacemaker_lost
     lost = "Jun 18 10:11:12 node01 pacemaker-controld[2800]:  crit: Lost connection to cluster layer, shutting down"
     refused = "Jun 18 10:11:13 node01 pacemakerd[2790]:  crit: Could not connect to Corosync CFG: CS_ERR_LIBRARY"
     [found] = findings(tmp_path, lost, refused)
-    assert (found.rule, found.title) == ("daemon-died", "corosync on node01 died")
+    assert (found.rule, found.title) == ("daemon-died", "corosync on node01 died at 10:11:12")
     stop = "Jun 18 10:11:02 node01 pacemakerd[2790]:  notice: Shutting down Pacemaker"
     assert "daemon-died" not in [finding.rule for finding in findings(tmp_path, stop, lost)]
     killed = "Jun 18 10:11:12 node01 kernel: Out of memory: Killed process 2743 (corosync) total-vm:1024kB"

@@ -3,7 +3,7 @@
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.episodes import episodes, quorum_lost_in
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.wording.statements import describe_recurrence, describe_start
+from ha_report.incident.wording.statements import describe_recurrence
 from tests.incident.excerpts import controller, corosync, fenced, line, lost, seconds, stack_started, stack_stopped
 
 
@@ -26,11 +26,6 @@ def periods(incident, kind):
 def test_overlapping_reports_are_one_stall_that_began_before_they_were_logged(read):
     incident = read(paused(20, 5000), paused(23, 8000), paused(60, 900), paused(90, 2000))
     assert periods(incident, FactKind.STALLED) == [(15, 23), (88, 90)]
-
-
-def test_a_stall_can_have_no_known_length(read):
-    incident = read(lost(0, "blue"), line(5, "red", "kernel", "rcu: INFO: rcu_sched self-detected stall on CPU"))
-    assert describe_start(incident, facts_of(incident, FactKind.STALLED), None).text == "red was frozen for a while"
 
 
 def test_corosync_can_die_again_after_each_start(read):

@@ -36,6 +36,7 @@ from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.conflicting_memberships import both_run_resources, is_split, separated_nodes
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
@@ -78,7 +79,11 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     conclusion = _cause_of_split(incident, partition, fact)
     reports = [departure.reports[0] for departure in partition.departures][:3]
     stalls = stalls_of_split(incident, partition)
-    sources = [*links_lost(incident, partition.begin_us)[:2], *(stall.sources[0] for stall in stalls[:1]), *reports]
+    sources: list[Source | Event] = [
+        *links_lost(incident, partition.begin_us)[:2],
+        *(stall.sources[0] for stall in stalls[:1]),
+        *reports,
+    ]
     return conclusion._replace(
         confidence=CERTAIN if partition.cut_off else LIKELY,
         parts=(*conclusion.parts, *fact_parts(incident, links_of_split(incident, partition))),
@@ -103,7 +108,7 @@ def _cause_of_split(incident: Incident, partition: Partition, fact: Fact) -> Fin
     stalls = stalls_of_split(incident, partition)
     if len(stalls) == 1 and (frozen := stalls[0].node):
         why = describe_start(incident, stalls, None).text
-        steps = tuple(stall_steps(incident, frozen, stall_seconds(stalls[0]) or None))
+        steps = tuple(stall_steps(incident, frozen, stall_seconds(stalls[0])))
         return Finding(
             title=headline(incident, fact, why),
             cause=WHY_FROZEN,
@@ -217,7 +222,7 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
     """Report the hosts that were frozen for a second or more, which looks like a lost network to the cluster."""
     before_losses = (episode.reporter_stall or episode.stall for episode in episodes(incident).values())
     known = {stall.node for stall in before_losses if stall}  # covered by the finding for that loss
-    unreported = (stall for stall in facts_of(incident, FactKind.STALLED) if stall.detail and stall.node not in known)
+    unreported = (stall for stall in facts_of(incident, FactKind.STALLED) if stall.node not in known)
     for node, stalls in grouped(unreported, lambda stall: stall.node).items():
         longest = max(stalls, key=stall_seconds)
         repeats = Phrase(", the longest of {count} pauses", count=f"{len(stalls):,}") if len(stalls) > 1 else ""
