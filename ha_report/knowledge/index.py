@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable
 
 from ha_report.knowledge.model import INDEXED
-from ha_report.knowledge.toml_files import DATA, INDEX, Table, built_in_rows, read_data_file
+from ha_report.knowledge.toml_files import DATA, INDEX, Table, built_in_rows, read_data_file, with_class_texts
 
 
 def symptom_files() -> list[str]:
@@ -45,7 +45,7 @@ def index_text() -> str:
         "symptoms": (
             {"file": name, **{key: value for key, value in row.items() if key in INDEXED}}
             for name in symptom_files()
-            for row in built_in_rows(name).values()
+            for row in map(with_class_texts, built_in_rows(name).values())
         ),
         "commands": ([name, row["command"], row["effect"]] for name, row in commands.items()),
         "needs_service": (name for name, row in commands.items() if row.get("needs_service")),

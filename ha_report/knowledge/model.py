@@ -12,7 +12,7 @@ from typing import Any, Literal, NamedTuple
 
 from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile, required_literals
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
-from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates
+from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates, with_class_texts
 
 # Groups that did not match, or for which C printed a null pointer: "Node (null) state is now member".
 _EMPTY = (None, "(null)")
@@ -170,7 +170,7 @@ class Symptom:
 
     @cached_property
     def _toml(self) -> Table:
-        return self.table or built_in_rows(self.file)[self.id]
+        return self.table or with_class_texts(built_in_rows(self.file)[self.id])
 
     @property
     def is_site_specific(self) -> bool:

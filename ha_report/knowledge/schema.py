@@ -68,7 +68,8 @@ def _table_violations(table: Table, schema: Table, path: Place) -> Iterator[tupl
             yield from _violations(value, schema["properties"][key], (*path, key))
         else:
             yield (*path, key), f"{key!r} is not a known key{suggestion(key, [*schema['properties']])}"
-    for key in schema.get("required", ()):
+    is_exempt = all(key in table for key in schema.get("if", {}).get("required", ()))
+    for key in (*schema.get("required", ()), *(() if is_exempt else schema["else"]["required"])):
         if key not in table:
             yield path, f"{key} is missing"
     for key, others in schema.get("dependencies", {}).items():

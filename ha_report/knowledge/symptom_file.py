@@ -10,7 +10,7 @@ from ha_report.files.safe_regex import always_contains, anchor_leading_runs, laz
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import INDEXED, Symptom, symptom_from
 from ha_report.knowledge.schema import Place, schema_violations, suggestion
-from ha_report.knowledge.toml_files import DATA, Table, parse_toml, rows_in, shared_candidates
+from ha_report.knowledge.toml_files import DATA, Table, parse_toml, rows_in, shared_candidates, with_class_texts
 
 # The functions of `ha_report.diagnosis.advice` that a site's rows may name, with their arguments.
 ADVICE = {
@@ -35,7 +35,7 @@ _MESSAGE_KEYS = (
 # The key that defines each kind of symptom, and the further keys that this kind allows.
 _KEYS = {
     "agents": frozenset(
-        f"{_MESSAGE_KEYS} operations rcs system_log waits time_helps in_use error_class similar changed_by".split()
+        f"{_MESSAGE_KEYS} operations rcs system_log waits time_helps in_use error_class similar changed_by explained_by".split()
     ),
     "programs": frozenset(
         f"{_MESSAGE_KEYS} severity down follows least expected_near lasting departure needs_network".split()
@@ -85,7 +85,9 @@ class SymptomFile:
     @cached_property
     def symptoms(self) -> tuple[Symptom, ...]:
         """Its rows; only for a file without mistakes."""
-        rows = ({"file": self.name, "anchors": _anchors(row), **row} for row in rows_in(self._content))
+        rows = (
+            {"file": self.name, "anchors": _anchors(row), **with_class_texts(row)} for row in rows_in(self._content)
+        )
         return tuple(symptom_from({key: row[key] for key in row.keys() & INDEXED}, row) for row in rows)
 
     def mistakes(self) -> list[Remark]:

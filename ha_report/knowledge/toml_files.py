@@ -13,6 +13,8 @@ DATA = Path(__file__).with_name("data")
 INDEX = DATA.with_name("index.json")
 Table = Mapping[str, Any]
 _FOR_ALL_ROWS = ("agents", "programs")  # keys that a file can have once, at its top
+_CLASS_FILES = tuple(f"agents/classes_of_{name}.toml" for name in ("files", "connections", "capacity"))
+_INHERITED = ("title", "cause", "remedy", "verify", "candidates", "subject", "test", "waits", "time_helps")
 _POSITION = lazy_compile(r" \(at line (\d+), column (\d+)\)$")
 
 
@@ -66,3 +68,12 @@ def shared_candidates() -> dict[str, list[Table]]:
 def rule_texts() -> dict[str, Table]:
     """Return what each rule looks at, and an example, by the rule's id."""
     return read_data_file("rules.toml")
+
+
+def with_class_texts(row: Table) -> Table:
+    """Return a row completed with the texts and tests of the class that its `explained_by` names."""
+    if "explained_by" not in row:
+        return row
+    classes = (built_in_rows(name).get(row["explained_by"]) for name in _CLASS_FILES)
+    general = next(filter(None, classes))
+    return {**{key: general[key] for key in _INHERITED if key in general}, **row}
