@@ -122,7 +122,7 @@ def _problem(incident: Incident, draft: _Draft) -> Problem:
     first = draft.troubles[0]
     distinct = list({str(cause.sentence): cause for cause in reversed(first.causes)}.values())[::-1]
     causes = distinct[:_MAX_CAUSES]
-    why = [_obstacle_text(cause) for cause in causes] or [Phrase("The CIB does not show why.")]
+    why = [_obstacle_text(cause) for cause in causes]
     if more := len(distinct) - len(causes):
         why.append(Phrase.counted("There is {count} more reason.", "There are {count} more reasons.", more))
     fixes = {tuple(map(str, cause.fix)): cause.fix for cause in causes}

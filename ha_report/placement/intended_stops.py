@@ -17,7 +17,7 @@ from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, roots_of_reason
 
 NO_OWNER = ("0", "-1")
-_PERMANENT_EXCLUSIONS = ("location", "built-in-attribute", "opt-in", "discovery", "remote-node", "bundle-node")
+_PERMANENT_EXCLUSIONS = ("location", "built-in-attribute", "opt-in", "discovery", "remote-node")
 _MAX_RESOURCES = 100  # each takes a walk through all others
 
 

@@ -244,13 +244,9 @@ def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[Che
 
 def passed(audit: Audit) -> str:
     """Return how many checks passed, and how many lack a file."""
-    if audit.not_made:
-        return Phrase(
-            "Checks: {passed} passed, {lacking} not made.",
-            passed=str(len(audit.passed)),
-            lacking=str(len(audit.not_made)),
-        )
-    return Phrase.counted("{count} check passed.", "{count} checks passed.", len(audit.passed))
+    return Phrase(
+        "Checks: {passed} passed, {lacking} not made.", passed=str(len(audit.passed)), lacking=str(len(audit.not_made))
+    )
 
 
 def place(service: AuditedService) -> str:

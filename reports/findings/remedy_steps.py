@@ -31,9 +31,7 @@ STATUS_COMMAND = "$ crm_mon -1"
 EXPECTED_RESULTS = {
     "crm_verify ": Phrase("The configuration must be valid, so this must report no errors:"),
     "corosync-quorumtool ": Phrase("The cluster must be quorate, with all nodes as members:"),
-    "corosync-cfgtool ": Phrase("All links must be connected:"),
     "cl_status nodestatus ": Phrase("Each node must be active:"),
-    "crm_simulate ": Phrase("The cluster must plan to run each resource where you expect it:"),
     "stonith_admin --list-registered": Phrase("Each fence device must be listed:"),
 }
 # Words that commands have in place of a value that the files do not show.
@@ -178,8 +176,6 @@ def _expected_status(finding: Finding) -> str:
         if is_cleaned:
             return Phrase("Check that {resource} is running and no failed action is listed.", resource=finding.resource)
         return Phrase("Check that {resource} is running.", resource=finding.resource)
-    if is_cleaned:
-        return Phrase("Check that all resources are running and no failed action is listed.")
     return Phrase("Check that all nodes are online and all resources are running.")
 
 

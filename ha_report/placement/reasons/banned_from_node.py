@@ -125,9 +125,6 @@ def _kinds_of_nodes(resource: Resource, node: Node) -> Iterator[Reason]:
             node=node.name,
         )
         yield Reason("remote-node", text, node.line, node=node.name)
-    elif node.is_in_bundle and not any(replica.node is node for replica in resource.outermost.replicas):
-        text = Phrase("{node} is a container, where only its bundle's resource runs", node=node.name)
-        yield Reason("bundle-node", text, node.line, node=node.name)
 
 
 _RESULTS: dict[int | None, str] = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc}
