@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from ha_report.translation import Phrase
-from tests.sentences.recording.template_recorder import PACKAGES, VARIABLE, record_reads
+from tests.sentences.recording.template_recorder import PACKAGES, VARIABLE, start_recording
 
 RECORDING = Path(__file__).with_name("recording")
 # What these tests emit depends on timing, or on the examples that a version of Hypothesis draws.
@@ -60,7 +60,7 @@ def pytest_configure(config):
     else:
         config.stash[RECORD] = ""
     if config.stash[RECORD]:
-        record_reads(Phrase)
+        start_recording(Phrase)
 
 
 @pytest.hookimpl(optionalhook=True)

@@ -24,20 +24,21 @@ USED = Phrase("used {word}", word=Phrase("word of a used constant"))
 UNUSED = Phrase("unused {word}", word=Phrase("word of an unused constant"))
 def sentence(kind):
     return {
-        "count": Phrase.counted("one node", "{count} nodes", 2),
-        "child": Phrase("in a subprocess"),
-        "cluster": Phrase("on a cluster"),
-        "random": Phrase("by chance"),
-        "other": Phrase("built and dropped"),
-    }[kind]
+        "count": lambda: Phrase.counted("one node", "{count} nodes", 2),
+        "child": lambda: Phrase("in a subprocess"),
+        "cluster": lambda: Phrase("on a cluster"),
+        "random": lambda: Phrase("by chance"),
+        "other": lambda: Phrase("never built"),
+    }[kind]()
 """
 TESTS = """
 import subprocess, sys, hypothesis.strategies, pytest
 def test_in_process():
     import reports
-    print(reports.USED, reports.sentence("count"))
+    print(reports.USED)
+    reports.sentence("count")
 def test_subprocess():
-    subprocess.run([sys.executable, "-c", "import os, reports; print(reports.sentence('child')); os._exit(0)"], check=True)
+    subprocess.run([sys.executable, "-c", "import os, reports; reports.sentence('child'); os._exit(0)"], check=True)
 @pytest.mark.cluster
 def test_cluster():
     import reports
@@ -52,7 +53,7 @@ def test_the_rest():
     import reports
     print(reports.UNUSED, *map(reports.sentence, ("cluster", "random", "other")))
 """
-UNEMITTED = {"unused {word}", "word of an unused constant", "on a cluster", "by chance", "built and dropped"}
+UNEMITTED = {"unused {word}", "word of an unused constant", "on a cluster", "by chance", "never built"}
 
 
 @pytest.fixture

@@ -6,10 +6,10 @@ from importlib.machinery import PathFinder, SourceFileLoader
 
 class RecordingLoader(SourceFileLoader):
     def exec_module(self, module):
-        from template_recorder import record_reads  # noqa: PLC0415 - most processes never get here
+        from template_recorder import start_recording  # noqa: PLC0415 - most processes never get here
 
         super().exec_module(module)
-        record_reads(module.Phrase)
+        start_recording(module.Phrase)
 
 
 class Finder:

@@ -1,6 +1,7 @@
-"""Appends the template of each `Phrase` whose text is read to the file that EMITTED_TEMPLATES names.
+"""Appends the template of each `Phrase` that is built or read to the file that EMITTED_TEMPLATES names.
 
-Each is written at once, since the program and its forked workers end without running exit handlers.
+Nothing counts while the product is being imported, so a constant must be read.
+Each template is written at once, since the program and its forked workers end without running exit handlers.
 """
 
 import os
@@ -10,18 +11,29 @@ from contextlib import suppress
 VARIABLE = "EMITTED_TEMPLATES"
 PACKAGES = ("ha_report", "collectors", "parsers", "reports")
 # Python calls one of these to print a text, put it into another one, search it, or test whether it is empty.
-READING_METHODS = ("__str__", "__format__", "__contains__", "__len__")
+READING_METHODS = ("__str__", "__format__", "__contains__", "__len__", "startswith", "endswith")
 
 _recorded = set()
 
 
-def record_reads(phrase_class):
+def start_recording_self(phrase_class):
     """Make the class record its templates from now on."""
+    phrase_class.__new__ = staticmethod(_recording_result(phrase_class.__new__))
+    phrase_class.counted = staticmethod(_recording_result(phrase_class.counted))
     for name in READING_METHODS:
-        setattr(phrase_class, name, _recording(getattr(str, name)))
+        setattr(phrase_class, name, _recording_self(getattr(str, name)))
 
 
-def _recording(method):
+def _recording_result(constructor):
+    def build(*arguments, **words):
+        phrase = constructor(*arguments, **words)
+        _record(phrase)
+        return phrase
+
+    return build
+
+
+def _recording_self(method):
     def read(phrase, *arguments):
         _record(phrase)
         return method(phrase, *arguments)
