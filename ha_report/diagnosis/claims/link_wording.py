@@ -19,7 +19,8 @@ from ha_report.incident.facts.all_facts import fact_with_id, facts_of
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_form import Weight, is_mentioned
+from ha_report.incident.lines.message_clarity import Clarity
+from ha_report.incident.lines.message_form import is_mentioned
 from ha_report.incident.model.core import base_name
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
@@ -89,13 +90,13 @@ def _unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Iter
     }
     quoted |= {(line.file, line.line) for part in first.parts for line in part.proof}
     mentioned = [first.title, first.cause, *(part.sentence for part in first.parts)]
-    min_weight = Weight.REASON if first.symptom and first.confidence != CAUSE_UNKNOWN else Weight.TROUBLE
+    min_clarity = Clarity.REASON if first.symptom and first.confidence != CAUSE_UNKNOWN else Clarity.TROUBLE
     resource, node = (base_name(first.resource), first.node) if first.resource else (None, None)
     for line in leads_of(incident, Trouble(TroubleKind.MESSAGE, resource, node)):
         is_new = line.source not in quoted and not is_mentioned(line.words, *mentioned)
-        is_clear, min_weight = (
-            line.weight >= min_weight and _ERROR_WORDS.search(f"{line.speaker} {line.text}"),
-            Weight.REASON,
+        is_clear, min_clarity = (
+            line.clarity >= min_clarity and _ERROR_WORDS.search(f"{line.speaker} {line.text}"),
+            Clarity.REASON,
         )
         mentioned.append(line.words)
         if is_new and is_clear:

@@ -1,28 +1,21 @@
 """Turns the explanation of a trouble into a finding's title, labelled parts and remedy."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import PurePosixPath
-from typing import NamedTuple
 
-from ha_report.diagnosis.advice import Command, agent_log, look_closer, watch
-from ha_report.diagnosis.advice.logs_and_checks import has_log
+from ha_report.diagnosis.advice import watch
+from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame, remedy_for, service_config_files
 from ha_report.diagnosis.investigation.explain import explain
-from ha_report.diagnosis.investigation.faults.paths import correction
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
 from ha_report.incident.cluster_config.ip_addresses import is_address
-from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_form import Weight, is_mentioned, without_varying_numbers
-from ha_report.incident.lines.whole_messages import advice_in
+from ha_report.incident.lines.message_clarity import Clarity
+from ha_report.incident.lines.message_form import is_mentioned, without_varying_numbers
 from ha_report.incident.model.core import Evidence, Source
-from ha_report.incident.model.node_system import ConfigFile
-from ha_report.incident.nodes.node_paths import is_below
-from ha_report.incident.nodes.service_config_differences import config_files
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Tested
 from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
@@ -33,14 +26,6 @@ from ha_report.translation import Phrase
 
 _MOST_OTHER_FAULTS = 3  # sentences about secondary faults
 _MOST_NODES = 3  # nodes whose lines are quoted
-
-
-class FindingFrame(NamedTuple):
-    """The title format and the steps that a rule contributes when the investigation finds the cause."""
-
-    title_for: Callable[[str], str] = lambda clause: clause  # builds the title from a cause's clause
-    before: tuple[str, ...] = ()  # the steps before the fix
-    after: tuple[str, ...] = ()
 
 
 def hypothesis_of(draft: Finding) -> Hypothesis:
@@ -95,7 +80,7 @@ def apply_explanation(
             *(line for part in quotations for line in part.proof),
             *(() if is_rule_cause else quotes(incident, sources)),
         ),
-        remedy=_remedy(incident, explanation, frame, draft, alike),
+        remedy=remedy_for(incident, explanation, frame, draft, alike),
         verify=draft.verify if is_rule_cause else _verify(incident, draft, explanation),
         references=(f"{row.id}: {row.versions}", *row.references) if row and not row.event else draft.references,
         symptom=row.id if row and not row.event else draft.symptom,
@@ -200,8 +185,8 @@ def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Ex
     lines = [(trouble, line) for line in (fault and fault.said, explanation.headline, message, reason) if line]
     lines = [(trouble, line) for _, line in lines if line.source or line in sentences]
     lines += [*((trouble, line) for line in explanation.leads), *_messages_from_other_nodes(explanation, alike)]
-    if reason and reason.weight is Weight.NOTHING:  # it gives no reason, so put more specific lines first
-        lines.sort(key=lambda each: each[1] is not explanation.headline and each[1].weight is not Weight.REASON)
+    if reason and reason.clarity is Clarity.NOTHING:  # it gives no reason, so put more specific lines first
+        lines.sort(key=lambda each: each[1] is not explanation.headline and each[1].clarity is not Clarity.REASON)
     known_words: list[str] = []
     for line_trouble, line in lines:
         if not (known_words and is_mentioned(line.words, *known_words)):
@@ -220,7 +205,7 @@ def _messages_from_other_nodes(
     shapes = {without_varying_numbers(line.words) for line in explanation.leads}
     for other in alike[:_MOST_NODES]:
         for lead in other.leads[:1] if other.trouble.node != explanation.trouble.node else ():
-            is_service_error = lead.origin <= MessageOrigin.AGENT and lead.weight is Weight.REASON
+            is_service_error = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
             if (is_service_error or not shapes) and without_varying_numbers(lead.words) not in shapes:
                 yield other.trouble, lead
 
@@ -290,128 +275,18 @@ def _beside_cause(other: Hypothesis) -> Iterator[Part]:
         yield part._replace(aspect=Aspect.OPEN) if is_unproved else part
 
 
-def _obstacle_steps(explanation: Explanation) -> tuple[str, ...]:
-    """Return the step for a fault that would block a start, although no message points to it."""
-    obstacles = [each for each in explanation.other_faults if each.blocks_start and each.clause]
-    if explanation.fault or not obstacles:
-        return ()
-    words = {"node": explanation.trouble.node, "fault": obstacles[0].clause}
-    return (Phrase("On {node}, {fault}. Correct that, as it can prevent a start.", **words),)
-
-
-def _remedy(
-    incident: Incident, explanation: Explanation, frame: FindingFrame, draft: Finding, alike: Sequence[Explanation]
-) -> tuple[str, ...]:
-    """Return the remedy.
-
-    The fix for a confirmed fault replaces the diagnostic steps, except those of a known symptom.
-    """
-    trouble, known, fault, headline = explanation.trouble, explanation.known, explanation.fault, explanation.headline
-    advice, rule_steps = _advice(explanation), draft.remedy
-    if fault and fault.fix and (fault is explanation.cause or known is None):
-        changes_something = any(isinstance(step, Command) and step.effect != "reads" for step in fault.fix)
-        return *frame.before, *(fault.fix if changes_something else _with_advice(advice, fault)), *frame.after
-    steps = (
-        (*frame.before, *known.fix, *(rule_steps if known.longer_timeout_may_help else frame.after))
-        if known
-        else rule_steps
-    )
-    message = headline or (known.said if known and known.row and not known.row.restates else None)
-    is_log_available = has_log(incident, trouble.node, trouble.time_us) or (
-        message
-        and (message.origin is MessageOrigin.SERVICE or (message.source and message.source.file in incident.gathered))
-    )
-    if trouble.resource and is_log_available:
-        steps = _without_log_search(agent_log(incident, trouble.resource), steps)
-    first = (*advice, *(fault.fix if fault else ()), *_obstacle_steps(explanation))
-    reason = headline or explanation.reason
-    if trouble.resource and reason and reason.origin <= MessageOrigin.AGENT and reason.weight is Weight.REASON:
-        if known is None:  # the files have the reason, so nobody needs to search for it
-            searches = set(look_closer(incident, trouble.resource, trouble.node, trouble.time_us))
-            steps = tuple(step for step in steps if step not in searches)
-        elif (
-            known.row
-            and known.row.restates
-            and reason.origin is MessageOrigin.SERVICE
-            and not known.longer_timeout_may_help
-        ):
-            steps = *frame.before, *frame.after
-        if (known is None and draft.claim.depth is not Depth.CAUSE) or steps == (*frame.before, *frame.after):
-            first = first or _correction_steps(incident, trouble, reason, alike)
-    elif headline and steps == (*frame.before, *frame.after) and unit_name(trouble.agent):
-        first = first or _correction_steps(incident, trouble, headline, alike)
-    # The steps after a failed stop protect the data, and stay first.
-    kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
-    kept = kept or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
-    return *steps[:kept], *first, *steps[kept:]
-
-
-def _with_advice(advice: tuple[str, ...], fault: Hypothesis) -> tuple[str, ...]:
-    """Return a program's advice and the fix of a fault.  A program knows best how to create its own data."""
-    is_data = fault.is_missing_path and is_below(fault.thing or "", "/var/lib", "/var/spool", "/var/cache")
-    return advice if advice and is_data else (*advice, *fault.fix)
-
-
-def _advice(explanation: Explanation) -> tuple[str, ...]:
-    """Return a step that quotes the program's own advice, unless a known symptom provides a remedy."""
-    known, trouble = explanation.known, explanation.trouble
-    if trouble.failure is None or (known and known.row and not known.row.restates):
-        return ()
-    for line in filter(None, (explanation.headline, *explanation.leads, explanation.reason)):
-        if line.origin <= MessageOrigin.AGENT and (words := advice_in(line.hint) or advice_in(line.words)):
-            node = trouble.node or Phrase("the node")
-            return (
-                Phrase(
-                    'On {node}, the program itself advises: "{words}". Check that this applies before you follow it.',
-                    node=node,
-                    words=words,
-                ),
-            )
-    return ()
-
-
-def _correction_steps(
-    incident: Incident, trouble: Trouble, reason: ProgramMessage, alike: Sequence[Explanation]
-) -> tuple[str, ...]:
-    """Return the step for an error message about which the files reveal nothing more."""
-    files = [file.path for file in _service_config_files(incident, trouble)]
-    nodes = listed(each.trouble.node for each in alike if each.trouble.node)
-    return correction(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files)
-
-
-def _service_config_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
-    """Return the first few configuration files that are named after the service or referenced by its parameters."""
-    files = config_files(incident, trouble.node or "").values()
-    paths = [value for value in (parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"]
-    matching = (
-        file
-        for file in files
-        if is_below(file.path, *paths)
-        or any(matches_program_name(part, trouble.speakers) for part in file.path.split("/"))
-    )
-    return [file for file in matching if file.is_protected or not only_protected][:_MOST_OTHER_FAULTS]
-
-
 def _uncollected_files_note(incident: Incident, explanation: Explanation) -> Iterator[Part]:
     """Yield a note about protected files that were not collected and might reveal the cause."""
     trouble = explanation.trouble
     if explanation.fault or explanation.cause.confidence == CERTAIN or not trouble.lasts or not trouble.node:
         return
-    files = _service_config_files(incident, trouble, only_protected=True)
+    files = service_config_files(incident, trouble, only_protected=True)
     if files:
         sentence = Phrase(
             "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all gathers it.",
             paths=listed(file.path for file in files),
         )
         yield Part(Aspect.OPEN, sentence, quotes(incident, (file.source for file in files)))
-
-
-def _without_log_search(search: Command, steps: tuple[str, ...]) -> tuple[str, ...]:
-    """Remove a log search command and its introductory sentence, unless that sentence introduces other commands too."""
-    index = steps.index(search) if search in steps else 0
-    if not index or any(isinstance(step, Command) for step in (steps[index - 1], *steps[index + 1 : index + 2])):
-        return steps
-    return *steps[: index - 1], *steps[index + 1 :]
 
 
 def _verify(incident: Incident, draft: Finding, explanation: Explanation) -> tuple[str, ...]:

@@ -9,7 +9,8 @@ from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.findings.equal_failures import cause_key, first_and_latest
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, apply_explanation, hypothesis_of
+from ha_report.diagnosis.findings.from_explanation import apply_explanation, hypothesis_of
+from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.impact.from_facts import with_explained_facts
 from ha_report.diagnosis.impact.spare_nodes import failover_limits, workaround
 from ha_report.diagnosis.investigation.explain import explain

@@ -17,7 +17,6 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import (
     LogLevel,
-    Weight,
     is_complaint,
     reports_success,
     without_varying_numbers,
@@ -105,7 +104,7 @@ def deciding_line(incident: Incident, trouble: Trouble) -> ProgramMessage | None
     line = next((line for line in leads_of(incident, trouble) if line.origin is MessageOrigin.SERVICE), None)
     if (
         trouble.operation == "start"
-        and (line is None or line.weight < Weight.REASON)
+        and (line is None or line.clarity < Clarity.REASON)
         and not last_progress(incident, trouble)
     ):
         own = [
@@ -124,14 +123,12 @@ def only_finds_service_down(words: str) -> bool:
     return _NOT_YET.search(words) is not None
 
 
-def _specificity(line: ProgramMessage) -> int:
-    """Return 2 for a fatal line of the service that names its reason, 1 for another error that does, else 0."""
+def _names_reason(line: ProgramMessage) -> bool:
+    """Say whether a line is an error of the service whose words, and not only its level, give a reason."""
     if line.origin is not MessageOrigin.SERVICE or _TIDYING_UP.search(line.words):
-        return 0
-    if class_row(line.words):
-        return 1 + (line.level is LogLevel.FATAL)
+        return False
     has_reason = clarity(line.words) >= Clarity.REASON or " at line " in line.words
-    return 1 + (line.level is LogLevel.FATAL) if has_reason and line.level >= LogLevel.ERROR else 0
+    return class_row(line.words) is not None or (has_reason and line.level >= LogLevel.ERROR)
 
 
 def _is_grave(line: ProgramMessage) -> bool:
@@ -139,8 +136,8 @@ def _is_grave(line: ProgramMessage) -> bool:
     is_remote = line.origin is MessageOrigin.BYSTANDER or (
         line.origin is MessageOrigin.KERNEL and clarity(line.words) < Clarity.EVENT
     )
-    least = Weight.REASON if is_remote else Weight.TROUBLE
-    return line.weight >= least and not is_harmless(line.words)
+    least = Clarity.REASON if is_remote else Clarity.TROUBLE
+    return line.clarity >= least and not is_harmless(line.words)
 
 
 def _survived(lines: tuple[ProgramMessage, ...]) -> set[ProgramMessage]:
@@ -158,12 +155,14 @@ def _survived(lines: tuple[ProgramMessage, ...]) -> set[ProgramMessage]:
 
 def _rank(line: ProgramMessage, survived: set[ProgramMessage]) -> tuple[int, ...]:
     """Return a sort key: the trouble's own lines first, then those with a reason, the closest speaker, the most specific."""
+    names_reason = _names_reason(line)
     return (
         line.origin is MessageOrigin.BYSTANDER,
         line in survived,
-        -line.weight,
+        -line.clarity,
         line.origin,
-        -_specificity(line),
+        not names_reason,
+        not (names_reason and line.level is LogLevel.FATAL),
         line.time_us,
     )
 
@@ -212,7 +211,7 @@ def has_given_up(incident: Incident, trouble: Trouble) -> bool:
     reasons = [
         line
         for line in leads_of(incident, trouble)
-        if line.origin <= MessageOrigin.AGENT and line.weight is Weight.REASON and not _NOT_YET.search(line.words)
+        if line.origin <= MessageOrigin.AGENT and line.clarity is Clarity.REASON and not _NOT_YET.search(line.words)
     ]
     progress = last_progress(incident, trouble)
     return any(progress is None or line.time_us >= progress.time_us for line in reasons)
@@ -244,7 +243,7 @@ def last_progress(incident: Incident, trouble: Trouble) -> ProgramMessage | None
         for line in lines
         if middle_us <= line.time_us <= period.end_us - TIMEOUT_REACTION
         and line.level < LogLevel.ERROR
-        and line.weight is Weight.NOTHING
+        and line.clarity is Clarity.NOTHING
         and (_AT_WORK.search(line.words) or without_varying_numbers(line.words) not in early)
     ]
     return max(reversed(working), key=lambda line: line.time_us, default=None)

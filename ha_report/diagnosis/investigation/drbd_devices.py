@@ -29,4 +29,4 @@ def failures_by_split(incident: Incident) -> list[Failure]:
 
 def _has_no_other_cause(incident: Incident, failure: Failure) -> bool:
     symptom = symptom_of_failure(incident, failure)
-    return symptom is None or symptom.symptom.id == "drbd-split-brain"
+    return symptom is None or "split brain" in symptom.message.lower().replace("-", " ")

@@ -22,7 +22,7 @@ from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import LogLevel, Weight, clause_of, is_general, is_mentioned
+from ha_report.incident.lines.message_form import LogLevel, clause_of, is_general, is_mentioned
 from ha_report.incident.model.core import has_name
 from ha_report.incident.operations.failure_wording import exited_with, reported_reason
 from ha_report.incident.results.finding import Aspect, Part
@@ -65,7 +65,7 @@ def explain(
     if fault and is_known and fault.only_locates and not fault.clause:
         fault = fault._replace(fix=())  # the row says what to do
     cause = fault if fault and fault.clause and not (fault.only_locates and is_known) else stated
-    has_reason = any(line.weight is Weight.REASON and line.origin is MessageOrigin.SERVICE for line in quoted)
+    has_reason = any(line.clarity is Clarity.REASON and line.origin is MessageOrigin.SERVICE for line in quoted)
     is_open = fault is None and not is_known and not has_reason and stated.confidence != CERTAIN
     before = (_of_earlier(incident, trouble, of_rule.confidence) or job_before(incident, trouble)) if is_open else None
     if before and before.clause:
@@ -184,10 +184,10 @@ def _adds_to_row(trouble: Trouble, known: Hypothesis, lead: ProgramMessage) -> b
         return False
     if known.row and known.row.error_class and known.said and known.said.origin is MessageOrigin.SERVICE:
         return False  # that is the deciding line, and the others follow from it
-    is_vague = lead.weight < Weight.REASON and clarity(lead.words) < Clarity.EVENT
+    is_vague = lead.clarity < Clarity.REASON and clarity(lead.words) < Clarity.EVENT
     if is_vague and symptom_in_messages(trouble.agent, [lead.words]):
         return False  # another row knows it, and lost against this one
-    is_own_reason = lead.origin is MessageOrigin.SERVICE and lead.weight is Weight.REASON
+    is_own_reason = lead.origin is MessageOrigin.SERVICE and lead.clarity is Clarity.REASON
     return known.confidence != CERTAIN or (is_own_reason and trouble.kind is TroubleKind.OPERATION)
 
 
@@ -220,7 +220,7 @@ def _needs(
     """Say whether the title of a hypothesis needs a lead."""
     if not _is_close(trouble, lead):
         return False
-    is_own_reason = lead.origin <= MessageOrigin.AGENT and lead.weight is Weight.REASON
+    is_own_reason = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
     is_final = is_own_reason and trouble.timed_out and has_given_up(incident, trouble)
     if stated.row:
         has_ended = bool(stated.row.programs) and stated.row.down != FAULT and stated.confidence == CAUSE_UNKNOWN
@@ -240,7 +240,7 @@ def _is_close(trouble: Trouble, lead: ProgramMessage) -> bool:
     """Say whether a lead is close enough for a title: in a long time, some program always complains."""
     if lead.origin is MessageOrigin.BYSTANDER:
         return trouble.operation in ("start", None) and not trouble.timed_out
-    return lead.origin is not MessageOrigin.KERNEL or lead.weight is Weight.REASON
+    return lead.origin is not MessageOrigin.KERNEL or lead.clarity is Clarity.REASON
 
 
 def _concerns(incident: Incident, trouble: Trouble, line: ProgramMessage) -> bool:

@@ -29,8 +29,6 @@ WHY_FROZEN = Phrase(
 _OF_CLUSTER = {
     "quorum": Phrase("it had lost its quorum"),
     "corosync": Phrase("corosync did not respond"),
-    "Pacemaker": Phrase("Pacemaker did not respond, or considered the node unclean"),
-    "": Phrase("sbd got no response from the cluster or the storage"),
 }
 
 
@@ -133,7 +131,8 @@ def _of_watchdog(end: BootEnd) -> Hypothesis:
                 [cause, Phrase("{node} had lost quorum, or its peer in a two-node cluster.", node=node)]
             )
     else:
-        clause = Phrase("{why}, so the sbd watchdog reset the machine", why=_OF_CLUSTER[end.lacked[0]])
+        why = _OF_CLUSTER.get(end.lacked[0], Phrase("sbd did not find the node healthy"))
+        clause = Phrase("{why}, so the sbd watchdog reset the machine", why=why)
         cause = Phrase("Without a readable disk, sbd keeps a node alive only while the cluster there is healthy.")
     sources = tuple(Source(each.file, each.line) for each in end.sources)
     confidence = CERTAIN if end.is_stated else LIKELY

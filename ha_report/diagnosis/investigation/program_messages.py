@@ -23,15 +23,14 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import (
     LogLevel,
-    Weight,
     are_informative,
     bare_message,
+    clarity_at_level,
     clause_of,
     is_complaint,
     is_general,
     is_mentioned,
     level_of,
-    weight_of,
     without_varying_numbers,
 )
 from ha_report.incident.lines.service_logs import errors_in_service_log, service_log_between
@@ -85,23 +84,24 @@ class ProgramMessage(NamedTuple):
     is_last_word: bool = False  # the service wrote it right before it exited with an error
 
     @property
-    def weight(self) -> Weight:
+    def clarity(self) -> Clarity:
         """Return how much it tells about a failure."""
         if self.origin is MessageOrigin.PASTE:
-            clear = clarity(self.text)
-            return Weight.REASON if clear >= Clarity.REASON else Weight(clear >= Clarity.EVENT)
+            if clarity(self.text) >= Clarity.REASON:
+                return Clarity.REASON
+            return Clarity.TROUBLE if clarity(self.text) >= Clarity.EVENT else Clarity.NOTHING
         if self.is_last_word:
-            return Weight.REASON
+            return Clarity.REASON
         if (
             self.origin is MessageOrigin.SERVICE
             and self.level > LogLevel.LOW
             and not is_general(self.words)
             and class_row(self.words)
         ):
-            return Weight.REASON
+            return Clarity.REASON
         if self.origin is not MessageOrigin.AGENT and self.level is LogLevel.NONE and not is_complaint(self.words):
-            return Weight.NOTHING
-        return weight_of(self.words, self.level)
+            return Clarity.NOTHING
+        return clarity_at_level(self.words, self.level)
 
 
 @per_incident
@@ -136,7 +136,7 @@ def statement_with(incident: Incident, trouble: Trouble, message: str) -> Progra
             origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE
             return ProgramMessage(Source(event.file, event.line), words, LogLevel.NONE, origin, event.program or "")
     for line in statements_of(incident, trouble):
-        if is_mentioned(words, line.text):
+        if is_mentioned(words, line.text) or words == line.words:
             return line._replace(words=words)
     results = result_lines(incident, trouble.failure) if trouble.failure else ()
     source = next((Source(line.file, line.line) for line in results if is_mentioned(words, line.text)), None)

@@ -157,7 +157,7 @@ def _with_check(finding: Finding, touching: Sequence[Sequence[Change]], *, has_f
         node=listed(sorted({change.node for change in edits[-1] if change.node})),
         resource=finding.resource,
     )
-    place = next((place for place, each in enumerate(steps) if each.endswith(":") or is_command(each)), len(steps))
+    place = next((max(place - 1, 0) for place, step in enumerate(steps) if is_command(step)), len(steps))
     place = place if has_failed_stop else 0  # the steps after a failed stop protect the data
     return *steps[:place], step, *steps[place:]
 

@@ -248,7 +248,7 @@ def _without(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Itera
             continue
         commands = [*run]
         if is_useless(commands[0]):
-            yield from (step for step in sentences if not str(step).endswith(":"))
+            yield from sentences[:-1]  # the last one introduces the commands
         else:
             yield from (*sentences, *(step for step in commands if not is_useless(step)))
         sentences = []

@@ -102,6 +102,8 @@ def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trig
             "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
         )
         return steps if actor.change else (step, *steps[place:])
+    if actor.is_stop and not finding.claim.faulty:
+        return Phrase("If {resource} needs {name}, start that unit again on {node}.", **words), *steps
     if finding.confidence in (CAUSE_UNKNOWN, POSSIBLE) or not (finding.symptom or finding.claim.faulty):
         step = Phrase(
             "The failure began after {occasion}. Review that change, and undo it on the affected nodes.",
@@ -110,8 +112,6 @@ def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trig
         operations = {failure.operation for failure in failures_of_resource(incident, trouble.resource or "")}
         place = place if "stop" in operations else 0  # the steps after a failed stop protect the data
         return *steps[:place], step, *steps[place:]
-    if actor.is_stop and not finding.claim.faulty:
-        return Phrase("If {resource} needs {name}, start that unit again on {node}.", **words), *steps
     if actor.change or edits_accounts(actor) or (finding.claim.faulty or "").isdecimal():
         return steps  # it does not recur, or the step that frees the port disables it
     step = Phrase("Review what {name} did on {node}. Correct or disable it on all nodes before it runs again.", **words)

@@ -74,14 +74,6 @@ class LogLevel(IntEnum):
     FATAL = 3
 
 
-class Weight(IntEnum):
-    """How much a message tells about a failure."""
-
-    NOTHING = 0
-    TROUBLE = 1  # something specific went wrong
-    REASON = 2  # and why, or the program cannot go on
-
-
 def level_of(text: str) -> LogLevel:
     """Return the first level that a message names."""
     found = _LEVEL.search(text[:_SEARCHED])
@@ -113,20 +105,20 @@ def _without_middle(words: str, longest: int) -> str:
     return f"{words[:half].rsplit(' ', 1)[0]} … {words[-half:].split(' ', 1)[-1]}"
 
 
-def weight_of(words: str, level: LogLevel) -> Weight:
+def clarity_at_level(words: str, level: LogLevel) -> Clarity:
     """Return how much the clause `words` tells.  The words of an unknown program count by their level and form."""
     if level is LogLevel.LOW or _STARTING_OR_STOPPING.search(words):
-        return Weight.NOTHING
+        return Clarity.NOTHING
     if is_general(words):
-        return Weight.TROUBLE
+        return Clarity.TROUBLE
     if clarity(words) >= Clarity.REASON:
-        return Weight.REASON
+        return Clarity.REASON
     if is_restating(words) or _ONLY_FAILED.search(words):
-        return Weight.NOTHING
+        return Clarity.NOTHING
     if level is LogLevel.FATAL or _ACTION_AND_REASON.search(words) or (_AT_LINE.search(words) and is_complaint(words)):
-        return Weight.REASON
+        return Clarity.REASON
     is_trouble = clarity(words) >= Clarity.EVENT or (clarity(words) >= Clarity.TROUBLE and names_something(words))
-    return Weight.TROUBLE if is_trouble or level is LogLevel.ERROR else Weight.NOTHING
+    return Clarity.TROUBLE if is_trouble or level is LogLevel.ERROR else Clarity.NOTHING
 
 
 def is_complaint(words: str) -> bool:

@@ -103,6 +103,7 @@ def test_a_node_that_booted_is_up_outside_the_cluster_even_if_the_fencing_is_rep
         (NO_DISK + NO_QUORUM, "lost its disk"),
         (NO_QUORUM + RESET, "lost its quorum"),
         (HUNG + RESET, "corosync did not respond"),
+        (RESET, "sbd did not find the node healthy"),
     ],
 )
 @pytest.mark.parametrize("peer", [PEER + LOST, ""], ids=["seen by its peer", "alone"])

@@ -59,11 +59,7 @@ def _provider_not_first(inquiry: Inquiry) -> TestResult:
         return TestResult(holds=False, fact=fact, sources=(provider.source,))
     if is_ordered and not stays:
         return TestResult(None)
-    fact = (
-        Phrase("{provider} provides {path}, but nothing keeps {resource} on the same node.", **words)
-        if is_ordered
-        else Phrase("{provider} provides {path}, but nothing makes {resource} wait for it.", **words)
-    )
+    fact = Phrase("{provider} provides {path}, but nothing makes {resource} wait for it on the same node.", **words)
     names = {"provider": provider.id, **_how_to_tie(inquiry.incident, name, provider.id)}
     return TestResult(holds=True, fact=fact, sources=(provider.source,), names=names, is_sure=bool(stays))
 

@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.advice.constraints import add_order
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.ports_and_routes import free_port
-from ha_report.diagnosis.investigation.faults.service_config import number_of, where_set
+from ha_report.diagnosis.investigation.faults.service_config import where_set
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost
 from ha_report.incident.cluster_config.lookups import configurations
@@ -115,18 +115,10 @@ def _other_address(inquiry: Inquiry, host: str, address: str, listener: Listenin
     fact = Phrase("On {node}, {process} listens on {bound}:{port}.", process=server, **words)
     files = (file for path, file in config_files(inquiry.incident, host).items() if (listener.process or "\0") in path)
     line = next((line for file in files for line in file.lines if has_name(line.text, bound)), None)
-    if line:
-        step = Phrase(
-            "Make {server} listen on {address}: correct line {line} of {path} on {node}, and have the cluster restart it.",
-            line=number_of(line),
-            path=line.path,
-            **words,
-        )
-    else:
-        step = Phrase(
-            "Make {server} listen on {address} in its configuration on {node}, and have the cluster restart it.",
-            **words,
-        )
+    step = Phrase(
+        "Make {server} listen on {address} in its configuration on {node}, and have the cluster restart it.",
+        **words,
+    )
     parts = inquiry.fact(fact, listener.source), *(where_set(inquiry._replace(node=host), line) if line else ())
     verify = Phrase("{server} must be listening on {address}:{port}:", **words), networking.LISTENERS.on(host)
     return Fault(CERTAIN, f"{address}:{listener.port}", title, parts, (step,), verify)

@@ -129,12 +129,9 @@ def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault 
         inquiry.fact(
             Phrase("{node} has no interface in {segment}.", **words), *(row[2] for row in segments[:_MOST_LINES])
         ),
-        inquiry.fact(
-            Phrase("{node} has only {own}.", own=own, **words)
-            if own
-            else Phrase("{node} is not on any network.", **words)
-        ),
     ]
+    if own:
+        parts.append(inquiry.fact(Phrase("{node} has only {own}.", own=own, **words)))
     like = ""
     if others:
         interfaces = listed(Phrase("{names} of {node}", names=name, node=node) for node, (name, _) in others.items())

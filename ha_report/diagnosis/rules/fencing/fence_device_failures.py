@@ -10,8 +10,9 @@ from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, t
 from ha_report.diagnosis.advice import fence_devices as of_devices
 from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, until_fenced
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, investigate_draft
+from ha_report.diagnosis.findings.from_explanation import investigate_draft
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
+from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.symptom_search import row_for
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, steps_in_pacemaker
 from ha_report.files.safe_regex import lazy_compile

@@ -8,7 +8,8 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import clear_bans
 from ha_report.diagnosis.claims.subjects import is_unanswered
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, apply_explanation, hypothesis_of
+from ha_report.diagnosis.findings.from_explanation import apply_explanation, hypothesis_of
+from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.pasted_lines import is_at_the_end
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom

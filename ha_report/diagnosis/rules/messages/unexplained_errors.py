@@ -5,7 +5,8 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.diagnosis.claims.subjects import is_unanswered
-from ha_report.diagnosis.findings.from_explanation import FindingFrame, also_relevant, investigate_draft
+from ha_report.diagnosis.findings.from_explanation import also_relevant, investigate_draft
+from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom

@@ -172,7 +172,9 @@ def unmounted(service: SpareComparison, path: str) -> Fault | None:
     sentence = Phrase("{mount} is mounted on {peer}, but not on {node}.", **words)
     step = Phrase("Mount it on {node}, and check /etc/fstab.", **words)
     fault = service.fault("other-mount", on_active.directory, sentence, [on_active.source], step)
-    return fault._replace(title=Phrase("{mount} is not mounted", **words))
+    if service.spare.first_missing(path):
+        return fault._replace(title=Phrase("{path} is missing, because {mount} is not mounted", path=path, **words))
+    return fault
 
 
 def unwritable_storage(service: SpareComparison, need: Need) -> Fault | None:

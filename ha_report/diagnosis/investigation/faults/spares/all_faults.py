@@ -44,13 +44,10 @@ def needs_behind_failure(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _title(fault: Fault) -> str:
-    """Return the clause for a finding's title; for other kinds, the service's own message is the better one."""
-    titles = {
-        "no-path": Phrase("{path} is missing", path=fault.thing),
-        "no-address": Phrase("it is set to listen on {address}, which this node does not have", address=fault.thing),
-        "kernel-setting": Phrase("{name} keeps it from listening", name=fault.thing),
-    }
-    return fault.title or titles.get(fault.kind, "")
+    """Return the clause for a finding's title; empty if the service's own message is the better one."""
+    if fault.kind == "no-path" and not fault.title:
+        return Phrase("{path} is missing", path=fault.thing)
+    return fault.title
 
 
 def _unmet_needs(inquiry: Inquiry) -> Iterator[Fault | None]:

@@ -51,7 +51,7 @@ def _port(need: Need) -> int | None:
 
 
 def _file(need: Need) -> str:
-    return need.word(1) if need.word(1).startswith("/") else Phrase("a parameter or the unit")
+    return need.word(1) if need.word(1).startswith("/") else need.resource
 
 
 def _hosts_for_spare(service: SpareComparison) -> list[Need]:

@@ -145,12 +145,7 @@ def still_queued(case: UnitInquiry) -> Fault | None:
     why = Phrase(
         "A unit is inactive while its start waits for other units. Pacemaker before 2.1.10 and 3.0.1 takes that for a failure."
     )
-    parts = [
-        inquiry.fact(
-            why if not trouble.timed_out else Phrase("systemd had not begun to start it."),
-            *(line.source for line in waited.values()),
-        )
-    ]
+    parts = [] if trouble.timed_out else [inquiry.fact(why)]
     if late_start:
         parts.append(
             inquiry.fact(
@@ -171,7 +166,10 @@ def still_queued(case: UnitInquiry) -> Fault | None:
         parts,
         OF_RUN,
     )
-    waiting = inquiry.fact(Phrase("These were still starting on {node}: {units}.", node=case.node, **words))
+    waiting = inquiry.fact(
+        Phrase("These were still starting on {node}: {units}.", node=case.node, **words),
+        *(line.source for line in waited.values()),
+    )
     return fault._replace(thing=case.unit.name, parts=(waiting, *fault.parts))
 
 

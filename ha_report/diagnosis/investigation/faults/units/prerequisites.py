@@ -117,8 +117,8 @@ def refused(case: UnitInquiry) -> Fault | None:
             )
         if value == "not-found" and unit != name:
             fact = inquiry.fact(Phrase("{node} has no unit {unit}.", **words), source)
-            step = Phrase("Install {unit} on {node}. If the service does not need it, do this instead.", **words)
-            fix = (step, *case.undo(setting)) if setting else (Phrase("Install {unit} on {node}.", **words),)
+            step = Phrase("Install {unit} on {node}, or remove the dependency on it.", **words)
+            fix = (step, *case.undo(setting)) if setting else (step,)
             title = Phrase("it requires {unit}, which does not exist", **words)
             return case.fault(CERTAIN, title, setting, fix, [fact], OF_RUN)
         if value in ("bad-setting", "error") and unit == name:
@@ -184,9 +184,7 @@ def skipped(case: UnitInquiry) -> Fault | None:
         settings = [UnitSetting(name, value, logged[1].source)]
     unmet = [setting for setting in settings if _is_met(case, setting) is False]
     setting = next(iter(unmet or (settings if len(settings) == 1 else ())), None)
-    sentence = Phrase("systemd does not start a unit unless its conditions are met, and reports no error.")
-    if logged and "ssert" in logged[0][0]:
-        sentence = Phrase("systemd does not start a unit unless its assertions hold.")
+    sentence = Phrase("systemd does not start a unit unless its conditions are met.")
     if logged:
         source = logged[1].source
     elif result:
