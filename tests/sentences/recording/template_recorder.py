@@ -16,7 +16,7 @@ READING_METHODS = ("__str__", "__format__", "__contains__", "__len__", "startswi
 _recorded = set()
 
 
-def start_recording_self(phrase_class):
+def start_recording(phrase_class):
     """Make the class record its templates from now on."""
     phrase_class.__new__ = staticmethod(_recording_result(phrase_class.__new__))
     phrase_class.counted = staticmethod(_recording_result(phrase_class.counted))
