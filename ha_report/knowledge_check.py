@@ -1,6 +1,7 @@
 """Validates a symptom file: its structure, examples, near misses, placeholders and the speed of its regexes."""
 
 from collections.abc import Iterator
+from dataclasses import fields
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice.command_type import filled_in
@@ -12,7 +13,7 @@ from ha_report.diagnosis.investigation.symptom_hypotheses import found_words
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import built_in_symptoms, site
-from ha_report.knowledge.model import INDEXED, Advice, Step, Symptom
+from ha_report.knowledge.model import Advice, Step, Symptom
 from ha_report.knowledge.schema import Place, suggestion
 from ha_report.knowledge.site import using_files
 from ha_report.knowledge.slow_expressions import slow_line
@@ -77,7 +78,7 @@ def _id_errors(row: Symptom, *, built_in: bool) -> Iterator[tuple[Place, str]]:
 
 
 def _indexed_fields(row: Symptom) -> list[object]:
-    return [getattr(row, key) for key in sorted(INDEXED - {"file"})]
+    return [getattr(row, field.name) for field in fields(row) if field.name not in ("file", "table")]
 
 
 def _example_errors(row: Symptom) -> Iterator[tuple[Place, str]]:

@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, stall_steps
+from ha_report.diagnosis.advice.absent_nodes import stall_steps
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.incident.event_lookups import logged_during, quotes
+from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.episodes import Episode
 from ha_report.incident.facts.model import Fact, distinct_sources
 from ha_report.incident.facts.of_stalls import stall_seconds
@@ -20,7 +20,7 @@ from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.of_nodes import stall_length
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 WHY_FROZEN = Phrase(
@@ -41,7 +41,7 @@ def node_hypotheses(incident: Incident, trouble: Trouble, *, has_row: bool) -> l
         return []
     found = list(_of_ending(incident, trouble))
     if trouble.episode and trouble.episode.departure.kind != "shutdown" and not has_row:
-        found += _of_loss(incident, trouble, trouble.episode)
+        found += _of_loss(incident, trouble.episode)
     return found
 
 
@@ -57,7 +57,7 @@ def _of_ending(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]
         yield _of_watchdog(end)
 
 
-def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iterator[Hypothesis]:
+def _of_loss(incident: Incident, episode: Episode) -> Iterator[Hypothesis]:
     node, noticed_us = episode.node, episode.departure.time_us
     if stall := episode.stall:
         yield _of_stall(incident, stall, Phrase("it was frozen {length}", length=stall_length(stall)), WHY_FROZEN)
@@ -73,15 +73,6 @@ def _of_loss(incident: Incident, trouble: NodeTrouble, episode: Episode) -> Iter
             "{writer} missed the messages from {node}, which may have been healthy.", writer=stall.node, node=node
         )
         yield _of_stall(incident, stall, clause, Phrase.joined([missed, WHY_FROZEN]))
-    reports = logged_during(incident, node, trouble.period, "connection-lost")
-    if report := next((event for event in reports if "cluster layer" in event.text), None):
-        clause, fix = (
-            Phrase("corosync exited while the machine was up"),
-            tuple(previous_boot_steps(incident, node, noticed_us)),
-        )
-        yield Hypothesis(
-            Basis.FAULT, CAUSE_UNKNOWN, clause, sources=distinct_sources(report), fix=fix, thing="corosync"
-        )
 
 
 def _of_stall(incident: Incident, stall: Fact, clause: str, cause: str) -> Hypothesis:
