@@ -15,7 +15,7 @@ from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.times import instant
 from ha_report.translation import Phrase
-from reports.findings.remedy_steps import all_steps, remedy_steps
+from reports.findings.remedy_steps import EFFECTS, all_steps, remedy_steps
 from reports.terminal.finding import command_line, explanation, step_lines
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line
@@ -25,13 +25,6 @@ _VERDICTS = {
     NodeVerdict.MAY_RUN: Phrase("may run"),
     NodeVerdict.MAY_NOT_RUN: Phrase("may not run"),
     NodeVerdict.UNKNOWN: Phrase("may still run: unknown until the node is fenced or rejoins"),
-}
-_EFFECTS = {
-    "reads": Phrase("changes nothing"),
-    "changes": Phrase("changes the cluster"),
-    "interrupts": Phrase("interrupts services"),
-    "destroys": Phrase("can destroy data"),
-    "powers off": Phrase("powers a node off"),
 }
 _COLOURS = {
     NodeVerdict.RUNS: "notice",
@@ -143,7 +136,7 @@ class WhyText:
         self._shown.add(steps)
         for step in steps:
             if isinstance(step, Command):
-                effect = self._say.text(step.side_effect or _EFFECTS[step.effect])
+                effect = self._say.text(step.side_effect or EFFECTS[step.effect])
                 [command] = remedy_steps([step], self._nodes, resource=reason.resource)[0].commands
                 yield f"{indent}{command_line(command, self._terminal)}   # {effect}"
             else:

@@ -59,7 +59,8 @@ def test_a_wrong_answer_of_a_device_is_a_problem(answer, level, said, tmp_path):
 def test_a_device_that_was_not_asked_stays_untried(tmp_path):
     audit = audit_after(tmp_path, FenceTrialResult.NOT_ASKED, "its agent is unknown")
     assert (audit.problems, audit.scenarios[0].fencing.is_tried) == ((), False)
-    assert sentences.untried(audit).startswith("Not tried: st,")
+    assert "Not tried: st, switching the power" in page.render(audit)
+    assert "st was not asked: its agent is unknown." in page.render(audit)
 
 
 def test_a_device_is_asked_on_another_node_that_may_use_it(tmp_path):

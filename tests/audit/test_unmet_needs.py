@@ -227,3 +227,18 @@ def test_the_same_advice_on_many_resources_takes_one_line(tmp_path):
         tmp_path, ("node01/cib.xml", "<constraints>", f"<constraints>{preferences}"), gone("/var/lib/redis")
     )
     assert "\nAdvice on 4 resources [stickiness]\n" in run("audit", folder).stdout
+
+
+def test_an_audit_with_a_risk_also_names_the_limits_of_its_tests(tmp_path):
+    no_carrier = "node02/ip_addr.txt", "UP,LOWER_UP", "UP,NO-CARRIER"
+    no_processes = HOME, r"(?m)^process\t.*\n", ""
+    edited(tmp_path, no_carrier, no_processes)
+    (tmp_path / "node02/crm_configure.txt").write_text("node 1: node01\nnode 2: node02\nprimitive spare Dummy \\\n")
+    output = " ".join(run("audit", "--all", tmp_path).output.split())
+    expected = (
+        "; not everything was checked",
+        "what depends on the incomplete node02/crm_configure.txt",
+        "(it may fail there)",
+        "was found: only declared needs were tested.",
+    )
+    assert [text for text in expected if text not in output] == []

@@ -9,8 +9,8 @@ from tests.placement.cibs import ONLINE, cib, primitive, started, state
 BAN = '<rsc_location id="cli-ban-app-on-node01" rsc="app" node="node01" score="-INFINITY"/>'
 DISABLED = primitive("app", target_role="Stopped")
 RUNNING = state("node01", ONLINE, started("app"))
-ENABLE = "    $ crm_resource --resource app --meta --delete-parameter target-role   # changes the cluster"
-CLEAR = "    $ crm_resource --resource app --clear   # changes the cluster"
+ENABLE = "    $ crm_resource --resource app --meta --delete-parameter target-role   # makes changes"
+CLEAR = "    $ crm_resource --resource app --clear   # makes changes"
 
 
 @pytest.fixture

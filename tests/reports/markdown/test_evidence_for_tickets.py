@@ -76,3 +76,8 @@ def test_a_fault_that_recurs_is_one_finding_with_its_count_and_times(tmp_path, r
     assert f"on blue and red {'3 times' if findings == 1 else 'twice'}, first at " in merged.cause
     assert "-11-21 01:00:00 and last at " in merged.cause
     assert {step.split()[-1] for step in merged.remedy if "--cleanup" in step} == {"red", "blue"}
+
+
+def test_an_open_cause_without_a_resource_or_node_asks_for_all_journals():
+    vague = NO_ROUTE._replace(resource=None, node=None, claim=Claim(depth=Depth.FAILURE))
+    assert "attach the journal of each node" in render(build_report(nic_none(), [vague], version=VERSION))

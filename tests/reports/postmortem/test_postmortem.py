@@ -186,3 +186,11 @@ def test_rounding_keeps_a_bound_true():
 
 def test_a_monitor_is_called_a_health_check(sections):
     assert sections(EXPIRED[:6])["Cause"].lstrip().startswith("web failed a health check on node01")
+
+
+def test_a_clean_up_that_did_not_help_reads_as_a_failed_retry(sections):
+    retry = (
+        line("31:00", "node01", "Removing resource web from executor for tengine"),
+        result("31:02", "start", "node01", "error"),
+    )
+    assert "The cluster was allowed to retry web, which failed again" in sections((*EXPIRED, *retry))["Timeline"]
