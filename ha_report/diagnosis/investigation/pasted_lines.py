@@ -41,7 +41,7 @@ _NO_TROUBLE = lazy_compile(
 _SCRIPT_ERROR = lazy_compile(r"/(?:\S+/)?(?:resource\.d|init\.d)/\S+: (?:line )?\d+: ")
 # Commands that print a state, a setting or a file: words such as "failed" and "missing" in it are no messages.
 _SHOWS_STATE = lazy_compile(
-    r"^(?:crm_mon|cibadmin|cat|[ef]?grep|tail|head|less|more|vim?|sed|ls|ps|ip|ss|netstat|df|journalctl|dmesg|corosync-\w+tool)\b"
+    r"^(?:crm_mon|cibadmin|cat|[ef]?grep|tail|head|less|more|vim?|sed|ls|ps|ip|ss|netstat|df|journalctl|dmesg|corosync-\w+(?:tool|ctl))\b"
     r"|^(?:pcs|crm) (?:\w+ )?(?:property|constraint|resources?|stonith|nodes|list|describe)(?: +[-|]|$)|\b(?:status|show|config)\b"
 )
 _PROGRAM = lazy_compile(r"(?:sudo +)?(?:/\S{0,200}/)?(?P<command>(?P<program>[a-z][\w.-]*)(?: .*|$))")
