@@ -4,6 +4,7 @@ from ha_report.diagnosis.why.placement_answers import answers_of
 from ha_report.incident.cluster_config.lookups import parents_of, primitives_in
 from ha_report.incident.history.last_state import is_down_now
 from ha_report.incident.history.periods import history_of
+from ha_report.times import microseconds
 from reports.content.build_report import build_report
 from reports.exports import report_json
 from reports.timeline.affected_lanes import with_members
@@ -33,12 +34,18 @@ def disagreements(incident, report):
         "why has running": {entry["resource"] for entry in data["why"] if entry["verdict"] == "runs"} & down,
         "the story has down": {facts[name].resource for step in report.story if step.kind == "down-for-good" for name in step.facts} - down,
         "the timeline has down": last_bars(report, "down") - not_running - broken_groups,
-        "the timeline has running": last_bars(report, "started") & (down | {outage.group for outage in report.state.outages if outage.trouble == "down"}),
+        "the timeline has running": (last_bars(report, "started") - down_at_last_moment(report)) & (down | {outage.group for outage in report.state.outages if outage.trouble == "down"}),
     }  # fmt: skip
     yield from (f"{claim}: {sorted(names)}" for claim, names in claims.items() if names)
     missing = {finding.node for finding in report.findings if finding.title.startswith("No logs from")}
     if quoted := missing & {event.writer for event in incident.event_rows}:
         yield f"no log is said to be read of {sorted(quoted)}"
+
+
+def down_at_last_moment(report):
+    """Return the services whose outage begins just where the timeline ends, and so has no bar."""
+    end_us = microseconds(report.timeline.end) if report.timeline else 0
+    return {outage.name for outage in report.state.outages if outage.since_us == end_us}
 
 
 def last_bars(report, state):

@@ -131,6 +131,7 @@ def test_all_items_run_on_a_machine_that_is_no_node(shell, run):
 
 
 @pytest.mark.shellcheck
+@pytest.mark.long
 def test_shellcheck_finds_nothing_in_the_whole_program(tmp_path):
     path = tmp_path / "program.sh"
     path.write_text(program(CollectionScope(0, 1, 0, wait_s=60)))

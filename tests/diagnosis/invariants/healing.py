@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from itertools import count
 from xml.sax.saxutils import quoteattr
 
+from ha_report.diagnosis.investigation.drbd_devices import drbd_connections
 from ha_report.incident.cluster_config.lookups import agent_of, multi_node_resources
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.history.last_state import cluster_nodes, is_node_up
@@ -19,6 +20,7 @@ JOIN = (
     ("pacemakerd", "notice: Starting Pacemaker 2.1.5"),
     ("pacemaker-controld", "notice: State transition S_PENDING -> S_NOT_DC"),
 )
+DRBD_CONNECTED = "{device} role:Secondary\n  disk:UpToDate\n  peer role:Secondary\n    peer-disk:UpToDate\n"
 LINK_REPAIRS = {
     r"link: (host: \d+ link: \d+) is down": r"  [KNET  ] rx: \1 is up",
     r"Marking ringid (\d+) .*FAULTY": r"  [TOTEM ] Automatically recovered ring \1",
@@ -29,6 +31,7 @@ LINK_REPAIRS = {
 def recovery_of(incident):
     """Return the files of the recovery by their names; none if the case has no time or no node to which they can refer."""
     times_us = [incident.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(incident))]
+    times_us += [event.time_us or 0 for snapshot in incident.snapshots for event in snapshot.fencings]
     nodes = list(dict.fromkeys((*cluster_nodes(incident), *(fencing.node for fencing in fencings(incident)))))
     if not max(times_us) or not nodes or any(None in (each.time_us, each.node) for each in failures(incident)):
         return {}
@@ -38,7 +41,20 @@ def recovery_of(incident):
     restarts = (line for name in places for line in _restart(incident, name, places, nodes))
     lines = (*dict.fromkeys(_repaired_links(incident)), *_joins(incident, nodes), *restarts)
     log = "".join(f"{next(clock).isoformat()} {node} {program}[77]: {text}\n" for node, program, text in lines)
-    return {"recovery.log": log, "recovered.xml": _status(incident, nodes, places, next(clock) + timedelta(minutes=1))}
+    return {
+        "recovery.log": log,
+        "recovered.xml": _status(incident, nodes, places, next(clock) + timedelta(minutes=1)),
+        **_drbd_statuses(incident),
+    }
+
+
+def _drbd_statuses(incident):
+    """Return a healthy replacement for each gathered status of DRBD: it has no time, so no later file supersedes it."""
+    return {
+        connection.source.file: DRBD_CONNECTED.format(device=connection.device)
+        for _, connection in drbd_connections(incident)
+        if connection.source.file in incident.gathered
+    }
 
 
 def _places(incident, nodes):

@@ -51,6 +51,7 @@ def differences(cib):
 
 
 @pytest.mark.commands
+@pytest.mark.long
 def test_a_cib_of_our_own_gives_what_crm_mon_gives():
     assert sum(crm_mon(cib) is not None for cib in OWN_CIBS) >= 5
     assert [line for cib in OWN_CIBS for line in differences(cib)] == []

@@ -64,6 +64,7 @@ def turned_around(readings, whole, path):
                 yield f"without {path}, {question.__name__} of {name} is {question(rest, name)}"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("case", BUNDLES)
 def test_logs_statuses_and_outputs_of_a_bundle_agree(case):
     with readings_of(case) as readings:

@@ -7,6 +7,7 @@ from tests.lab.truth.plan import STORIES
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
 from tests.lab.truth.trial import verdicts_on
+from tests.support.long_cases import first_is_quick
 
 RUNS = sorted(STORED.iterdir(), key=lambda run: int(run.name))
 
@@ -19,7 +20,7 @@ def test_the_runs_cover_all_that_a_seed_draws():
 
 
 @pytest.mark.parametrize("form", Form, ids=lambda form: form.value)
-@pytest.mark.parametrize("run", RUNS, ids=lambda run: run.name)
+@pytest.mark.parametrize("run", first_is_quick({run.name: run for run in RUNS}))
 def test_no_fact_is_false_or_missing(run, form):
     verdicts = verdicts_on(run, form)
     assert verdicts
