@@ -1,6 +1,6 @@
 """A plugin for tests/mutation/mutants.py: notes which lines each test runs, or runs only some tests in a given order.
 
-untested_needs.py records the lines, also in the processes that a test starts.  Each test is one of its contexts.
+coverage.py records the lines, also in the processes that a test starts.  Each test is one of its contexts.
 """
 
 import json
