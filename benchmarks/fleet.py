@@ -25,7 +25,7 @@ from datetime import date, datetime, timedelta, timezone
 from pathlib import Path
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.fleet.query import ready_queries
+from ha_report.fleet.run_query import ready_queries
 from ha_report.reading import read_incident
 
 ROOT = Path(__file__).resolve().parent.parent

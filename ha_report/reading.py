@@ -17,8 +17,15 @@ from ha_report.incident.build import build, period_of, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.model.core import EMPTY_FILE, NOT_IN_BUNDLE, OUTSIDE_WINDOW, PARTLY_READ, InputFile
 from ha_report.incident.requested_window import AskedWindow
+from ha_report.open_sources import (
+    BEYOND_LIMIT,
+    OpenedSource,
+    SourceOpener,
+    needs_scratch,
+    refusals,
+    source_display_name,
+)
 from ha_report.processes import cores
-from ha_report.sources import BEYOND_LIMIT, OpenedSource, SourceOpener, needs_scratch, refusals, source_display_name
 from ha_report.times import local_zone
 from ha_report.translation import Phrase
 from parsers.logs.collector_noise import drop_crm_report_events

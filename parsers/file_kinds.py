@@ -12,8 +12,8 @@ from ha_report.incident.model.core import CLUSTER_STOPPED, GATHERED_BY, OWN_REPO
 from ha_report.times import SECOND
 from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines
+from parsers.logs.convert_to_utc import DateClues
 from parsers.logs.parsed_log import ParsedLog
-from parsers.logs.year_and_zone import DateClues
 from parsers.readers_by_format import SYSTEM_READERS, TITLE, system_format
 from parsers.recognise import (
     CLUSTER_CONF,

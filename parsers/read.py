@@ -16,7 +16,7 @@ from ha_report.incident.model.core import OUTSIDE_WINDOW, Event, Source
 from ha_report.incident.model.node_system import SudoCommand, SystemFacts
 from ha_report.times import instant
 from parsers.bundle_layouts import OUTPUT
-from parsers.dating import BundleDates, DatedFile
+from parsers.choose_year_and_zone import BundleDates, DatedFile
 from parsers.file_kinds import (
     BundleFile,
     add_original_size,
@@ -28,6 +28,7 @@ from parsers.file_kinds import (
     skip_own_reports,
 )
 from parsers.logs import event_limit
+from parsers.logs.convert_to_utc import DatedLog, LogCalendar, clues_of
 from parsers.logs.line_counts import LineCounter
 from parsers.logs.line_headers import fields_of
 from parsers.logs.node_names import file_node, node_aliases
@@ -35,7 +36,6 @@ from parsers.logs.parallel import Log, OnRead, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, remove_quoted
 from parsers.logs.window import LogSection, ReadWindow, find_section
-from parsers.logs.year_and_zone import DatedLog, LogCalendar, clues_of
 from parsers.readers_by_format import pasted_outputs
 from parsers.recognise import has_sections
 from parsers.source_files import files_of

@@ -99,7 +99,7 @@ JOURNAL = (
 
 # A report rarely needs these, so they come last, and not from a slow node.
 EXTRAS = (
-    # crm_configure.txt is not here: ha_report.commands.collect_derived_files makes it from the CIB.  pcs is slow, and its
+    # crm_configure.txt is not here: ha_report.commands.collect_differences_and_description makes it from the CIB.  pcs is slow, and its
     # output is the same on all nodes, so only the DC runs it.  For users other than root, pcs asks pcsd.  `pcs status
     # --full` connects to pcsd on all nodes, and waits for those that are down.
     Item("pcs_config.txt", "as_root && on_dc && unless_slow && pcs config", PCS, 30, needs="pcs"),

@@ -15,8 +15,8 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.nodes.access_results import are_needs_tested
 from ha_report.incident.nodes.feature_release import feature_release
-from ha_report.incident.nodes.need_tests import are_needs_tested
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import needs_of
 from ha_report.incident.wording.phrases import listed

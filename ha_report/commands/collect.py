@@ -21,7 +21,7 @@ from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.commands import collect_options
-from ha_report.commands.collect_derived_files import write_configuration, write_differences
+from ha_report.commands.collect_differences_and_description import write_configuration, write_differences
 from ha_report.commands.collect_job import CollectJob, fresh_job, retry_job
 from ha_report.commands.collect_options import CollectOptions
 from ha_report.commands.collect_progress import ProgressDisplay

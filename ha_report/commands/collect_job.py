@@ -8,7 +8,7 @@ from pathlib import Path
 
 import click
 
-from collectors import node_discovery
+from collectors import cluster_members
 from collectors.archives import destination
 from collectors.collect import NodeProgress, this_node
 from collectors.node import ssh
@@ -128,19 +128,19 @@ def _window(options: CollectOptions, now: datetime) -> tuple[datetime, datetime]
     return begin, min(end, now.astimezone(end.tzinfo))
 
 
-def _nodes(options: CollectOptions, access: Access) -> tuple[node_discovery.ClusterNodes, str | None]:
+def _nodes(options: CollectOptions, access: Access) -> tuple[cluster_members.ClusterNodes, str | None]:
     """Return the nodes to gather from, and which of them is this machine."""
     here = this_node()
     if options.single:
-        return node_discovery.ClusterNodes((here,), None, here), here
-    named = node_discovery.unique(
+        return cluster_members.ClusterNodes((here,), None, here), here
+    named = cluster_members.unique(
         ssh.check_name(name) for names in options.nodes for name in names.replace(",", " ").split()
     )
     if named:
-        return node_discovery.ClusterNodes(named, None, here), here if here in named else None
+        return cluster_members.ClusterNodes(named, None, here), here if here in named else None
     asked, begin = options.from_node or here, time.monotonic()
     display = ProgressDisplay([asked], terminal=False, quiet=options.quiet, verbose=0)
-    found = node_discovery.discover(
+    found = cluster_members.discover(
         access,
         options.from_node,
         lambda what: display.update(NodeProgress(asked, "", 0, time.monotonic() - begin, waits_for=what)),

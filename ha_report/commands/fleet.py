@@ -27,7 +27,7 @@ from ha_report.masking.mask import Mask
 from ha_report.times import instant
 
 if TYPE_CHECKING:
-    from ha_report.fleet.query import Filters, QueryResult
+    from ha_report.fleet.run_query import Filters, QueryResult
 
 BATCH_SIZE = 200  # bundles whose results are kept in memory before they are written
 PROGRESS_STEP_PERCENT = 10  # between progress lines when there is no terminal
@@ -197,8 +197,8 @@ def query(
     ha-report fleet query index similar hb_report-Mon-23-Nov-2026.tar.bz2
     ha-report fleet query index --sql 'SELECT cluster, count(*) FROM bundles GROUP BY cluster'
     """  # noqa: D301 - click needs a literal backspace
-    from ha_report.fleet.query import Filters, ready_queries  # noqa: PLC0415 - loads duckdb
     from ha_report.fleet.query_output import format_answer  # noqa: PLC0415 - loads duckdb
+    from ha_report.fleet.run_query import Filters, ready_queries  # noqa: PLC0415 - loads duckdb
 
     if (question is None) == (sql is None):
         if sql is not None:
@@ -215,7 +215,7 @@ def query(
 
 
 def _answer(folder: Path, question: str | None, bundle: str | None, sql: str | None, filters: Filters) -> QueryResult:
-    from ha_report.fleet.query import open_index, ready_queries, run_query  # noqa: PLC0415 - loads duckdb
+    from ha_report.fleet.run_query import open_index, ready_queries, run_query  # noqa: PLC0415 - loads duckdb
 
     text = sql or "" if question is None else ready_queries()[question].sql
     with open_index(folder, filters, text) as connection:
@@ -225,7 +225,7 @@ def _answer(folder: Path, question: str | None, bundle: str | None, sql: str | N
 
 def _bundle_parameters(connection: Any, bundle: str) -> dict[str, Any]:
     """Return the parameters of the "similar" query: a bundle's hash and features, from the index or by analysing it."""
-    from ha_report.fleet.query import bundle_named  # noqa: PLC0415 - loads duckdb
+    from ha_report.fleet.run_query import bundle_named  # noqa: PLC0415 - loads duckdb
 
     known = bundle_named(connection, bundle)
     if known is None and Path(bundle).exists():
@@ -266,8 +266,8 @@ def report(
     \b
     ha-report fleet report index -o fleet
     """  # noqa: D301 - click needs a literal backspace
-    from ha_report.fleet.query import Filters  # noqa: PLC0415 - loads duckdb
     from ha_report.fleet.report import write_fleet_report  # noqa: PLC0415 - loads duckdb
+    from ha_report.fleet.run_query import Filters  # noqa: PLC0415 - loads duckdb
 
     say = (lambda _line: None) if quiet else (lambda line: click.echo(line, err=True))
     page = write_fleet_report(

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import click
 
-from ha_report import knowledge_check
+from ha_report import validate_symptom_file
 from ha_report.commands import screen
 from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
@@ -79,7 +79,7 @@ def _mistakes_under(names: Iterable[str]) -> int:
 def _mistakes_in(name: str) -> int:
     """Print what the check of a file finds, and return the number of mistakes."""
     try:
-        checked = knowledge_check.check(SymptomFile(name, Path(name).read_bytes()))
+        checked = validate_symptom_file.check(SymptomFile(name, Path(name).read_bytes()))
     except OSError as problem:
         raise UserError(f"{name} cannot be read: {problem.strerror}.") from problem
     notes = (note._replace(words=f"note: {note.words}") for note in checked.notes)

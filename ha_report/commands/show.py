@@ -18,8 +18,8 @@ from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
 from ha_report.errors import CHECK_FAILED
 from ha_report.incident.incident import Incident
 from ha_report.masking.mask import Mask
+from ha_report.open_sources import STDIN
 from ha_report.reading import read_incident
-from ha_report.sources import STDIN
 from reports.exports import nagios_and_prometheus
 from reports.summary.build_summary import build_summary
 from reports.summary.summary_data import Summary

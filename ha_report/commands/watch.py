@@ -11,7 +11,7 @@ from pathlib import Path
 
 import click
 
-from collectors import node_discovery
+from collectors import cluster_members
 from collectors.node.ssh import Access
 from collectors.watch import installation, one_bundle_per_incident, site_program
 from ha_report.commands.collect import collect
@@ -148,7 +148,7 @@ def _members(access: Access) -> tuple[str, ...]:
     """Return the nodes of this machine's cluster; remote nodes run no alert agents."""
     if os.geteuid():
         raise UserError("This command needs root.\nRun it with sudo on a node of the cluster.")
-    found = node_discovery.discover(access, None)
+    found = cluster_members.discover(access, None)
     if not found.is_member:
         raise UserError("No cluster runs on this machine.\nRun it on a node of the cluster.")
     return found.members

@@ -11,7 +11,7 @@ from datetime import datetime
 from itertools import zip_longest
 from typing import Any
 
-from ha_report.fleet.query import QueryResult, plain
+from ha_report.fleet.run_query import QueryResult, plain
 from reports.exports.events_csv import formula_safe
 from reports.terminal.style import columns, padded, wrapped
 from reports.text.control_characters import one_line

@@ -9,8 +9,8 @@ from pathlib import Path
 from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import NoTemporaryDirectory, exchange, refuse_links
 from ha_report.fleet.bundle_sources import local_copy
-from ha_report.fleet.query import Filters
 from ha_report.fleet.report_page import SCHEMA, WorstCluster, as_json, page_of, render
+from ha_report.fleet.run_query import Filters
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.reporting import report_on

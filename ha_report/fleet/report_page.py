@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from ha_report.diagnosis.rule_summaries import cause_in_words
 from ha_report.diagnosis.rules.setup.known_issues import issue_sentence
-from ha_report.fleet.query import Filters, QueryResult, open_index, plain, ready_queries, run_query
+from ha_report.fleet.run_query import Filters, QueryResult, open_index, plain, ready_queries, run_query
 from ha_report.knowledge.affected_versions import issues_of, program_of
 from reports.html.environment import environment, rendered
 from reports.text.formatting import count_text

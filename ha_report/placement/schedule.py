@@ -12,9 +12,9 @@ from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.assignment.capacity import placement_strategy
 from ha_report.placement.assignment.choose_node import best_nodes_first
 from ha_report.placement.assignment.colocated_scores import Selection, add_scores
-from ha_report.placement.cib.bundles import read_bundle
 from ha_report.placement.cib.colocations import add_implied_colocations, read_colocation
 from ha_report.placement.cib.constraints import add_location, read_location, read_tags, read_ticket
+from ha_report.placement.cib.container_bundles import read_bundle
 from ha_report.placement.cib.elements import ImplicitElement, IndexedCib, add_settings, children, implied_settings
 from ha_report.placement.cib.history import read_status
 from ha_report.placement.cib.nodes import add_node, connect, read_nodes

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
 from ha_report.interpolation import counts_before, interpolate
-from parsers.logs.clock import FileClock, LineTime
 from parsers.logs.line_headers import LineReader
 from parsers.logs.time_probes import OffsetSearch, Prober
+from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.text.plain_text import without_terminal_codes
 
 SMALL_LOG_BYTES = 1 << 18  # bytes of a log that is read as a whole

@@ -1,6 +1,6 @@
 """Reads one log into events and operation records, with naive times.
 
-Only candidate lines are parsed: those that contain the literal anchor of a known message.  parsers.logs.year_and_zone
+Only candidate lines are parsed: those that contain the literal anchor of a known message.  parsers.logs.convert_to_utc
 completes times and nodes once all files are read.
 """
 
@@ -15,7 +15,6 @@ from ha_report.incident.lines.quotes import CONTEXT_LINES, NEARBY_LINES
 from ha_report.incident.model.core import PARTLY_READ, Evidence
 from ha_report.knowledge.base import cached_by_site
 from parsers.logs import event_limit
-from parsers.logs.clock import FileClock, LineTime
 from parsers.logs.context_lines import ContextRecorder
 from parsers.logs.decompression import blocks_ahead
 from parsers.logs.line_headers import AroundTime, LineHeader, LineReader
@@ -25,6 +24,7 @@ from parsers.logs.operation_records import ctime_stamp
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
 from parsers.logs.time_samples import PROBED_SIZE, Sampler
+from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.logs.unknown_errors import AGENT_EVENT_KINDS, DAEMONS, ROUTINE_MONITOR, is_logged_by_fence_agent, kind_of
 from parsers.system import sudo_lines
 from parsers.text.plain_text import without_terminal_codes

@@ -14,11 +14,11 @@ from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed
 from ha_report.incident.model.core import PARTLY_READ, InputFile, Source
 from ha_report.processes import map_in_processes, may_fork
 from parsers.logs import event_limit
-from parsers.logs.clock import add_years
 from parsers.logs.log_file import MAX_EXAMPLES, UNPACKED_RATIO, operation_key, read_log, set_majority_format
 from parsers.logs.message_matching import anchors_of, message_matcher
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_samples import PROBED_SIZE, probe_log
+from parsers.logs.timestamps_and_year_rollover import add_years
 from parsers.logs.window import LogSection, count_lines_before
 
 _PART_SIZE = 32 << 20  # minimum bytes per part; a smaller one is not worth a process

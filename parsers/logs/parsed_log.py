@@ -9,16 +9,16 @@ from typing import Any
 
 from ha_report.incident.lines.quotes import LineOffsets
 from ha_report.incident.model.core import Event, InputFile, OperationRecord, Source
-from parsers.logs.clock import FileClock, LineTime
 from parsers.logs.line_headers import LineHeader
 from parsers.logs.message_matching import EventFields
+from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.logs.unknown_errors import DAEMONS
 from parsers.logs.window import LogSection
 
 
 @dataclass
 class ParsedLog:
-    """The content of one log.  Its times are naive (see parsers.logs.clock); DatedLog converts them to UTC."""
+    """The content of one log.  Its times are naive (see parsers.logs.timestamps_and_year_rollover); DatedLog converts them to UTC."""
 
     input: InputFile
     clock: FileClock = field(default_factory=FileClock)

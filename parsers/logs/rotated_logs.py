@@ -12,7 +12,7 @@ from ha_report.files.rotation import unrotated
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.tolerances import AROUND_WINDOW, LOG_LINES_APART, LONGEST_LOG_WITHOUT_YEARS, MAX_ZONE_OFFSET
 from ha_report.times import SECOND, instant, microseconds
-from parsers.logs.clock import LineTime, timed_lines
+from parsers.logs.timestamps_and_year_rollover import LineTime, timed_lines
 from parsers.logs.window import ReadWindow
 from parsers.text.plain_text import without_terminal_codes
 
@@ -121,5 +121,5 @@ def _may_overlap(first: LineTime, last: LineTime, window: ReadWindow, latest_us:
 
 
 def _in_base_year(time_us: int) -> int:
-    """Return the same day and time in 2000, the year in which parsers.logs.clock counts lines without a year."""
+    """Return the same day and time in 2000, the year in which parsers.logs.timestamps_and_year_rollover counts lines without a year."""
     return microseconds(instant(time_us).replace(year=2000))

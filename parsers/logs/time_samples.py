@@ -9,11 +9,11 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from ha_report.incident.tolerances import LONG_SILENCE
-from parsers.logs.clock import LineTime
 from parsers.logs.line_headers import LineReader
 from parsers.logs.newlines import Buffer
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_probes import Probe, Prober
+from parsers.logs.timestamps_and_year_rollover import LineTime
 from parsers.logs.unknown_errors import DAEMONS
 from parsers.text.plain_text import without_terminal_codes
 

@@ -13,9 +13,9 @@ from typing import NamedTuple
 
 from ha_report.incident.tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, MAX_ZONE_OFFSET
 from ha_report.times import SECOND, instant
-from parsers.logs.clock import LineTime, new_years_before, years_to_add
 from parsers.logs.newlines import newlines
 from parsers.logs.time_probes import OffsetSearch, Prober
+from parsers.logs.timestamps_and_year_rollover import LineTime, new_years_before, years_to_add
 
 MIN_SIZE = 64 << 20  # smaller logs are fast enough to read whole
 _PROBES = 256

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.incident.model.core import Event
 from ha_report.incident.tolerances import REPEATED_EVENT_SKEW_S, UNIQUE_EVENT_SKEW_S
 from ha_report.times import SECOND
-from parsers.logs.clock import zone_difference_s
+from parsers.logs.timestamps_and_year_rollover import zone_difference_s
 
 _SHARED_KINDS = frozenset(
     {"membership", "attribute-changed", "node-state", "fencing-result", "action-requested", "operation-result"}

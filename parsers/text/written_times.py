@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import SECOND, instant, named_zone
-from parsers.logs.clock import LineTime
 from parsers.logs.line_headers import microseconds
+from parsers.logs.timestamps_and_year_rollover import LineTime
 from parsers.text.dates import MONTHS, offset_s
 
 _NAME = r"(?P<name>[^\W\d_]{3,9})\.?"
@@ -28,7 +28,7 @@ _FORMATS = tuple(
 )
 _EPOCH = lazy_compile(r"(1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?")  # seconds, milli-, micro- or nanoseconds
 _MONTHS, _NOON = 12, 12
-_LEAP_YEAR = 2000  # of times without a year, as in parsers.logs.clock
+_LEAP_YEAR = 2000  # of times without a year, as in parsers.logs.timestamps_and_year_rollover
 _ENGLISH_MONTHS = ("", "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 _AREAS = ("Europe", "Asia", "America", "Australia", "Africa", "Pacific")  # of the tz database
 

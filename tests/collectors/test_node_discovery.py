@@ -2,32 +2,32 @@
 
 import pytest
 
-from collectors import node_discovery
+from collectors import cluster_members
 from collectors.node import ssh
 from ha_report.errors import UserError
 
 TOLD = {
-    "crm_node of Pacemaker 2": (node_discovery.nodes_in_crm_node, "1 node01 member\n2 node02 lost\n"),
-    "crm_node with a node of unknown state": (node_discovery.nodes_in_crm_node, "1 node01 member\n2 node02 \n"),
-    "crm_node of Pacemaker 1.0": (node_discovery.nodes_in_crm_node, "3232235777 node01\n3232235778 node02\n"),
+    "crm_node of Pacemaker 2": (cluster_members.nodes_in_crm_node, "1 node01 member\n2 node02 lost\n"),
+    "crm_node with a node of unknown state": (cluster_members.nodes_in_crm_node, "1 node01 member\n2 node02 \n"),
+    "crm_node of Pacemaker 1.0": (cluster_members.nodes_in_crm_node, "3232235777 node01\n3232235778 node02\n"),
     "CIB": (
-        node_discovery.nodes_in_cib,
+        cluster_members.nodes_in_cib,
         (
             '<nodes><node id="1" uname="node01"/><node uname="node02" id="2"><instance_attributes id="x"/></node>'
             '<node id="r" type="remote" uname="remote01"/></nodes><node_state id="1" uname="node01"/>'
         ),
     ),
     "corosync.conf": (
-        node_discovery.nodes_in_corosync_conf,
+        cluster_members.nodes_in_corosync_conf,
         "nodelist {\n  node {\n    ring0_addr: 10.0.0.1\n    name: node01\n  }\n  node {\n    ring0_addr: node02\n  }\n}\n",
     ),
     "cluster.conf": (
-        node_discovery.nodes_in_cluster_conf,
+        cluster_members.nodes_in_cluster_conf,
         '<clusternodes><clusternode nodeid="1" name="node01"><fence/></clusternode><clusternode name="node02" nodeid="2"/>',
     ),
-    "ha.cf": (node_discovery.nodes_in_ha_cf, "udpport 694\nnode node01\nnode\tnode02 # the other\n#node node03\n"),
+    "ha.cf": (cluster_members.nodes_in_ha_cf, "udpport 694\nnode node01\nnode\tnode02 # the other\n#node node03\n"),
     "hostcache": (
-        node_discovery.nodes_in_hostcache,
+        cluster_members.nodes_in_hostcache,
         "node01\t4f5ad8a2-3ad4-4f42-a3ee-6d6a6e9a4e5b\t100\nnode02\t2f5ad8a2-3ad4-4f42-a3ee-6d6a6e9a4e5b\t100\n",
     ),
 }
@@ -35,10 +35,10 @@ TOLD = {
 
 @pytest.mark.parametrize(("reader", "text"), TOLD.values(), ids=TOLD)
 def test_the_nodes_are_read(reader, text):
-    assert list(node_discovery.unique(reader(text))) == ["node01", "node02"]
+    assert list(cluster_members.unique(reader(text))) == ["node01", "node02"]
 
 
-@pytest.mark.parametrize("reader", node_discovery.READERS.values())
+@pytest.mark.parametrize("reader", cluster_members.READERS.values())
 def test_nothing_tells_of_no_node(reader):
     assert reader("") == []
 
@@ -82,4 +82,4 @@ def test_what_ssh_says_is_put_into_words_that_help(said, words):
     ],
 )
 def test_a_machine_whose_configuration_names_others_alone_is_in_no_cluster(names, listed_in, asked, is_member):
-    assert node_discovery.ClusterNodes(names, listed_in, asked).is_member == is_member
+    assert cluster_members.ClusterNodes(names, listed_in, asked).is_member == is_member

@@ -1,6 +1,6 @@
 """Remote and guest nodes are gathered; a quorum server and booth's peers are offered."""
 
-from collectors import other_machines
+from collectors import remote_guest_and_quorum_hosts
 from tests.collectors.collecting import nodes_of
 
 REMOTE = 'class="ocf" provider="pacemaker" type="remote"'
@@ -27,13 +27,13 @@ def test_each_remote_and_guest_node_is_gathered_or_named(collect):
 
 
 def test_the_other_site_and_the_arbitrator_are_offered():
-    assert list(other_machines.hints(["a", "b"], "", BOOTH, CIB)) == [
+    assert list(remote_guest_and_quorum_hosts.hints(["a", "b"], "", BOOTH, CIB)) == [
         "To gather the booth site 192.0.2.61 as well, run collect with --from-node 192.0.2.61",
         'To add booth\'s arbitrator, run collect with -n "a b 192.0.2.9"',
     ]
 
 
 def test_the_quorum_server_is_offered_and_booth_without_tickets_is_not():
-    assert list(other_machines.hints(["a", "b"], "net {\n\thost: qnetd\n}", BOOTH, "<cib/>")) == [
+    assert list(remote_guest_and_quorum_hosts.hints(["a", "b"], "net {\n\thost: qnetd\n}", BOOTH, "<cib/>")) == [
         'To add the quorum device\'s server, run collect with -n "a b qnetd"'
     ]

@@ -4,7 +4,7 @@ from datetime import datetime, timezone
 
 import pytest
 
-from ha_report.commands.collect_derived_files import write_configuration
+from ha_report.commands.collect_differences_and_description import write_configuration
 from ha_report.files.bundle_format import ItemRecord, Manifest, NodeRecord
 
 CIB = """<cib epoch="7"><configuration><crm_config/><nodes><node id="1" uname="node01"/></nodes><resources>

@@ -2,7 +2,7 @@
 
 from datetime import datetime, timezone
 
-from ha_report.commands.collect_derived_files import write_differences
+from ha_report.commands.collect_differences_and_description import write_differences
 from ha_report.files.bundle_format import Manifest, NodeRecord
 from ha_report.reading import read_incident
 

@@ -4,7 +4,7 @@ from ha_report.fleet.bundle_analysis import Task, analyse
 from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.index import opened_for_writing
 from ha_report.fleet.index_layout import IndexPartition
-from ha_report.fleet.query import open_index, ready_queries, run_query
+from ha_report.fleet.run_query import open_index, ready_queries, run_query
 
 
 def index(folder, *given):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.fleet.query import ready_queries
+from ha_report.fleet.run_query import ready_queries
 from tests.support.paths import ROOT
 
 PAGE = (ROOT / "docs/fleet.md").read_text()

@@ -6,10 +6,10 @@ from datetime import datetime, timezone
 import pytest
 
 from ha_report.errors import DestinationExists
-from ha_report.fleet.query import Filters, QueryResult, ready_queries
 from ha_report.fleet.query_output import format_answer
 from ha_report.fleet.report import check_destination, with_reports
 from ha_report.fleet.report_page import FleetPage, WorstCluster, page_of, render
+from ha_report.fleet.run_query import Filters, QueryResult, ready_queries
 from tests.fleet.indexing import index, sql
 from tests.fleet.small_bundles import result, small_bundle
 

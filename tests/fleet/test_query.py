@@ -10,8 +10,8 @@ from click.testing import CliRunner
 
 from ha_report.commands.main import main
 from ha_report.errors import UserError
-from ha_report.fleet.query import Filters, QueryResult, open_index, ready_queries
 from ha_report.fleet.query_output import format_answer
+from ha_report.fleet.run_query import Filters, QueryResult, open_index, ready_queries
 from ha_report.fleet.tables import TABLES
 from tests.fleet.indexing import ask, index, sql
 from tests.fleet.querying import query

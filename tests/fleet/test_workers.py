@@ -17,7 +17,7 @@ from ha_report.fleet import workers
 from ha_report.fleet.bundle_analysis import Task, analyse
 from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.index import opened_for_writing
-from ha_report.fleet.query import ready_queries
+from ha_report.fleet.run_query import ready_queries
 from ha_report.fleet.workers import batch_size
 from tests.fleet.indexing import files_of, index, sql
 from tests.fleet.querying import query

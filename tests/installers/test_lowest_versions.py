@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ha_report.fleet.query import ready_queries
+from ha_report.fleet.run_query import ready_queries
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.long

@@ -6,7 +6,7 @@ At a release, `python -m tests.knowledge.site_names` adds the new ones to tests/
 import json
 import re
 
-from ha_report import knowledge_check
+from ha_report import validate_symptom_file
 from ha_report.knowledge import model, schema, symptom_file
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.toml_files import shared_candidates
@@ -35,12 +35,12 @@ def _in_steps():
 
 def _in_texts():
     of_rows = {
-        "agents": knowledge_check.AGENT_PLACEHOLDERS,
-        "programs": knowledge_check.DAEMON_PLACEHOLDERS,
-        "event": knowledge_check.EVENT_PLACEHOLDERS,
+        "agents": validate_symptom_file.AGENT_PLACEHOLDERS,
+        "programs": validate_symptom_file.DAEMON_PLACEHOLDERS,
+        "event": validate_symptom_file.EVENT_PLACEHOLDERS,
     }
     yield from (f"{kind} fills {name}" for kind, names in of_rows.items() for name in names)
-    yield from (f"test {test} fills {name}" for test, row in knowledge_check.TESTS.items() for name in row.names)
+    yield from (f"test {test} fills {name}" for test, row in validate_symptom_file.TESTS.items() for name in row.names)
 
 
 def _in_schema():

@@ -10,7 +10,7 @@ import zipfile
 import pytest
 
 from collectors.archives.limits import UnpackLimits
-from ha_report import sources
+from ha_report import open_sources
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.cluster_config.lookups import sbd_settings
 from ha_report.reading import read_incident
@@ -235,7 +235,7 @@ def test_a_zip_archive_with_too_many_members_is_refused_by_the_number_in_its_dir
 
 
 def test_archives_beyond_the_limit_of_their_number_are_named(tmp_path, monkeypatch):
-    monkeypatch.setattr(sources, "MAX_NESTED", 2)
+    monkeypatch.setattr(open_sources, "MAX_NESTED", 2)
     split(tmp_path, TAR * 4, ["a.tar", "b.tar", "c.tar", "d.tar"])
     assert read(tmp_path)[1] == [
         f"{tmp_path}: at most 2 inner archives are unpacked; give these by themselves: c.tar, d.tar"

@@ -36,12 +36,12 @@ from ha_report.knowledge.base import patterns
 from ha_report.reading import read_incident
 from parsers.configuration import cib_configuration, cib_snapshot
 from parsers.documents import read_document
+from parsers.logs.convert_to_utc import DatedLog, DatingParameters, clues_of
+from parsers.logs.guess_year import quoted_year, years_of
 from parsers.logs.log_file import read_blocks
 from parsers.logs.message_matching import MAX_MESSAGE_LENGTH
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
-from parsers.logs.year_and_zone import DatedLog, DatingParameters, clues_of
-from parsers.logs.years import quoted_year, years_of
 from parsers.read import ReadOptions, read
 from parsers.readers_by_format import READERS, reader_of
 from parsers.recognise import is_binary, is_json, text_format, xml_format

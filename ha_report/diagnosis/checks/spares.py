@@ -31,7 +31,7 @@ from ha_report.incident.cluster_config.lookups import agent_type
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ListeningPort
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.nodes.need_tests import are_needs_tested
+from ha_report.incident.nodes.access_results import are_needs_tested
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, host_entry, unit_of
 from ha_report.incident.nodes.node_network import last_networks, network_at
 from ha_report.incident.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import CLEAN_UP, is_command
 from ha_report.diagnosis.investigation.preceding_events import has_worked_with, onset_of
 from ha_report.diagnosis.investigation.symptom_match import names_a_cause
-from ha_report.diagnosis.investigation.triggered_finding import with_trigger
+from ha_report.diagnosis.investigation.trigger_in_finding import with_trigger
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import (

@@ -8,8 +8,8 @@ from ha_report.diagnosis.advice.command_type import concrete_values, filled_in
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.investigation.error_classes import values_of
-from ha_report.diagnosis.investigation.faults.candidate_cause_tests import TESTS
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
+from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.program_messages import statement_with, statements_of
 from ha_report.diagnosis.investigation.symptom_match import SEARCHED, FoundSymptom, sentence, values_in

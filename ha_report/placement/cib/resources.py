@@ -1,4 +1,4 @@
-"""Reads the resources of a CIB: primitives, groups and clones with their instances; bundles.py has the bundles.
+"""Reads the resources of a CIB: primitives, groups and clones with their instances; container_bundles.py has the bundles.
 
 Source: Pacemaker's lib/pengine/complex.c (pe__unpack_resource), clone.c, group.c.
 """

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from ha_report.diagnosis.advice import CLEAN_UP, Command
-from ha_report.diagnosis.investigation.faults.candidate_cause_tests import TESTS
+from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
 from ha_report.incident.results.finding import Aspect
 from ha_report.knowledge.schema import SCHEMA
 from tests.knowledge.manual import CANDIDATES, ran, written

@@ -12,10 +12,10 @@ from typing import NamedTuple
 from ha_report.files.compression import open_decompressed
 from ha_report.incident.model.core import Source
 from ha_report.knowledge.base import patterns
-from parsers.logs.clock import FileClock
 from parsers.logs.formats import FORMATS
 from parsers.logs.line_headers import UNKNOWN, header_of, parse_stamp
 from parsers.logs.operation_records import ctime_stamp, has_plausible_numbers, operation_of, rc_of, record_of
+from parsers.logs.timestamps_and_year_rollover import FileClock
 from parsers.logs.unknown_errors import AGENT_EVENT_KINDS, DAEMONS, ROUTINE_MONITOR, is_logged_by_fence_agent, kind_of
 from parsers.logs.unknown_errors import ANCHORS as STATEMENT_ANCHORS
 from parsers.text.plain_text import without_terminal_codes

@@ -4,8 +4,8 @@ import pytest
 from dateutil import tz
 
 from ha_report.times import SECOND
-from parsers.logs.clock import CachedZone, FileClock, add_years, years_to_add
 from parsers.logs.formats import LogTimestamp
+from parsers.logs.timestamps_and_year_rollover import CachedZone, FileClock, add_years, years_to_add
 
 
 def us(*parts):

@@ -3,10 +3,10 @@
 import pytest
 
 from ha_report.incident.model.core import InputFile
+from parsers.logs.convert_to_utc import clues_of
 from parsers.logs.log_file import read_log
 from parsers.logs.message_matching import pattern_table
 from parsers.logs.parsed_log import ParsedLog
-from parsers.logs.year_and_zone import clues_of
 from tests.parsers.logs.generated_logs import generator, make
 
 

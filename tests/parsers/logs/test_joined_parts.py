@@ -3,11 +3,11 @@
 import pytest
 
 from ha_report.incident.model.core import InputFile
-from parsers.logs.clock import LineTime
 from parsers.logs.event_limit import trim_events
 from parsers.logs.log_file import read_blocks, read_log
 from parsers.logs.parallel import Log, join, read_logs
 from parsers.logs.parsed_log import ParsedLog
+from parsers.logs.timestamps_and_year_rollover import LineTime
 from parsers.logs.window import LogSection
 
 ERROR = "Nov 23 02:01:{:02} node02 crmd[1]:   error: The moon is full\n"

@@ -7,10 +7,10 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from ha_report.incident.model.core import InputFile
-from parsers.logs.clock import LineTime, add_years, new_years_before
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
+from parsers.logs.timestamps_and_year_rollover import LineTime, add_years, new_years_before
 from parsers.recognise import is_binary
 from tests.parsers.logs.slow_reader import Slow, read_slowly
 from tests.support.paths import ROOT

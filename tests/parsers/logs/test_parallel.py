@@ -9,8 +9,8 @@ import pytest
 
 from ha_report.incident.model.core import InputFile
 from parsers.logs import log_file, parallel
-from parsers.logs.clock import LineTime
 from parsers.logs.parallel import Log, read_logs
+from parsers.logs.timestamps_and_year_rollover import LineTime
 from parsers.logs.window import LogSection
 from parsers.read import ReadOptions, read
 from tests.parsers.logs.generated_logs import make

@@ -7,11 +7,11 @@ import pytest
 
 from ha_report.incident.model.core import InputFile
 from ha_report.times import SECOND
+from parsers.logs.convert_to_utc import DatedLog, DatingParameters, clues_of
+from parsers.logs.guess_year import years_of
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.window import LogSection
-from parsers.logs.year_and_zone import DatedLog, DatingParameters, clues_of
-from parsers.logs.years import years_of
 
 UTC = timezone.utc
 TOKYO = timezone(timedelta(hours=9))

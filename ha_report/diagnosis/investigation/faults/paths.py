@@ -6,7 +6,6 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs, set_parameter, system
 from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, classified
-from ha_report.diagnosis.investigation.faults.candidate_cause_tests import not_mounted
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.permissions import (
     closed_to_service,
@@ -15,6 +14,7 @@ from ha_report.diagnosis.investigation.faults.permissions import (
     wrong_rights,
 )
 from ha_report.diagnosis.investigation.faults.service_config import SHARED_FOLDERS, service_lines
+from ha_report.diagnosis.investigation.faults.verify_candidate_causes import not_mounted
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.gathered_sections import gathered_sections

@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComp
 from ha_report.files.needed_paths import with_parents
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import Need
-from ha_report.incident.nodes.need_tests import DIRECTORY, NOT_EMPTY, Ownership
+from ha_report.incident.nodes.access_results import DIRECTORY, NOT_EMPTY, Ownership
 from ha_report.incident.nodes.node_lookups import mount_of
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile
 from ha_report.incident.nodes.node_system import system_of

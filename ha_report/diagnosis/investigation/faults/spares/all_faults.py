@@ -11,7 +11,7 @@ from ha_report.diagnosis.investigation.faults.spares.missing_files import file_f
 from ha_report.diagnosis.investigation.faults.spares.network import network_faults
 from ha_report.diagnosis.investigation.faults.spares.system import system_faults, unit_need_faults
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.nodes.need_tests import are_needs_tested
+from ha_report.incident.nodes.access_results import are_needs_tested
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.translation import Phrase

@@ -6,7 +6,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.files.needed_paths import PATH_KINDS, with_parents
 from ha_report.incident.model.core import OcfRc, Source
 from ha_report.incident.model.node_system import Need
-from ha_report.incident.nodes.need_tests import need_tests_on
+from ha_report.incident.nodes.access_results import need_tests_on
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.service_needs import needs_of
 from ha_report.knowledge.confidence import POSSIBLE

@@ -15,7 +15,7 @@ from ha_report.diagnosis.investigation.faults.spares.access import (
 from ha_report.diagnosis.investigation.faults.spares.comparison import OBSERVED, SECRETS_CHECKSUM, SpareComparison
 from ha_report.files.needed_paths import is_system_library
 from ha_report.incident.model.node_system import Need
-from ha_report.incident.nodes.need_tests import DIRECTORY, EXISTS, SOCKET
+from ha_report.incident.nodes.access_results import DIRECTORY, EXISTS, SOCKET
 from ha_report.incident.nodes.node_lookups import packages_of
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile
 from ha_report.incident.tolerances import AGENT_PREPARES_S

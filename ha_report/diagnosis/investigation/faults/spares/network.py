@@ -14,7 +14,7 @@ from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model.configuration import Interface, ListeningPort
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import Setting
-from ha_report.incident.nodes.need_tests import need_tests_on
+from ha_report.incident.nodes.access_results import need_tests_on
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
 from ha_report.incident.nodes.node_system import system_of

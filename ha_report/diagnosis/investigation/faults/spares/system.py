@@ -15,7 +15,7 @@ from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import Account, Setting
-from ha_report.incident.nodes.need_tests import Ownership, are_needs_tested, need_tests_on
+from ha_report.incident.nodes.access_results import Ownership, are_needs_tested, need_tests_on
 from ha_report.incident.nodes.node_lookups import account_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import account_names, needs_of

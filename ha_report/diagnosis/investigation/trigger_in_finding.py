@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.investigation.activities import edits_accounts, is_file_change
 from ha_report.diagnosis.investigation.error_classes import class_row, classified
+from ha_report.diagnosis.investigation.find_trigger import Trigger, trigger_of
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.investigation.preceding_events import job_before
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE, fitted, with_occasion
-from ha_report.diagnosis.investigation.triggers import Trigger, trigger_of
 from ha_report.incident.changes.model import FILE
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident

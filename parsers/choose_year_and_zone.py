@@ -13,10 +13,9 @@ from ha_report.incident.tolerances import CLOCK_STEPPED_BACK
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
 from parsers.file_kinds import BundleFile
-from parsers.logs.clock import DAY, QUARTER_S, add_years, fixed_zone
+from parsers.logs.convert_to_utc import DateClues, DatedLog, DatingParameters
 from parsers.logs.daylight_saving import HOUR, ClockChange, SecondPass, changes_between, jumps
-from parsers.logs.year_and_zone import DateClues, DatedLog, DatingParameters
-from parsers.logs.years import (
+from parsers.logs.guess_year import (
     QuotedYear,
     latest_undated,
     quoted_year,
@@ -24,6 +23,7 @@ from parsers.logs.years import (
     year_in_first_lines,
     years_of,
 )
+from parsers.logs.timestamps_and_year_rollover import DAY, QUARTER_S, add_years, fixed_zone
 from parsers.logs.zone_alignment import Alignment, alignments
 
 _LOG_OVERHANG = 30 * DAY  # how long other logs may continue after a log whose year is known

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.faults import symptom_title_tests
+from ha_report.diagnosis.investigation.faults import verify_symptom_titles
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost
 from ha_report.incident.cluster_config.lookups import configurations, sbd_settings
@@ -175,13 +175,13 @@ TESTS = {
     "denied_by_policy": NamedTest(_denied_by_policy),
     "short_token": NamedTest(_short_token, ("token", "default")),
     "sbd_has_disk": NamedTest(_sbd_has_disk, ("sbd_device",)),
-    "path_missing": NamedTest(symptom_title_tests.path_missing),
-    "account_missing": NamedTest(symptom_title_tests.account_missing),
-    "unit_missing": NamedTest(symptom_title_tests.unit_missing),
-    "port_taken": NamedTest(symptom_title_tests.port_taken),
-    "program_missing": NamedTest(symptom_title_tests.program_missing),
-    "parameter_unset": NamedTest(symptom_title_tests.parameter_unset),
-    "no_space": NamedTest(symptom_title_tests.no_space),
-    "no_memory": NamedTest(symptom_title_tests.no_memory),
-    "no_huge_pages": NamedTest(symptom_title_tests.no_huge_pages, ("setting", "file")),
+    "path_missing": NamedTest(verify_symptom_titles.path_missing),
+    "account_missing": NamedTest(verify_symptom_titles.account_missing),
+    "unit_missing": NamedTest(verify_symptom_titles.unit_missing),
+    "port_taken": NamedTest(verify_symptom_titles.port_taken),
+    "program_missing": NamedTest(verify_symptom_titles.program_missing),
+    "parameter_unset": NamedTest(verify_symptom_titles.parameter_unset),
+    "no_space": NamedTest(verify_symptom_titles.no_space),
+    "no_memory": NamedTest(verify_symptom_titles.no_memory),
+    "no_huge_pages": NamedTest(verify_symptom_titles.no_huge_pages, ("setting", "file")),
 }

@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import NamedTuple
 
-from collectors import other_machines
+from collectors import remote_guest_and_quorum_hosts
 from collectors.node import ssh, stream
 from collectors.node.conversation import Conversation
 from collectors.node.program import discovery_program
@@ -65,8 +65,12 @@ def discover(access: ssh.Access, node: str | None, on_wait: Callable[[str], None
 def _cluster(texts: dict[str, str], asked: str) -> ClusterNodes:
     found = ((name, unique(reader(texts[name]))) for name, reader in READERS.items())
     listed_in, nodes = next(((name, nodes) for name, nodes in found if nodes), (None, ()))
-    cluster = ClusterNodes(nodes, listed_in, asked, _name(texts), other_machines.remote_nodes(texts["cib.xml"]))
-    hints = other_machines.hints(cluster.nodes, texts["corosync.conf"], texts["booth.conf"], texts["cib.xml"])
+    cluster = ClusterNodes(
+        nodes, listed_in, asked, _name(texts), remote_guest_and_quorum_hosts.remote_nodes(texts["cib.xml"])
+    )
+    hints = remote_guest_and_quorum_hosts.hints(
+        cluster.nodes, texts["corosync.conf"], texts["booth.conf"], texts["cib.xml"]
+    )
     return cluster._replace(hints=tuple(hints))
 
 

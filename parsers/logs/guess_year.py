@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.times import SECOND
-from parsers.logs.clock import DAY, add_years, in_nearest_year, timed_lines, years_to_add
 from parsers.logs.parsed_log import ParsedLog
+from parsers.logs.timestamps_and_year_rollover import DAY, add_years, in_nearest_year, timed_lines, years_to_add
 from parsers.text.dates import latest_date
 
 _NEARBY = 7 * DAY

@@ -2,7 +2,7 @@
 
 While a file is read, its times are `naive`: microseconds since 1970, as if the wall clock showed UTC.  Times without a
 year count from the year 2000, and year rollovers between the lines are counted.  When all files are read,
-parsers.dating moves the times to the true year and zone, which other files of the node may show.
+parsers.choose_year_and_zone moves the times to the true year and zone, which other files of the node may show.
 """
 
 import calendar

@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice.command_type import filled_in
 from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.investigation.daemon_problems import symptom_of
-from ha_report.diagnosis.investigation.faults.candidate_cause_tests import TESTS
+from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
 from ha_report.diagnosis.investigation.symptom_hypotheses import found_words
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import lazy_compile

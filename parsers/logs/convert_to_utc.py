@@ -1,6 +1,6 @@
 """Converts the naive times of a log to UTC, and finds its clues to year and zone.
 
-A file that lacks them may get them from other files of its node (parsers.dating): from a date with a year, a zone, or a
+A file that lacks them may get them from other files of its node (parsers.choose_year_and_zone): from a date with a year, a zone, or a
 line that gives the same second as wall clock time and as seconds since 1970.
 """
 
@@ -16,7 +16,9 @@ from typing import NamedTuple
 from ha_report.incident.model.core import TIMED_OUT, Event, OperationRecord
 from ha_report.incident.tolerances import LONG_SILENCE
 from ha_report.times import SECOND
-from parsers.logs.clock import (
+from parsers.logs.daylight_saving import moments_of_lines, with_second_passes
+from parsers.logs.parsed_log import ParsedLog
+from parsers.logs.timestamps_and_year_rollover import (
     QUARTER_S,
     CachedZone,
     LineTime,
@@ -25,8 +27,6 @@ from parsers.logs.clock import (
     in_nearest_year,
     zone_difference_s,
 )
-from parsers.logs.daylight_saving import moments_of_lines, with_second_passes
-from parsers.logs.parsed_log import ParsedLog
 
 _QUARTER_US = QUARTER_S * SECOND
 _LAG = 150  # seconds between a failure and the line that gives its time
