@@ -1,7 +1,7 @@
 #!/bin/sh
 # shellcheck disable=SC2030,SC2031  # the functions that read these variables run in the same subshell
 # Prints what was changed in the window: packages, and commands by sudo.  Part of the node program; see node.sh.  It
-# uses logs.sh, window.sh, resources.sh, paths.sh and rights.sh.
+# uses logs.sh, window.sh, resources.sh, paths.sh and safe_reading.sh.
 #
 # Inputs: from and to, and the patterns of ha_report/files/sudo_arguments.py.
 #

@@ -5,10 +5,10 @@ says what its command may touch.  Look that up in the program's manual or source
 show something may load kernel modules, wait for locks, repair metadata, start services or arm a watchdog.
 
 Commands may use the functions of node.sh (`copy PATH...`, `copy_all PATH...` with names, `run_installed COMMAND...`,
-`have PROGRAM`, `runs PROGRAM...`, `on_dc`, `unless_slow`), of limits.sh (`step COMMAND`, for one that may hang among
+`have PROGRAM`, `runs PROGRAM...`, `on_dc`, `unless_slow`), of time_limits.sh (`step COMMAND`, for one that may hang among
 others) and of read_only.sh (`loaded MODULE...`, `as_root`, `corosync_answers` and others).  They read files through
 `copy`, `copy_all`, `show_file PATH PROGRAM...` or `read_file PATH PROGRAM...` alone, which keep to the rights of
-whoever can write the directory (rights.sh).  Each may fail: a node without crm_mon still gives its logs, and the
+whoever can write the directory (safe_reading.sh).  Each may fail: a node without crm_mon still gives its logs, and the
 manifest says what is missing.  Exit status 127 says that the node does not have it.  Logs are not here: logs.sh finds
 them.
 

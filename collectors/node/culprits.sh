@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prints possible causes of a resource failure: what fills a file system, who holds a lock, dangling links, and what the
 # jobs in the window act on.  Part of the node program; see node.sh.  It uses service_files.sh, failures.sh, changes.sh,
-# paths.sh, machine.sh and rights.sh.
+# paths.sh, machine.sh and safe_reading.sh.
 
 : "${from:=0}" "${to:=0}" "${services=}"
 

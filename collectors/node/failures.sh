@@ -1,6 +1,6 @@
 #!/bin/sh
 # Finds the paths that failed operations and the logs of services name, and prints the logs among them.  Part of the
-# node program; see node.sh.  It uses logs.sh, changes.sh, paths.sh and rights.sh.
+# node program; see node.sh.  It uses logs.sh, changes.sh, paths.sh and safe_reading.sh.
 #
 # Sources: services_log_output in lib/services/services_linux.c and daemons/controld/controld_execd.c of Pacemaker;
 # ocf_log and ocf_exit_reason in heartbeat/ocf-shellfuncs.in of resource-agents.

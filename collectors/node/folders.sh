@@ -1,7 +1,7 @@
 #!/bin/sh
 # Sends the files below a directory that changed in the window.  Part of the node program; see node.sh.
 #
-# Inputs: from and to; from node.sh: work, make_box, stamp; from logs.sh: lines_with, send; and all of rights.sh.
+# Inputs: from and to; from node.sh: work, make_box, stamp; from logs.sh: lines_with, send; and all of safe_reading.sh.
 
 : "${from:=0}" "${to:=0}" "${work=}" "${box=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${longest_name=}"
 

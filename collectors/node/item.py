@@ -9,7 +9,7 @@ class Item(NamedTuple):
     file: str  # inside the node's directory of the bundle
     command: str
     touches: str = ""  # what the command may change or start on the node; NOTHING where it reads only
-    limit_s: int = 10  # a hanging command is ended then; limits.sh says what hangs
+    limit_s: int = 10  # a hanging command is ended then; time_limits.sh says what hangs
     slow: bool = False  # left out with -Q/--quick
     needs: str = ""  # programs and paths; if none exists, the command is not run
 

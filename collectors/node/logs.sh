@@ -4,7 +4,7 @@
 # program; see node.sh, and window.sh for how a log is cut.
 #
 # Inputs: ha_logs and extra_logs (the files that the user named, one per line), from, to and cap; from node.sh: box,
-# work, copy, have, limited, stamp; from rights.sh: reach, opened, leave_out.
+# work, copy, have, limited, stamp; from safe_reading.sh: reach, opened, leave_out.
 
 : "${from:=0}" "${to:=0}" "${cap:=0}" "${ha_logs=}" "${extra_logs=}" "${work=}" "${box=}" "${stamp=}" "${piece_bytes:=0}"
 : "${item_files=}"

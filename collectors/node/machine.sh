@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prints what happened to the machine in the window: boots, crashes, denials, load, cron jobs and timers; and the state
 # of its security modules and bonds.  Part of the node program; see node.sh.  It uses logs.sh, window.sh, changes.sh and
-# rights.sh.
+# safe_reading.sh.
 #
 # Sources: journalctl(1), systemd-pstore(8), sar(1), auditd.conf(5), sestatus(8); sos's plugins kdump, kernel and sar.
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Follows the paths that a service names, and reads its configurations and scripts for further needs.  Part of the node
-# program; see needs.sh.  It uses needs_in_text.sh and rights.sh.
+# program; see needs.sh.  It uses needs_in_text.sh and safe_reading.sh.
 #
 # Sources: getent(1), openssl-x509(1), openssl-pkey(1), ld.so(8); where Python and Perl look for modules.
 

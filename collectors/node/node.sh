@@ -10,7 +10,7 @@
 # soon as they are complete: out/NAME (an item's output), err/NAME (its standard error) and status/PHASE, one line per
 # item: "NAME EXIT_STATUS BEGIN END", in seconds since the node was booted.  A long log comes in pieces, the newest
 # first, and is complete with its status: each old/NAME ends where the one before began, and each rev/NAME continues
-# with entries in reverse order.  err/left-out has a line "PATH<tab>WHY" for each file that rights.sh did not read.  On
+# with entries in reverse order.  err/left-out has a line "PATH<tab>WHY" for each file that safe_reading.sh did not read.  On
 # standard error, lines "ha-report-waits: WHAT" say that the node is making progress.
 #
 # Formats: POSIX.1-2017 XCU 2 (shell), pax ustar.

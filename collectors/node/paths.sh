@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints owner, mode and times of the paths that services need, and never their content.  Part of the node program; see
-# node.sh.  It uses resources.sh, failures.sh, service_config.sh and rights.sh.
+# node.sh.  It uses resources.sh, failures.sh, service_config.sh and safe_reading.sh.
 #
 # Input: checksum_key, which is the same on all nodes of one collection.  No program gets it as an argument or in its
 # environment: printf is built into the shell.

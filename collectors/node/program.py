@@ -16,7 +16,7 @@ from ha_report.files.service_log_paths import SERVICE_LOG_PATHS
 
 HERE = Path(__file__).parent
 SCRIPTS = (
-    "rights.sh",
+    "safe_reading.sh",
     "window.sh",
     "folders.sh",
     "logs.sh",
@@ -38,7 +38,7 @@ SCRIPTS = (
     "needs_in_files.sh",
     "need_tests.sh",
     "processes.sh",
-    "limits.sh",
+    "time_limits.sh",
     "node.sh",
 )
 CAP_BYTES = 200 << 20

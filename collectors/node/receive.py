@@ -23,7 +23,7 @@ STATUS_WORDS = (
 COMMANDS = {item.file: item.command for item in collected_items.ITEMS.values()}
 # Always collected: it names passwords that may also be in other files.
 SECRETS_SOURCE = "cib.xml"
-LEFT_OUT = "left-out"  # rights.sh sends it like the errors of an item
+LEFT_OUT = "left-out"  # safe_reading.sh sends it like the errors of an item
 # A program that gave up waiting by itself, as systemctl does after 25 s.
 _GAVE_UP = re.compile(r"Connection timed out|[Mm]ethod call timed out")
 _BLOCK = 1 << 20

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints what the resources need on this node: their agents and accounts.  Part of the node program; see node.sh, of
-# which it uses work, copy and have; also matching of logs.sh, and rights.sh.
+# which it uses work, copy and have; also matching of logs.sh, and safe_reading.sh.
 #
 # Sources: "Resource Agent Actions" of the OCF resource agent API; lib/fencing/st_rhcs.c of Pacemaker, which asks a fence
 # agent on standard input; systemctl(1).

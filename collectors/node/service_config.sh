@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints the text of the services' configurations.  Part of the node program; see node.sh.  It uses service_files.sh,
-# resources.sh, paths.sh, failures.sh and rights.sh.
+# resources.sh, paths.sh, failures.sh and safe_reading.sh.
 #
 # Input: service_config: "failed" and "readable" for the files that every account may read, of the resources that failed
 # or of all; "all" for the other files, too; or "none".  A file of keys is never printed.

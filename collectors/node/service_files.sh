@@ -1,6 +1,6 @@
 #!/bin/sh
 # Finds the resources that failed, and the files and directories of their services; prints who owns what in these
-# directories.  Part of the node program; see node.sh.  It uses resources.sh, paths.sh, changes.sh and rights.sh.
+# directories.  Part of the node program; see node.sh.  It uses resources.sh, paths.sh, changes.sh and safe_reading.sh.
 #
 # Sources: "Failure Counts" and "Operation History" of Pacemaker Explained; systemd.exec(5).
 

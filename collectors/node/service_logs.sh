@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints the last log lines of the cluster's services, and the results of their configuration tests.  Part of the node
-# program; see node.sh.  It uses logs.sh and rights.sh.
+# program; see node.sh.  It uses logs.sh and safe_reading.sh.
 #
 # program.py generates the function usual_logs from ha_report/files/service_log_paths.py.
 #

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints the state and the settings of the units that the cluster uses, and of its own.  Part of the node program; see
-# node.sh.  It uses resources.sh and rights.sh.
+# node.sh.  It uses resources.sh and safe_reading.sh.
 #
 # Input: unit_settings, the properties to ask for, separated by commas.  systemd ignores those that it does not have.
 #

@@ -2,7 +2,7 @@
 # Finds the part of a log that was written in a window of time, by seeking: a 5 GB log costs a few dozen small reads.
 # Part of the node program; see node.sh.
 #
-# Inputs: from and to (the window, seconds since 1970) and cap (bytes that a log may have); from rights.sh: opened,
+# Inputs: from and to (the window, seconds since 1970) and cap (bytes that a log may have); from safe_reading.sh: opened,
 # which reads the log.
 
 : "${from:=0}" "${to:=0}" "${cap:=0}"

@@ -33,7 +33,7 @@ def cut(tmp_path):
         log = tmp_path / "log"
         log.write_text("".join(line + "\n" for line in lines))
         script = (
-            f". {WINDOW_SH.with_name('rights.sh')}; . {WINDOW_SH}; reach {log}; LC_ALL=C; from={int(begin.timestamp())} to={int(end.timestamp())} cap={cap}\n"
+            f". {WINDOW_SH.with_name('safe_reading.sh')}; . {WINDOW_SH}; reach {log}; LC_ALL=C; from={int(begin.timestamp())} to={int(end.timestamp())} cap={cap}\n"
             f"local_zone $to; last_changed {int(changed.timestamp())}; part_of {log.stat().st_size}"
         )
         done = subprocess.run(
