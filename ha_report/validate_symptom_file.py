@@ -9,7 +9,7 @@ from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.investigation.daemon_problems import symptom_of
 from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
-from ha_report.diagnosis.investigation.symptom_hypotheses import found_words
+from ha_report.diagnosis.investigation.symptom_hypotheses import match_candidate
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import built_in_symptoms, site
@@ -90,7 +90,7 @@ def _example_errors(row: Symptom) -> Iterator[tuple[Place, str]]:
             yield ("near_misses", number), "the row matches this near miss"
     for number, candidate in enumerate(row.candidates):
         first = next(
-            (other for other in row.candidates if other.words and found_words(other, [candidate.example])[0].holds),
+            (other for other in row.candidates if other.words and match_candidate(other, [candidate.example])[0].holds),
             None,
         )
         if candidate.words and first is not candidate:

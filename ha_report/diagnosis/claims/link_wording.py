@@ -11,7 +11,7 @@ from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.diagnosis.investigation.related_changes import with_changes
-from ha_report.diagnosis.investigation.trigger_in_headline import fitted
+from ha_report.diagnosis.investigation.trigger_in_headline import shorten_title
 from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import events_of, quotes
@@ -115,7 +115,7 @@ def _add_once(
 
 def _finished(incident: Incident, finding: Finding) -> Finding:
     """Assemble a finding's explanation, remove duplicate evidence, and adapt its commands to the cluster."""
-    finding = finding._replace(title=fitted(incident, finding.title))
+    finding = finding._replace(title=shorten_title(incident, finding.title))
     distinct: list[Part] = []
     for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
         if part not in distinct and not (

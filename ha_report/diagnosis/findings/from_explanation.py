@@ -24,8 +24,8 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE, RULED_OUT, shown_confidence
 from ha_report.translation import Phrase
 
-_MOST_OTHER_FAULTS = 3  # sentences about secondary faults
-_MOST_NODES = 3  # nodes whose lines are quoted
+_MAX_OTHER_FAULTS = 3  # sentences about secondary faults
+_MAX_NODES = 3  # nodes whose lines are quoted
 
 
 def hypothesis_of(draft: Finding) -> Hypothesis:
@@ -56,8 +56,13 @@ def apply_explanation(
     row = known.row if known else None
     sources = (*cause.sources, *(other.known.said.source for other in alike if other.known and other.known.said))
     tested = (
-        Tested(each.basis.value, shown_confidence(each.confidence), each.clause, _is_same(each, cause))
-        for each in explanation.hypotheses
+        Tested(
+            hypothesis.basis.value,
+            shown_confidence(hypothesis.confidence),
+            hypothesis.clause,
+            _is_same(hypothesis, cause),
+        )
+        for hypothesis in explanation.hypotheses
     )
     quotations = [*_quotations(incident, explanation, alike)]
     return draft._replace(
@@ -87,7 +92,7 @@ def apply_explanation(
         claim=draft.claim._replace(
             depth=draft.claim.depth if is_rule_cause else Depth.CAUSE,
             faulty=cause.thing if cause.basis is Basis.FAULT else draft.claim.faulty,
-            tested=tuple(each for each in tested if each.clause),
+            tested=tuple(hypothesis for hypothesis in tested if hypothesis.clause),
             only_quotes=_only_quotes(draft, explanation),
             only_restates=bool(cause.basis is Basis.ROW and cause.row and cause.row.restates and not explanation.fault),
         ),
@@ -186,7 +191,7 @@ def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Ex
     lines = [(trouble, line) for _, line in lines if line.source or line in sentences]
     lines += [*((trouble, line) for line in explanation.leads), *_messages_from_other_nodes(explanation, alike)]
     if reason and reason.clarity is Clarity.NOTHING:  # it gives no reason, so put more specific lines first
-        lines.sort(key=lambda each: each[1] is not explanation.headline and each[1].clarity is not Clarity.REASON)
+        lines.sort(key=lambda pair: pair[1] is not explanation.headline and pair[1].clarity is not Clarity.REASON)
     known_words: list[str] = []
     for line_trouble, line in lines:
         if not (known_words and is_mentioned(line.words, *known_words)):
@@ -203,7 +208,7 @@ def _messages_from_other_nodes(
 ) -> Iterator[tuple[Trouble, ProgramMessage]]:
     """Yield the best error message of each other node, if it differs from this node's messages."""
     shapes = {without_varying_numbers(line.words) for line in explanation.leads}
-    for other in alike[:_MOST_NODES]:
+    for other in alike[:_MAX_NODES]:
         for lead in other.leads[:1] if other.trouble.node != explanation.trouble.node else ():
             is_service_error = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
             if (is_service_error or not shapes) and without_varying_numbers(lead.words) not in shapes:
@@ -253,19 +258,25 @@ def _facts(explanation: Explanation) -> Iterator[Part]:
     cause, fault = explanation.cause, explanation.fault
     yield from cause.parts
     yield from fault.parts if fault and fault is not cause else ()
-    yield from [part for other in explanation.other_faults for part in _beside_cause(other)][:_MOST_OTHER_FAULTS]
-    candidates = [each for each in explanation.hypotheses if each.basis is Basis.CANDIDATE and cause.basis is Basis.ROW]
-    for each in candidates:
-        for fact in each.parts if each.confidence == RULED_OUT else ():  # without a fact it does not apply at all
-            verdict = Phrase("The files rule out that {cause}.", cause=each.clause)
+    yield from [part for other in explanation.other_faults for part in _beside_cause(other)][:_MAX_OTHER_FAULTS]
+    candidates = [
+        candidate
+        for candidate in explanation.hypotheses
+        if candidate.basis is Basis.CANDIDATE and cause.basis is Basis.ROW
+    ]
+    for candidate in candidates:
+        for fact in (
+            candidate.parts if candidate.confidence == RULED_OUT else ()
+        ):  # without a fact it does not apply at all
+            verdict = Phrase("The files rule out that {cause}.", cause=candidate.clause)
             yield fact._replace(sentence=Phrase.joined([verdict, fact.sentence]))
-    if still_open := [each for each in candidates if each.confidence == POSSIBLE]:
-        causes = Phrase.joined((each.clause for each in still_open), "; ")
+    if still_open := [candidate for candidate in candidates if candidate.confidence == POSSIBLE]:
+        causes = Phrase.joined((candidate.clause for candidate in still_open), "; ")
         yield Part(
             Aspect.OPEN,
             Phrase.counted("Possible cause: {causes}.", "Possible causes: {causes}.", len(still_open), causes=causes),
         )
-        yield from (fact for each in still_open for fact in each.parts)
+        yield from (fact for candidate in still_open for fact in candidate.parts)
 
 
 def _beside_cause(other: Hypothesis) -> Iterator[Part]:

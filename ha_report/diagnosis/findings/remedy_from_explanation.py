@@ -82,7 +82,7 @@ def remedy_for(
 
 def _obstacle_steps(explanation: Explanation) -> tuple[str, ...]:
     """Return the step for a fault that would block a start, although no message points to it."""
-    obstacles = [each for each in explanation.other_faults if each.blocks_start and each.clause]
+    obstacles = [fault for fault in explanation.other_faults if fault.blocks_start and fault.clause]
     if explanation.fault or not obstacles:
         return ()
     words = {"node": explanation.trouble.node, "fault": obstacles[0].clause}
@@ -118,7 +118,7 @@ def _correction_steps(
 ) -> tuple[str, ...]:
     """Return the step for an error message about which the files reveal nothing more."""
     files = [file.path for file in service_config_files(incident, trouble)]
-    nodes = listed(each.trouble.node for each in alike if each.trouble.node)
+    nodes = listed(other.trouble.node for other in alike if other.trouble.node)
     return correction(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files)
 
 

@@ -1,4 +1,4 @@
-"""What was done on a node in the seconds before the others lost it."""
+"""Finds what was done on a node in the seconds before the other nodes lost it."""
 
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
@@ -16,7 +16,9 @@ from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
 
-_OF_NETWORK = lazy_compile(r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b")
+_NETWORK_WORDS = lazy_compile(
+    r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b"
+)
 _FIREWALL = lazy_compile(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
 _DISRUPTIVE = lazy_compile(
     r"ip|if(?:down|up|config)|nmcli|netplan|networkctl|ethtool|ip6?tables\S*|nft|firewall-cmd|ufw|tc|modprobe|rmmod|sysctl"
@@ -25,7 +27,7 @@ _DISRUPTIVE = lazy_compile(
 
 
 class Suspect(NamedTuple):
-    """A command or a change of a package, of which only the time shows that it is the cause."""
+    """A command or package change that is suspected only because of its timing."""
 
     clause: Phrase  # the end of a title
     parts: tuple[Part, ...]
@@ -34,7 +36,7 @@ class Suspect(NamedTuple):
 
 
 def links_down_us(incident: Incident, time_us: int) -> int:
-    """Return when the links went down whose loss the cluster reported at a time, after its token and consensus timeouts."""
+    """Return when the links went down, given when the cluster reported the loss after its token and consensus timeouts."""
     events = between(events_of(incident, "link-lost"), time_us - LONGEST_TOKEN, time_us)
     last_us = events[-1].time_us or 0 if events else time_us
     return next((event.time_us or 0 for event in between(events, last_us - LINK_REPORTED, last_us)), time_us)
@@ -43,9 +45,11 @@ def links_down_us(incident: Incident, time_us: int) -> int:
 def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> Suspect | None:
     """Return the last thing that was done on one of the nodes, shortly before the links went down."""
     down_us, names = links_down_us(incident, time_us), set(nodes)
-    recent = (each for each in reversed(changes_of(incident)) if down_us - LINK_PINGS <= each.time_us <= down_us)
-    own = (each for each in recent if each.node in names and each.kind in (COMMAND, PACKAGE))
-    change = next((each for each in own if each.kind == PACKAGE or _DISRUPTIVE.fullmatch(each.subject)), None)
+    recent = (change for change in reversed(changes_of(incident)) if down_us - LINK_PINGS <= change.time_us <= down_us)
+    node_changes = (change for change in recent if change.node in names and change.kind in (COMMAND, PACKAGE))
+    change = next(
+        (change for change in node_changes if change.kind == PACKAGE or _DISRUPTIVE.fullmatch(change.subject)), None
+    )
     if change is None:
         return None
     sentence = Phrase(
@@ -54,7 +58,11 @@ def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> S
     parts = [Part(Aspect.CHANGED, Phrase("{change}.", change=sentence), quotes(incident, change.sources))]
     for _, line in lines_between(incident, change.node, change.time_us, down_us):
         fields = incident.fields_of(line.text)
-        if fields.program not in (*CLUSTER_DAEMONS, "sudo") and _OF_NETWORK.search(fields.message) and len(parts) == 1:
+        if (
+            fields.program not in (*CLUSTER_DAEMONS, "sudo")
+            and _NETWORK_WORDS.search(fields.message)
+            and len(parts) == 1
+        ):
             parts.append(
                 Part(
                     Aspect.CAUSE, Phrase("After that change the log says: {line}.", line=without_header(line)), (line,)

@@ -1,4 +1,4 @@
-"""What people, jobs and configuration tools did on a node before a failure, from its changes and its system log."""
+"""Lists what people, jobs and configuration tools did on a node before a failure, from its changes and its system log."""
 
 import posixpath
 from collections.abc import Iterator
@@ -20,8 +20,8 @@ from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _MESSAGE = lazy_compile(r" (?P<program>[A-Za-z][\w.@/-]{0,80})(?:\[\d+\])?: (?P<words>.*)")
-_BEGUN = lazy_compile(r"(?P<verb>Starting|Started|Stopping) (?P<unit>[\w@.:-]+\.service)\b")
-_DONE = lazy_compile(
+_UNIT_BEGIN = lazy_compile(r"(?P<verb>Starting|Started|Stopping) (?P<unit>[\w@.:-]+\.service)\b")
+_UNIT_END = lazy_compile(
     r"(?:Finished |Started )?(?P<unit>[\w@.:-]+\.service)(?: - |\.$|: Deactivated|: Succeeded|: Failed with)"
 )
 _CRON = lazy_compile(r"\(\S+\) CMD \((.+)\)")
@@ -42,28 +42,30 @@ class Activity:
     name: str  # of the program, unit, package or file
     clause: str  # "logrotate.service ran"
     begin_us: int
-    texts: list[tuple[str, Source]] = field(default_factory=list)  # what it is, what it runs, and what it logged
+    texts: list[tuple[str, Source]] = field(default_factory=list)  # its description, commands and log lines
     end_us: int | None = None  # None: no line shows it
     change: Change | None = None
     is_stop: bool = False
-    is_job: bool = False  # systemd waits for its end, so without one it was still running
+    is_job: bool = False  # systemd logs its end, so a missing end means that it was still running
 
 
 @per_incident
 def activities_before(incident: Incident, node: str, end_us: int) -> list[Activity]:
     """Return what was done on a node up to a time, in order."""
-    changes = (each for each in changes_of(incident) if each.node == node and each.time_us <= end_us)
+    changes = (change for change in changes_of(incident) if change.node == node and change.time_us <= end_us)
     edits = (
-        each for each in changes if each.kind in (COMMAND, FILE, PACKAGE) and not _NO_EDIT.match(each.command or "")
+        change
+        for change in changes
+        if change.kind in (COMMAND, FILE, PACKAGE) and not _NO_EDIT.match(change.command or "")
     )
-    found = [*map(_of_change, edits), *_logged(incident, node, end_us)]
+    found = [*map(_change_activity, edits), *_logged_activities(incident, node, end_us)]
     scripts = gathered_sections(incident, node, "culprits.txt")
-    for each in found:
-        each.texts += [
+    for activity in found:
+        activity.texts += [
             (Phrase("its script mentions {words}", words=line.text), Source(line.file, line.line))
-            for line in scripts.get(f"job {each.name}", ())
+            for line in scripts.get(f"job {activity.name}", ())
         ]
-    return sorted(found, key=lambda each: each.begin_us)
+    return sorted(found, key=lambda activity: activity.begin_us)
 
 
 def is_file_change(activity: Activity) -> bool:
@@ -77,13 +79,13 @@ def edits_accounts(activity: Activity) -> bool:
 
 
 def was_running(activity: Activity, time_us: int) -> bool:
-    """Say whether an activity was under way in the second of a time."""
-    usual = PACKAGE_INSTALLED if activity.change and activity.change.kind == PACKAGE else SECOND
-    end_us = activity.end_us or (time_us if activity.is_job else activity.begin_us + usual)
+    """Say whether an activity was running at `time_us`, to the second."""
+    default_duration = PACKAGE_INSTALLED if activity.change and activity.change.kind == PACKAGE else SECOND
+    end_us = activity.end_us or (time_us if activity.is_job else activity.begin_us + default_duration)
     return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
 
 
-def _of_change(change: Change) -> Activity:
+def _change_activity(change: Change) -> Activity:
     name = posixpath.basename(change.subject)
     if change.kind == PACKAGE:
         clause = Phrase("the package {package} was changed", package=name)
@@ -110,18 +112,18 @@ def _of_change(change: Change) -> Activity:
     )
 
 
-def _logged(incident: Incident, node: str, end_us: int) -> Iterator[Activity]:
+def _logged_activities(incident: Incident, node: str, end_us: int) -> Iterator[Activity]:
     """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
     managed = {unit_name(resource.agent) for resource in configured_resources(incident)}
     latest: dict[str, Activity] = {}  # by the name under which it logs
     for time_us, line in lines_up_to(incident, node, end_us):
-        if (said := _MESSAGE.search(line.text)) is None or _ROUTINE.match(said["program"]):
+        if (match := _MESSAGE.search(line.text)) is None or _ROUTINE.match(match["program"]):
             continue
-        program, words = said["program"], said["words"]
-        done = _DONE.match(words) if program == "systemd" else None
+        program, words = match["program"], match["words"]
+        done = _UNIT_END.match(words) if program == "systemd" else None
         if done and (job := latest.get(_stem(done["unit"]))) and job.end_us is None:
             job.end_us = time_us
-        elif begun := _begun(program, words, time_us, line):
+        elif begun := _activity_started_by(program, words, time_us, line):
             if (
                 begun.name not in managed
                 and not _ROUTINE.match(begun.name)
@@ -137,10 +139,10 @@ def _stem(name: str) -> str:
     return name.partition("@")[0].partition(".")[0]
 
 
-def _begun(program: str, words: str, time_us: int, line: Evidence) -> Activity | None:
+def _activity_started_by(program: str, words: str, time_us: int, line: Evidence) -> Activity | None:
     """Return the activity that begins with a line."""
     texts = [(words, Source(line.file, line.line))]
-    if program == "systemd" and (unit := _BEGUN.match(words)):
+    if program == "systemd" and (unit := _UNIT_BEGIN.match(words)):
         name = unit["unit"]
         clause = (
             Phrase("{name} was stopped", name=name)

@@ -1,4 +1,4 @@
-"""A failed start of an address: what the agent said, and what the node's network shows.
+"""Collects the data on a failed start of an IP address: the agent's messages and the state of the node's network.
 
 Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-agents 1.0 to 4.18.
 """
@@ -31,20 +31,20 @@ _NO_NIC = lazy_compile(
         r'|(?P<unknown>\S+): unknown interface|Cannot find device "(?P<absent>[^"]+)"'
     )
 )
-_WRONG = lazy_compile(
+_INVALID_PARAMETER = lazy_compile(
     r"IP address \[.*\] not valid|Invalid netmask|Bogus netmask|Invalid broadcast|is mandatory|address collision"
     r"|unrecognized arp_sender|exceeds maximum character|inet prefix is expected"
 )
 FINDIF = lazy_compile(r"findif.*failed")
 _RCS = (OcfRc.UNKNOWN_ERROR, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM, None)
-OF_ROUTE = ("no-segment", "interface-down")
+ROUTE_FAULT_KINDS = ("no-segment", "interface-down")
 
 
 class Attempt(NamedTuple):
     """A failed start of an address, with the agent's messages and the fault of the node's network."""
 
     failure: Failure
-    messages: str  # one a line; the exit reason, which is all that a status has, is the last
+    messages: str  # one per line, with the exit reason last
     parameters: Mapping[str, str] | None
     fault: Fault | None
     had_segment: bool  # the files show an interface of the node in the address's segment
@@ -77,8 +77,10 @@ class Attempt(NamedTuple):
 
     @property
     def is_misconfigured(self) -> bool:
-        """Whether a parameter is wrong whatever the node."""
-        return bool(_WRONG.search(self.messages)) or (self.address is not None and ip_of(self.address) is None)
+        """Whether a parameter is invalid on any node."""
+        return bool(_INVALID_PARAMETER.search(self.messages)) or (
+            self.address is not None and ip_of(self.address) is None
+        )
 
 
 def attempt_of(incident: Incident, failure: Failure) -> Attempt:
@@ -86,7 +88,7 @@ def attempt_of(incident: Incident, failure: Failure) -> Attempt:
     texts = [text for event in lines_of_agent(incident, failure) for text in (agent_message(event), event.text)]
     parameters, network = parameters_of(incident, failure.resource), network_at(incident, failure.node, failure.time_us)
     faults = start_faults(incident, failure.resource, network.node, failure.time_us) if network else ()
-    fault = next((fault for fault in faults if fault.kind in ("no-interface", *OF_ROUTE)), None)
+    fault = next((fault for fault in faults if fault.kind in ("no-interface", *ROUTE_FAULT_KINDS)), None)
     had_segment = network is not None and bool(network.in_segment((parameters or {}).get("ip", "")))
     return Attempt(failure, "\n".join([*texts, failure.reason or ""]), parameters, fault, had_segment)
 
@@ -107,15 +109,15 @@ def lacks_nic(attempt: Attempt) -> bool:
     return attempt.kind == "no-interface" and not NO_ROUTE.search(attempt.messages)
 
 
-def start_without_nic(incident: Incident, lost: Failure) -> Failure | None:
-    """Return the start, within a minute after the monitor `lost`, that failed because the interface was missing."""
-    if not is_address(lost) or lost.time_us is None:
+def start_without_nic(incident: Incident, monitor: Failure) -> Failure | None:
+    """Return the start, within a minute after the monitor `monitor`, that failed because the interface was missing."""
+    if not is_address(monitor) or monitor.time_us is None:
         return None
     after = (
         failure
-        for failure in failures_at(incident, lost.resource, lost.node)
+        for failure in failures_at(incident, monitor.resource, monitor.node)
         if failure.time_us is not None
-        and 0 <= failure.time_us - lost.time_us <= ADDRESS_RESTARTED
+        and 0 <= failure.time_us - monitor.time_us <= ADDRESS_RESTARTED
         and may_be_findif(failure)
     )
     return next((failure for failure in after if lacks_nic(attempt_of(incident, failure))), None)

@@ -1,4 +1,4 @@
-"""Finds problems in the error messages of cluster daemons, by the rows of `ha_report/knowledge/data/daemons/`."""
+"""Finds problems in the messages of cluster daemons, using the symptoms in `ha_report/knowledge/data/daemons/`."""
 
 import re
 from collections import defaultdict
@@ -20,19 +20,19 @@ from ha_report.knowledge.base import cached_by_site, daemon_symptoms, site
 from ha_report.knowledge.model import DAEMON_DOWN, Symptom
 from ha_report.times import SECOND
 
-_GRAVE = ("crit", "error", "warning", None)  # None: the program logs no level
-_STATEMENTS = ("unexplained", "daemon-warning")
+_PROBLEM_LEVELS = ("crit", "error", "warning", None)  # None: the program logs no level
+_PROBLEM_KINDS = ("unexplained", "daemon-warning")
 _NO_DIGITS = str.maketrans("", "", "0123456789")
 _SERVANT = lazy_compile(r"\s*(/\S+?):\s")
-_CHATTER = lazy_compile(r"\b(?:info|debug|trace)\b")
-_MOST = 20  # problems of one kind on one node; a crafted log names thousands of nodes
+_LOW_LEVEL = lazy_compile(r"\b(?:info|debug|trace)\b")
+_MAX_PROBLEMS = 20  # problems of one kind on one node; a crafted log names thousands of nodes
 
 
 class DaemonProblem(NamedTuple):
     """A problem on a node, with all its reports."""
 
     symptom: Symptom
-    node: str | None  # that logged it
+    node: str | None  # the node that logged it
     names: Mapping[str, str]  # values in the message
     events: tuple[Event, ...]  # in order of time, each report once
     restarted: Event | None  # the next successful start of the cluster on that node
@@ -57,26 +57,26 @@ class DaemonProblem(NamedTuple):
 @per_incident
 def daemon_problems(incident: Incident) -> tuple[DaemonProblem, ...]:
     """Return the problems that daemons report, in order of time, without those that follow from another one."""
-    problems = [problem for problem in _reported(incident) if not _is_usual(incident, problem)]
+    problems = [problem for problem in _reported(incident) if not _is_expected(incident, problem)]
     causes = {id(problem): _causes(problem, problems) for problem in problems}
     kept = [_with_consequences(problem, problems, causes) for problem in problems if not causes[id(problem)]]
     return tuple(sorted(kept, key=lambda problem: END_OF_TIME if problem.first_us is None else problem.first_us))
 
 
-def statements_of_daemons(incident: Incident) -> list[Event]:
+def possible_problem_reports(incident: Incident) -> list[Event]:
     """Return the lines that can report a problem: warnings and worse, and lines of programs that log no level."""
-    return [event for event in incident.event_rows if _is_statement(event)]
+    return [event for event in incident.event_rows if _may_report_problem(event)]
 
 
-def _is_statement(event: Event) -> bool:
-    return event.level in _GRAVE or event.kind in _STATEMENTS or event.program == "corosync"
+def _may_report_problem(event: Event) -> bool:
+    return event.level in _PROBLEM_LEVELS or event.kind in _PROBLEM_KINDS or event.program == "corosync"
 
 
-def _of_site(incident: Incident) -> Iterator[Event]:
-    """Yield the other events that a site's own row matches: these rows apply at every level."""
+def _site_symptom_events(incident: Incident) -> Iterator[Event]:
+    """Yield the remaining events that match a site's own symptom; those apply at every log level."""
     rows = [row for row in site().symptoms if row.programs]
     for event in incident.event_rows if rows else ():
-        if not _is_statement(event) and any(
+        if not _may_report_problem(event) and any(
             event.program in row.programs and row.search(event.text[:MAX_TEXT_LENGTH]) for row in rows
         ):
             yield event
@@ -88,9 +88,9 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
     found: dict[tuple[object, ...], tuple[Symptom, Mapping[str, str]]] = {}
     kinds: dict[tuple[str, str | None], int] = defaultdict(int)
     for event in (
-        *statements_of_daemons(incident),
+        *possible_problem_reports(incident),
         *ends_of_units(incident),
-        *_of_site(incident),
+        *_site_symptom_events(incident),
         *_other_pasted_lines(incident),
     ):
         match = symptom_of(event.program, event.text[:MAX_TEXT_LENGTH])
@@ -101,10 +101,10 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
         key = (*kind, *sorted({value for name, value in names.items() if name in symptom.title_names}))
         if key not in groups:
             kinds[kind] += 1
-            key = key if kinds[kind] <= _MOST else (*kind, "others")
+            key = key if kinds[kind] <= _MAX_PROBLEMS else (*kind, "others")
         groups[key].append(event)
         found.setdefault(key, match)
-    return [_problem(incident, *found[key], _each_once(events)) for key, events in groups.items()]
+    return [_problem(incident, *found[key], _deduplicated(events)) for key, events in groups.items()]
 
 
 def _was_retried(incident: Incident, event: Event) -> bool:
@@ -121,7 +121,7 @@ def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
     """Yield the pasted lines that no parser keeps, such as warnings."""
     for pasted in open_lines(incident):
         line = pasted.line
-        if pasted.writer and pasted.event is None and not _CHATTER.search(line.text):
+        if pasted.writer and pasted.event is None and not _LOW_LEVEL.search(line.text):
             unknown = dict.fromkeys(Event._fields)
             yield Event(**unknown)._replace(  # type: ignore[arg-type]
                 writer=pasted.node, node=pasted.node, program=pasted.writer, kind="daemon-warning",
@@ -139,7 +139,7 @@ def _problem(
     return DaemonProblem(symptom, writer, names, events, _restart(incident, events[-1]))
 
 
-def _each_once(events: Iterable[Event]) -> tuple[Event, ...]:
+def _deduplicated(events: Iterable[Event]) -> tuple[Event, ...]:
     """Return the reports in order of time; for each second only those of the most detailed file."""
     files: dict[int | None, str] = {}
     kept = []
@@ -150,14 +150,14 @@ def _each_once(events: Iterable[Event]) -> tuple[Event, ...]:
     return tuple(sorted(kept, key=lambda event: END_OF_TIME if event.time_us is None else event.time_us))
 
 
-def _is_usual(incident: Incident, problem: DaemonProblem) -> bool:
-    """Say whether a healthy cluster reports this, too, or another finding reports the lost node."""
+def _is_expected(incident: Incident, problem: DaemonProblem) -> bool:
+    """Say whether a healthy cluster also logs this, or the finding for a lost node covers it."""
     symptom = problem.symptom
     near = events_of(incident, *symptom.expected_near) if symptom.expected_near else []
     dated = {event.text for event in problem.events if event.time_us is not None}  # `systemctl status` repeats them
     reports = (event for event in problem.events if event.time_us is not None or not near or event.text not in dated)
-    left = [event for event in reports if not _is_near(near, event)]
-    if len(left) < symptom.least or (symptom.down == DAEMON_DOWN and _went_on(incident, problem.events[-1])):
+    unexpected = [event for event in reports if not _is_near(near, event)]
+    if len(unexpected) < symptom.least or (symptom.down == DAEMON_DOWN and _kept_running(incident, problem.events[-1])):
         return True
     return symptom.departure and any(
         abs(departure.time_us - event.time_us) <= START_OR_STOP_NOTICED
@@ -167,8 +167,8 @@ def _is_usual(incident: Incident, problem: DaemonProblem) -> bool:
     )
 
 
-def _went_on(incident: Incident, report: Event) -> bool:
-    """Say whether the process that reported its own end joined the cluster at once, and stayed."""
+def _kept_running(incident: Incident, report: Event) -> bool:
+    """Say whether a process that reported a fatal error nevertheless joined the cluster and kept running."""
     if report.time_us is None or report.pid is None:
         return False
     kinds = ("membership", "dc-set", "stack-stopped")
@@ -188,7 +188,7 @@ def _causes(problem: DaemonProblem, problems: list[DaemonProblem]) -> list[Daemo
     return [
         other
         for other in problems
-        if other.node == problem.node and explains(other.symptom, problem.symptom) and _is_together(other, problem)
+        if other.node == problem.node and explains(other.symptom, problem.symptom) and _overlaps_in_time(other, problem)
     ]
 
 
@@ -200,7 +200,7 @@ def explains(cause: Symptom, symptom: Symptom) -> bool:
     return not cause.follows_from(symptom) or rows.index(cause) < rows.index(symptom)
 
 
-def _is_together(cause: DaemonProblem, problem: DaemonProblem) -> bool:
+def _overlaps_in_time(cause: DaemonProblem, problem: DaemonProblem) -> bool:
     if cause.first_us is None or problem.first_us is None or cause.last_us is None:
         return True
     return cause.first_us - CONSEQUENCE_REPORTED <= problem.first_us <= cause.last_us + CONSEQUENCE_REPORTED
@@ -209,12 +209,12 @@ def _is_together(cause: DaemonProblem, problem: DaemonProblem) -> bool:
 def _with_consequences(
     problem: DaemonProblem, problems: list[DaemonProblem], causes: Mapping[int, list[DaemonProblem]]
 ) -> DaemonProblem:
-    followed = [event for other in problems if problem in causes[id(other)] for event in other.events[:1]]
-    return problem._replace(consequences=tuple(followed))
+    consequences = [event for other in problems if problem in causes[id(other)] for event in other.events[:1]]
+    return problem._replace(consequences=tuple(consequences))
 
 
 @cached_by_site(256)
-def _words_of(program: str | None) -> tuple[tuple[str, Symptom], ...]:
+def _anchors_of(program: str | None) -> tuple[tuple[str, Symptom], ...]:
     """Return the anchors of a program's rows, without digits, in the order of the rows.
 
     A line without a program can be of any daemon.
@@ -225,8 +225,8 @@ def _words_of(program: str | None) -> tuple[tuple[str, Symptom], ...]:
 
 @cached_by_site(8192)
 def _rows_for(program: str | None, text: str) -> tuple[Symptom, ...]:
-    """Return the rows that can match a message; `text` has no digits, as a log can have 100,000 that differ only in these."""
-    return tuple(dict.fromkeys(row for words, row in _words_of(program) if words in text))
+    """Return the symptoms that may match a message. `text` has its digits removed, so that results can be cached."""
+    return tuple(dict.fromkeys(row for words, row in _anchors_of(program) if words in text))
 
 
 def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, str]] | None:
@@ -243,13 +243,13 @@ def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, st
 
 
 def _disk_of_servant(program: str | None, text: str) -> dict[str, str]:
-    """Return the disk as `disk`, if the line is of a process of sbd that watches one: it names the disk first."""
+    """Return the disk that an sbd servant process names at the start of its message, under the key "disk"."""
     found = _SERVANT.match(text) if program in (None, "sbd") else None
     return {"disk": found[1]} if found else {}
 
 
 def _restart(incident: Incident, last: Event) -> Event | None:
-    """Return the first start of the cluster on the node after `last` after which it joined the membership."""
+    """Return the node's first successful cluster start after `last`."""
     if last.time_us is None:
         return None
     later = between(events_of(incident, "stack-started"), last.time_us + 1, END_OF_TIME - 1)
@@ -257,6 +257,8 @@ def _restart(incident: Incident, last: Event) -> Event | None:
 
 
 def _worked(incident: Incident, start: Event) -> bool:
-    at = start.time_us or 0
-    joined = between(events_of(incident, "membership", "node-state", "controller-state"), at, at + LATEST_JOIN)
+    start_us = start.time_us or 0
+    joined = between(
+        events_of(incident, "membership", "node-state", "controller-state"), start_us, start_us + LATEST_JOIN
+    )
     return any(event.writer == start.writer for event in joined)

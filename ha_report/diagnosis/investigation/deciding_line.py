@@ -1,15 +1,15 @@
-"""Ranks the lines of a trouble: the best lead is the first that is grave, specific and new.
+"""Ranks a trouble's log lines to find leads: errors that are serious, specific, and absent from normal operation.
 
-What programs say later is mostly a consequence.  A lead proves nothing, so reports only quote it.
+The earliest is preferred, since later errors are usually consequences. A lead proves nothing, so reports only quote it.
 """
 
 from ha_report.diagnosis.investigation.error_classes import class_row
 from ha_report.diagnosis.investigation.program_messages import (
     MessageOrigin,
     ProgramMessage,
-    statements_in,
-    statements_of,
-    system_statements,
+    messages_in,
+    messages_of,
+    system_messages,
 )
 from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.files.safe_regex import lazy_compile
@@ -28,73 +28,80 @@ from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND
 
-# What a client hears from a service that is only slow.
-_NOT_YET = lazy_compile(
+# Errors that a client gets from a service that is merely slow.
+_NOT_READY = lazy_compile(
     r"(?i)refused|starting up|shutting down|not (?:yet|ready|running)|timed? ?out|\bbusy\b|\bloading|in progress|try again|retrying"
     r"|can(?:no|')t connect|(?:sock|pid).{0,200}(?:no such file|not found|not exist)|already (?:running|started)"
 )
-_OF_REQUEST = lazy_compile(
+_CLIENT_REQUEST = lazy_compile(
     r"\bclient:? [\d\[]|\brequest: |(?i:authentication failed)"
 )  # a server survives a bad request
-_AT_WORK = lazy_compile(
+_PROGRESS = lazy_compile(
     r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"
 )
-_GOES_ON = lazy_compile(
+_NON_FATAL = lazy_compile(
     r"(?i)\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal|deprecated)\b"
 )
-_TIDYING_UP = lazy_compile(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock)")
-_FAREWELL = lazy_compile(
+_CLEANUP_MESSAGE = lazy_compile(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock)")
+_GENERIC_EXIT = lazy_compile(
     r"(?i)^(?:\S+ ){0,3}(?:exit|abort|shut|stopp|terminat|giving up|bye|start|clos|failed)\w*(?: \S+){0,3}$"
 )
 
 
 @per_incident
 def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
-    """Return the grave, specific and new lines of a trouble, each message once, the best lead first."""
-    lines = statements_of(incident, trouble)
+    """Return the distinct serious, specific and new lines of a trouble, best first."""
+    lines = messages_of(incident, trouble)
     if was_ended_from_outside(incident, trouble):
         lines = tuple(line for line in lines if line.origin is MessageOrigin.KERNEL)
     if trouble.operation == "monitor" and trouble.rc == OcfRc.NOT_RUNNING and not service_end(incident, trouble):
-        lines = tuple(line for line in lines if not _OF_REQUEST.search(line.words))
-    if trouble.kind is TroubleKind.LOST_NODE:  # no ordinary program ends a machine
+        lines = tuple(line for line in lines if not _CLIENT_REQUEST.search(line.words))
+    if trouble.kind is TroubleKind.LOST_NODE:  # an ordinary program does not bring a machine down
         lines = tuple(line for line in lines if line.origin is not MessageOrigin.BYSTANDER)
     survived = _survived(lines)
-    grave = [line for line in lines if _is_grave(line) and not (line in survived and line.level is LogLevel.NONE)]
-    usual = _usual(incident, trouble) if any(line.origin is not MessageOrigin.AGENT for line in grave) else set()
+    serious = [line for line in lines if _is_serious(line) and not (line in survived and line.level is LogLevel.NONE)]
+    routine = (
+        _routine_messages(incident, trouble)
+        if any(line.origin is not MessageOrigin.AGENT for line in serious)
+        else set()
+    )
     found: dict[str, ProgramMessage] = {}
-    survived |= _beside_the_point(incident, trouble, grave)
-    for line in sorted(grave, key=lambda line: _rank(line, survived)):
-        if without_varying_numbers(line.words) not in usual:
+    survived |= _unrelated_lines(incident, trouble, serious)
+    for line in sorted(serious, key=lambda line: _rank(line, survived)):
+        if without_varying_numbers(line.words) not in routine:
             found.setdefault(without_varying_numbers(line.words), line)
-    has_own = any(line.origin is MessageOrigin.SERVICE and line not in survived for line in found.values())
-    return *(() if has_own else _last_words(incident, trouble)), *found.values()
+    has_service_lead = any(line.origin is MessageOrigin.SERVICE and line not in survived for line in found.values())
+    return *(() if has_service_lead else _exit_message(incident, trouble)), *found.values()
 
 
-def _beside_the_point(incident: Incident, trouble: Trouble, lines: list[ProgramMessage]) -> set[ProgramMessage]:
-    """Return the lines that yield to any other: the service ran on after them, or a program with a like name wrote them."""
+def _unrelated_lines(incident: Incident, trouble: Trouble, lines: list[ProgramMessage]) -> set[ProgramMessage]:
+    """Return the lines to rank last: the service kept running after them, or a similarly named program wrote them."""
     end = service_end(incident, trouble)
-    own = [line for line in lines if line.origin is MessageOrigin.SERVICE and line.level < LogLevel.FATAL]
-    early = (line for line in own if end and line.time_us < end.time_us - TIMEOUT_REACTION)
-    return {*early, *(line for line in own if _is_of_namesake(trouble, line) or _GOES_ON.search(line.words))}
+    service_lines = [line for line in lines if line.origin is MessageOrigin.SERVICE and line.level < LogLevel.FATAL]
+    early = (line for line in service_lines if end and line.time_us < end.time_us - TIMEOUT_REACTION)
+    return {
+        *early,
+        *(line for line in service_lines if _is_from_similar_name(trouble, line) or _NON_FATAL.search(line.words)),
+    }
 
 
-def _is_of_namesake(trouble: Trouble, line: ProgramMessage) -> bool:
-    """Say whether a program only has a name like that of the service, as "shop-backup" has beside "shop"."""
+def _is_from_similar_name(trouble: Trouble, line: ProgramMessage) -> bool:
+    """Say whether a line is from a program whose name only resembles the service's, such as "shop-backup" for "shop"."""
     return "-" in line.speaker and line.speaker[0] not in "/(" and line.speaker.lower() not in trouble.speakers
 
 
-def _last_words(incident: Incident, trouble: Trouble) -> list[ProgramMessage]:
+def _exit_message(incident: Incident, trouble: Trouble) -> list[ProgramMessage]:
     """Return the last new line of a service that exited with an error, whatever its wording and level."""
     end = service_end(incident, trouble)
     if end is None or end.by is not EndedBy.ERROR:
         return []
-    own = (line for line in statements_of(incident, trouble) if line.origin is MessageOrigin.SERVICE)
+    service_lines = (line for line in messages_of(incident, trouble) if line.origin is MessageOrigin.SERVICE)
     last = [
-        line._replace(is_last_word=True)
-        for line in own
+        line._replace(is_exit_message=True)
+        for line in service_lines
         if line.speaker not in ("", "systemd") and abs(line.time_us - end.time_us) <= SECOND and " " in line.words
-        if not (reports_success(line.words) or _FAREWELL.match(line.words) or _is_of_namesake(trouble, line))
-        if without_varying_numbers(line.words) not in _usual(incident, trouble)
+        if not (reports_success(line.words) or _GENERIC_EXIT.match(line.words) or _is_from_similar_name(trouble, line))
+        if without_varying_numbers(line.words) not in _routine_messages(incident, trouble)
     ]
     return ([line for line in last if is_complaint(line.words)] or last)[-1:]
 
@@ -107,54 +114,56 @@ def deciding_line(incident: Incident, trouble: Trouble) -> ProgramMessage | None
         and (line is None or line.clarity < Clarity.REASON)
         and not last_progress(incident, trouble)
     ):
-        own = [
-            each
-            for each in statements_of(incident, trouble)
-            if each.origin is MessageOrigin.SERVICE and each.speaker != "systemd" and each.words
+        service_lines = [
+            message
+            for message in messages_of(incident, trouble)
+            if message.origin is MessageOrigin.SERVICE and message.speaker != "systemd" and message.words
         ]
-        line = next((each for each in own[-2:] if class_row(each.words)), line)  # some give their reason as a warning
-    if line is None or _GOES_ON.search(line.words):
+        line = next(
+            (message for message in service_lines[-2:] if class_row(message.words)), line
+        )  # some give their reason as a warning
+    if line is None or _NON_FATAL.search(line.words):
         return None
-    return None if trouble.operation == "monitor" and _is_of_namesake(trouble, line) else line
+    return None if trouble.operation == "monitor" and _is_from_similar_name(trouble, line) else line
 
 
 def only_finds_service_down(words: str) -> bool:
-    """Say whether a message is what any client hears from a service that is not up."""
-    return _NOT_YET.search(words) is not None
+    """Say whether a message is just a client's error about a service that is not up."""
+    return _NOT_READY.search(words) is not None
 
 
 def _names_reason(line: ProgramMessage) -> bool:
     """Say whether a line is an error of the service whose words, and not only its level, give a reason."""
-    if line.origin is not MessageOrigin.SERVICE or _TIDYING_UP.search(line.words):
+    if line.origin is not MessageOrigin.SERVICE or _CLEANUP_MESSAGE.search(line.words):
         return False
     has_reason = clarity(line.words) >= Clarity.REASON or " at line " in line.words
     return class_row(line.words) is not None or (has_reason and line.level >= LogLevel.ERROR)
 
 
-def _is_grave(line: ProgramMessage) -> bool:
-    """Say whether a line can be a lead; much else happens on a node, so more is asked of other programs."""
-    is_remote = line.origin is MessageOrigin.BYSTANDER or (
+def _is_serious(line: ProgramMessage) -> bool:
+    """Say whether a line can be a lead. The bar is higher for unrelated programs."""
+    is_unrelated = line.origin is MessageOrigin.BYSTANDER or (
         line.origin is MessageOrigin.KERNEL and clarity(line.words) < Clarity.EVENT
     )
-    least = Clarity.REASON if is_remote else Clarity.TROUBLE
-    return line.clarity >= least and not is_harmless(line.words)
+    minimum = Clarity.REASON if is_unrelated else Clarity.TROUBLE
+    return line.clarity >= minimum and not is_harmless(line.words)
 
 
 def _survived(lines: tuple[ProgramMessage, ...]) -> set[ProgramMessage]:
-    """Return the lines, short of fatal ones, after which the same program reported a success."""
-    spoken = [
+    """Return the non-fatal lines after which the same program reported a success."""
+    attributed = [
         (line, line.source) for line in lines if line.speaker and line.source and line.origin is not MessageOrigin.PASTE
     ]
-    successes = {(line.speaker, place.file): place.line for line, place in spoken if reports_success(line.words)}
+    successes = {(line.speaker, source.file): source.line for line, source in attributed if reports_success(line.words)}
     return {
         line
-        for line, place in spoken
-        if line.level < LogLevel.FATAL and place.line < successes.get((line.speaker, place.file), 0)
+        for line, source in attributed
+        if line.level < LogLevel.FATAL and source.line < successes.get((line.speaker, source.file), 0)
     }
 
 
 def _rank(line: ProgramMessage, survived: set[ProgramMessage]) -> tuple[int, ...]:
-    """Return a sort key: the trouble's own lines first, then those with a reason, the closest speaker, the most specific."""
+    """Return a sort key: related lines first, then lines with a reason, then by origin, specificity and time."""
     names_reason = _names_reason(line)
     return (
         line.origin is MessageOrigin.BYSTANDER,
@@ -168,23 +177,23 @@ def _rank(line: ProgramMessage, survived: set[ProgramMessage]) -> tuple[int, ...
 
 
 @per_incident
-def _usual(incident: Incident, trouble: Trouble) -> set[str]:
-    """Return the shapes of the messages that were also written while all was well."""
+def _routine_messages(incident: Incident, trouble: Trouble) -> set[str]:
+    """Return the normalized messages that were also logged during normal operation."""
     periods = good_periods(incident, trouble.failure) if trouble.failure else []
     return {
         without_varying_numbers(line.words)
         for node, period in periods
-        for line in statements_in(incident, trouble, node, period)
+        for line in messages_in(incident, trouble, node, period)
     }
 
 
 def unrelated_shapes(incident: Incident, trouble: Trouble) -> set[str]:
-    """Return the shapes of messages that explain nothing: they are not new, or the service went on after them."""
-    lines = statements_of(incident, trouble)
+    """Return the normalized messages that explain nothing: they are routine, or the service continued after them."""
+    lines = messages_of(incident, trouble)
     progress = last_progress(incident, trouble) if trouble.timed_out else None
     passed = {*_survived(lines), *(line for line in lines if progress and line.time_us < progress.time_us)}
     remaining = {without_varying_numbers(line.words) for line in lines if line not in passed}
-    return _usual(incident, trouble) | ({without_varying_numbers(line.words) for line in passed} - remaining)
+    return _routine_messages(incident, trouble) | ({without_varying_numbers(line.words) for line in passed} - remaining)
 
 
 def companion_of(
@@ -197,21 +206,23 @@ def companion_of(
         baseline_period(first_us),
         *(TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us)),
     )
-    earlier, at_first, at_last = (system_statements(incident, node, period, frozenset()) for period in periods)
+    earlier, at_first, at_last = (system_messages(incident, node, period, frozenset()) for period in periods)
     shapes = {without_varying_numbers(line.words) for line in at_last} - {
         without_varying_numbers(line.words) for line in earlier
     }
-    return next((line for line in at_first if without_varying_numbers(line.words) in shapes and _is_grave(line)), None)
+    return next(
+        (line for line in at_first if without_varying_numbers(line.words) in shapes and _is_serious(line)), None
+    )
 
 
 def has_given_up(incident: Incident, trouble: Trouble) -> bool:
-    """Say whether the service or its agent named a reason that time does not cure, and no progress followed."""
+    """Say whether the service or its agent logged an error that waiting cannot fix, and made no progress afterwards."""
     if trouble.operation not in ("start", "promote"):
         return False  # a running service logs errors, and goes on
     reasons = [
         line
         for line in leads_of(incident, trouble)
-        if line.origin <= MessageOrigin.AGENT and line.clarity is Clarity.REASON and not _NOT_YET.search(line.words)
+        if line.origin <= MessageOrigin.AGENT and line.clarity is Clarity.REASON and not _NOT_READY.search(line.words)
     ]
     progress = last_progress(incident, trouble)
     return any(progress is None or line.time_us >= progress.time_us for line in reasons)
@@ -221,20 +232,20 @@ def is_stuck(incident: Incident, trouble: Trouble) -> bool:
     """Say whether more time would not have helped a start: the service gave up, or wrote lines and then made no progress."""
     if has_given_up(incident, trouble):
         return True
-    has_spoken = any(
-        line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in statements_of(incident, trouble)
+    has_logged = any(
+        line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in messages_of(incident, trouble)
     )
-    return trouble.operation == "start" and has_spoken and last_progress(incident, trouble) is None
+    return trouble.operation == "start" and has_logged and last_progress(incident, trouble) is None
 
 
 def last_progress(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
-    """Return the service's last line in the second half of the operation that reports work, or anything new but trouble."""
+    """Return the service's last sign of progress in the second half of the operation: a work report, or a new harmless line."""
     if (period := trouble.period) is None:
         return None
     middle_us = (period.begin_us + period.end_us) // 2
     lines = [
         line
-        for line in statements_of(incident, trouble)
+        for line in messages_of(incident, trouble)
         if line.origin is MessageOrigin.SERVICE and line.speaker != "systemd"
     ]
     early = {without_varying_numbers(line.words) for line in lines if line.time_us < middle_us}
@@ -244,6 +255,6 @@ def last_progress(incident: Incident, trouble: Trouble) -> ProgramMessage | None
         if middle_us <= line.time_us <= period.end_us - TIMEOUT_REACTION
         and line.level < LogLevel.ERROR
         and line.clarity is Clarity.NOTHING
-        and (_AT_WORK.search(line.words) or without_varying_numbers(line.words) not in early)
+        and (_PROGRESS.search(line.words) or without_varying_numbers(line.words) not in early)
     ]
     return max(reversed(working), key=lambda line: line.time_us, default=None)

@@ -10,7 +10,7 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 
 # DRBD User's Guide: dropped for a split brain or a failed authentication, or disconnected by hand.
-GIVEN_UP = "StandAlone"
+STANDALONE = "StandAlone"
 
 
 def drbd_connections(incident: Incident) -> Iterator[tuple[str | None, DrbdConnection]]:
@@ -21,10 +21,10 @@ def drbd_connections(incident: Incident) -> Iterator[tuple[str | None, DrbdConne
 
 def failures_by_split(incident: Incident) -> list[Failure]:
     """Return the failures of DRBD that the lost connection explains: those for which the agent names no other cause."""
-    if all(connection.state != GIVEN_UP for _, connection in drbd_connections(incident)):
+    if all(connection.state != STANDALONE for _, connection in drbd_connections(incident)):
         return []
-    of_drbd = (failure for failure in failures(incident) if failure.agent_type == "drbd")
-    return [failure for failure in of_drbd if _has_no_other_cause(incident, failure)]
+    drbd_failures = (failure for failure in failures(incident) if failure.agent_type == "drbd")
+    return [failure for failure in drbd_failures if _has_no_other_cause(incident, failure)]
 
 
 def _has_no_other_cause(incident: Incident, failure: Failure) -> bool:

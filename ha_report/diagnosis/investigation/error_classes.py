@@ -1,4 +1,4 @@
-"""Sorts a message of any program into the classes of errors, and finds the things that such an error is about."""
+"""Classifies any program's error message, and extracts the paths, ports and names that the error is about."""
 
 import re
 
@@ -8,10 +8,10 @@ from ha_report.incident.nodes.node_paths import is_program
 from ha_report.knowledge.base import built_in_symptoms, cached_by_site, site
 from ha_report.knowledge.model import Symptom
 
-_SEARCHED = 2048  # characters of a message
+_MAX_SEARCHED_LENGTH = 2048  # characters of a message
 _ENDPOINT = lazy_compile(r"(?<![\w./-])((?:\d{1,3}\.){3}\d{1,3}|localhost)['\")]?(?::|,? port |, )(\d{2,5})\b")
-OF_NETWORK = frozenset({Error.IN_USE, Error.NOT_LOCAL, Error.NO_ANSWER, Error.UNRESOLVED})
-OF_CONTENT = (Error.SYNTAX, Error.KEY, Error.UNSET)
+NETWORK_ERRORS = frozenset({Error.IN_USE, Error.NOT_LOCAL, Error.NO_ANSWER, Error.UNRESOLVED})
+CONTENT_ERRORS = (Error.SYNTAX, Error.KEY, Error.UNSET)
 
 
 @cached_by_site()
@@ -20,14 +20,14 @@ def _class_rows() -> tuple[Symptom, ...]:
 
 
 def class_row(text: str) -> Symptom | None:
-    """Return the row of the class that a message states in so many words."""
-    return next((row for row in _class_rows() if row.search(text[:_SEARCHED])), None)
+    """Return the symptom of the error class that a message explicitly states."""
+    return next((row for row in _class_rows() if row.search(text[:_MAX_SEARCHED_LENGTH])), None)
 
 
 @cached_by_site(1024)
 def classified(text: str) -> Message:
-    """Return a message with each class that it states or suggests."""
-    words = text[:_SEARCHED].replace(" /run/systemd/unit-root/", " /")  # where systemd prepares a sandbox
+    """Parse a message, and tag it with each error class that it states or suggests."""
+    words = text[:_MAX_SEARCHED_LENGTH].replace(" /run/systemd/unit-root/", " /")  # where systemd prepares a sandbox
     rows = (
         row for row in _class_rows() if row.search(words) or (row.similar and re.search(row.similar, words.lower()))
     )
@@ -40,25 +40,25 @@ def words_of_class(error: Error) -> str:
 
 
 def subjects_of(message: Message) -> list[str]:
-    """Return what an error is about.  A message may also name the file that asked for that thing, which is not at fault."""
+    """Return the objects that an error is about, without the file that merely refers to them."""
     if Error.LOGIN in message.errors:
         return message.accounts
     if Error.IN_USE in message.errors and message.ports:
         return [*map(str, message.ports)]
-    if message.errors & OF_NETWORK:
+    if message.errors & NETWORK_ERRORS:
         sockets = (path for path in message.paths if "sock" in path)
         return [*message.hosts, *map(str, (*message.addresses, *message.ports)), *sockets]
-    places = {path for path, _ in message.lines}
+    referring_files = {path for path, _ in message.lines}
     others = [
         path
         for path in message.paths
-        if path not in places and not is_program(path) and not path.startswith("/usr/lib/python")
+        if path not in referring_files and not is_program(path) and not path.startswith("/usr/lib/python")
     ]
     return [*message.libraries, *others, *message.accounts] or message.paths
 
 
 def values_of(text: str) -> dict[str, str]:
-    """Return the things in a message by the names that the texts of a class have for them."""
+    """Return the unambiguous values in a message, keyed by the placeholders of the error classes' texts."""
     message = classified(text)
     candidates = {
         "port": [*map(str, message.ports)],

@@ -1,4 +1,4 @@
-"""Tests the hypotheses on a trouble, and chooses its cause.  Nothing else chooses one."""
+"""Tests the hypotheses for a trouble and chooses its cause. No other module makes this choice."""
 
 from collections.abc import Sequence
 
@@ -11,12 +11,12 @@ from ha_report.diagnosis.investigation.preceding_events import failure_before, j
 from ha_report.diagnosis.investigation.program_messages import (
     MessageOrigin,
     ProgramMessage,
-    statement_with,
-    statements_of,
+    locate_message,
+    messages_of,
 )
 from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end
-from ha_report.diagnosis.investigation.symptom_hypotheses import row_hypotheses
-from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, is_of_any_program, symptom_in_messages
+from ha_report.diagnosis.investigation.symptom_hypotheses import symptom_hypotheses
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, is_generic_match, symptom_in_messages
 from ha_report.diagnosis.investigation.symptom_search import row_for
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
@@ -31,69 +31,73 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSI
 from ha_report.knowledge.model import FAULT
 from ha_report.translation import Phrase
 
-_MOST_LEADS = 5  # that are tested, and in which the names of faulty things are looked for
-_MOST_QUOTED = 3  # lines of an agent whose reason no row knows
+_MAX_LEADS = 5  # leads that are tested and searched for faulty objects
+_MAX_QUOTED = 3  # agent lines quoted if no symptom matches
 
 
 def explain(
     incident: Incident,
     trouble: Trouble,
-    of_rule: Hypothesis,
+    rule_hypothesis: Hypothesis,
     found: FoundSymptom | None = None,
     nodes: str | None = None,
 ) -> Explanation:
     """Return the explanation of a trouble.
 
-    A fault that a message names explains most, then a known message, then what the rule sees by itself.  `found` is
-    the row by which the rule knows of the trouble, and `nodes` are all on which it happened.
+    A fault that a message names takes precedence, then a known symptom, then the rule's own hypothesis. `found` is the
+    symptom that triggered the rule, and `nodes` lists all nodes on which the trouble occurred.
     """
     found = found or row_for(incident, trouble)
-    if of_episode := node_hypotheses(incident, trouble, has_row=found is not None):
-        return Explanation(trouble, of_episode[0], (of_rule, *of_episode), fault=of_episode[0])
-    of_rows = row_hypotheses(incident, trouble, found, nodes) if found else []
-    confirmed = (each for each in of_rows[1:] if each.row)
-    known = _as_sure_as_its_words(next(confirmed, of_rows[0]), found, of_rule) if found else None
-    known = _with_end(incident, trouble, known) if known and _restates(known) else known
-    stated = known or of_rule
+    if node_causes := node_hypotheses(incident, trouble, has_row=found is not None):
+        return Explanation(trouble, node_causes[0], (rule_hypothesis, *node_causes), fault=node_causes[0])
+    symptom_causes = symptom_hypotheses(incident, trouble, found, nodes) if found else []
+    confirmed = (candidate for candidate in symptom_causes[1:] if candidate.row)
+    known = _with_adjusted_confidence(next(confirmed, symptom_causes[0]), found, rule_hypothesis) if found else None
+    known = _with_exit_status(incident, trouble, known) if known and _restates(known) else known
+    baseline = known or rule_hypothesis
     reason = _reason(incident, trouble)
-    leads = _new_leads(incident, trouble, known, of_rule)
-    quoted = _worth_quoting(trouble, stated, leads)
-    said = _to_account_for(stated, reason, (*quoted, *leads) if stated.confidence != CERTAIN else quoted)
-    faults = fault_hypotheses(incident, trouble, tuple(dict.fromkeys(line.words for line in said)))
-    fault = _naming(faults[0], said) if faults and faults[0].confidence != POSSIBLE else None
+    leads = _new_leads(incident, trouble, known, rule_hypothesis)
+    quoted = _worth_quoting(trouble, baseline, leads)
+    messages = _lines_to_explain(baseline, reason, (*quoted, *leads) if baseline.confidence != CERTAIN else quoted)
+    faults = fault_hypotheses(incident, trouble, tuple(dict.fromkeys(line.words for line in messages)))
+    fault = _with_naming_line(faults[0], messages) if faults and faults[0].confidence != POSSIBLE else None
     is_known = known is not None and not _restates(known)
     if fault and is_known and fault.only_locates and not fault.clause:
         fault = fault._replace(fix=())  # the row says what to do
-    cause = fault if fault and fault.clause and not (fault.only_locates and is_known) else stated
+    cause = fault if fault and fault.clause and not (fault.only_locates and is_known) else baseline
     has_reason = any(line.clarity is Clarity.REASON and line.origin is MessageOrigin.SERVICE for line in quoted)
-    is_open = fault is None and not is_known and not has_reason and stated.confidence != CERTAIN
-    before = (_of_earlier(incident, trouble, of_rule.confidence) or job_before(incident, trouble)) if is_open else None
-    if before and before.clause:
-        cause = fault = before
+    is_unexplained = fault is None and not is_known and not has_reason and baseline.confidence != CERTAIN
+    preceding = (
+        (_earlier_failure_cause(incident, trouble, rule_hypothesis.confidence) or job_before(incident, trouble))
+        if is_unexplained
+        else None
+    )
+    if preceding and preceding.clause:
+        cause = fault = preceding
     return Explanation(
         trouble,
         cause,
         (
-            of_rule,
-            *of_rows,
+            rule_hypothesis,
+            *symptom_causes,
             *faults,
-            *filter(None, [before]),
+            *filter(None, [preceding]),
             *(Hypothesis(Basis.LEAD, POSSIBLE, line.words) for line in leads),
         ),
         known,
         fault,
         (
-            *(other for other in faults if _is_worth_telling(other, fault, stated)),
-            *([before] if before and before is not cause else ()),
-            *(_of_other_programs(incident, trouble) if is_open and not quoted else ()),
+            *(other for other in faults if _is_worth_reporting(other, fault, baseline)),
+            *([preceding] if preceding and preceding is not cause else ()),
+            *(_coincident_errors(incident, trouble) if is_unexplained and not quoted else ()),
         ),
         reason,
-        (*quoted, *(() if known else _other_errors(incident, trouble, reason, of_rule))),
-        None if cause is fault else _headline(incident, trouble, stated, found, reason, quoted),
+        (*quoted, *(() if known else _other_errors(incident, trouble, reason, rule_hypothesis))),
+        None if cause is fault else _headline(incident, trouble, baseline, found, reason, quoted),
     )
 
 
-def _of_earlier(incident: Incident, trouble: Trouble, confidence: Confidence) -> Hypothesis | None:
+def _earlier_failure_cause(incident: Incident, trouble: Trouble, confidence: Confidence) -> Hypothesis | None:
     """Return the cause of the failure that led to this one: a service that is in trouble often cannot stop, either."""
     earlier = failure_before(incident, trouble)
     found = explain(incident, earlier, Hypothesis(Basis.RULE, POSSIBLE, "")) if earlier else None
@@ -114,22 +118,24 @@ def _restates(hypothesis: Hypothesis) -> bool:
     return hypothesis.row is not None and hypothesis.row.restates and hypothesis.basis is Basis.ROW
 
 
-def _is_of_device(found: FoundSymptom) -> bool:
+def _is_fence_symptom(found: FoundSymptom) -> bool:
     return found.symptom.agents[0].startswith("stonith:")
 
 
-def _general_words(found: FoundSymptom | None) -> str | None:
-    """Return the whole message of a row that matched only a text that any program writes."""
-    match = found.symptom.search(found.message) if found and found.symptom.agents and not _is_of_device(found) else None
-    return clause_of(found.message) if found and match and is_of_any_program(match) else None
+def _generic_message(found: FoundSymptom | None) -> str | None:
+    """Return the full message if a symptom matched only generic text that any program might write."""
+    match = (
+        found.symptom.search(found.message) if found and found.symptom.agents and not _is_fence_symptom(found) else None
+    )
+    return clause_of(found.message) if found and match and is_generic_match(match) else None
 
 
-def _as_sure_as_its_words(known: Hypothesis, found: FoundSymptom, of_rule: Hypothesis) -> Hypothesis:
-    """Return the hypothesis of a row with the confidence that its message gives it."""
-    if known.confidence == CERTAIN and _general_words(found):
+def _with_adjusted_confidence(known: Hypothesis, found: FoundSymptom, rule_hypothesis: Hypothesis) -> Hypothesis:
+    """Adjust a symptom's confidence for a generic message or a timeout."""
+    if known.confidence == CERTAIN and _generic_message(found):
         return known._replace(confidence=LIKELY)
     return (
-        known._replace(confidence=of_rule.confidence)
+        known._replace(confidence=rule_hypothesis.confidence)
         if known.longer_timeout_may_help and known.confidence != CERTAIN
         else known
     )
@@ -139,24 +145,33 @@ def _reason(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
     if trouble.failure is None:
         return next((line for line in leads_of(incident, trouble) if line.origin is MessageOrigin.AGENT), None)
     words = reported_reason(incident, trouble.failure)
-    return statement_with(incident, trouble, words)._replace(words=words, origin=MessageOrigin.AGENT) if words else None
+    return locate_message(incident, trouble, words)._replace(words=words, origin=MessageOrigin.AGENT) if words else None
 
 
 def _new_leads(
-    incident: Incident, trouble: Trouble, known: Hypothesis | None, of_rule: Hypothesis
+    incident: Incident, trouble: Trouble, known: Hypothesis | None, rule_hypothesis: Hypothesis
 ) -> list[ProgramMessage]:
-    """Return the best leads, without the message of the row and the lines on which the rule rests."""
+    """Return the best leads, excluding the symptom's own message and the rule's evidence."""
     row = known.row if known and known.row and not (known.row.error_class and known.row.restates) else None
     leads = (line for line in leads_of(incident, trouble) if not (row and row.regex and row.pattern.search(line.words)))
     leads = (line for line in leads if _concerns(incident, trouble, line))
-    return [line for line in leads if row or line.origin is MessageOrigin.AGENT or line.source not in of_rule.sources][
-        :_MOST_LEADS
-    ]
+    return [
+        line
+        for line in leads
+        if row or line.origin is MessageOrigin.AGENT or line.source not in rule_hypothesis.sources
+    ][:_MAX_LEADS]
 
 
-def _worth_quoting(trouble: Trouble, stated: Hypothesis, leads: Sequence[ProgramMessage]) -> tuple[ProgramMessage, ...]:
-    """Return the best lead if it tells more than the hypothesis does; a service can survive its first error, so also its last."""
-    if not leads or (stated.row and not _restates(stated) and not _adds_to_row(trouble, stated, leads[0])):
+def _worth_quoting(
+    trouble: Trouble, baseline: Hypothesis, leads: Sequence[ProgramMessage]
+) -> tuple[ProgramMessage, ...]:
+    """Return the best lead if it adds to the hypothesis.
+
+    If that error was not fatal, add the service's most severe other one.
+    """
+    if not leads or (
+        baseline.row and not _restates(baseline) and not _has_new_information(trouble, baseline, leads[0])
+    ):
         return ()
     lead, later = leads[0], [line for line in leads[1:] if line.origin is MessageOrigin.SERVICE]
     if lead.origin is MessageOrigin.SERVICE and lead.level is not LogLevel.FATAL and later:
@@ -165,100 +180,111 @@ def _worth_quoting(trouble: Trouble, stated: Hypothesis, leads: Sequence[Program
 
 
 def _other_errors(
-    incident: Incident, trouble: Trouble, reason: ProgramMessage | None, of_rule: Hypothesis
+    incident: Incident, trouble: Trouble, reason: ProgramMessage | None, rule_hypothesis: Hypothesis
 ) -> list[ProgramMessage]:
-    """Return the last lines that an agent wrote besides its reason, if that reason is all that is known."""
-    if reason is None or not is_mentioned(reason.words, of_rule.clause):
+    """Return the agent's last other messages, if only its exit reason is known."""
+    if reason is None or not is_mentioned(reason.words, rule_hypothesis.clause):
         return []
     lines = (
         line
-        for line in statements_of(incident, trouble)
+        for line in messages_of(incident, trouble)
         if line.origin is MessageOrigin.AGENT and line.level > LogLevel.LOW
     )
-    return [line for line in lines if " " in line.words and not is_mentioned(line.words, reason.words)][-_MOST_QUOTED:]
+    return [line for line in lines if " " in line.words and not is_mentioned(line.words, reason.words)][-_MAX_QUOTED:]
 
 
-def _adds_to_row(trouble: Trouble, known: Hypothesis, lead: ProgramMessage) -> bool:
-    """Say whether a lead is worth reading beside a row; beside a proved cause, only the service's own reason is."""
+def _has_new_information(trouble: Trouble, known: Hypothesis, lead: ProgramMessage) -> bool:
+    """Say whether a lead adds information to a symptom. If the cause is proved, only the service's own error does."""
     if (known.said and is_mentioned(lead.words, known.said.words)) or lead.origin > MessageOrigin.AGENT:
         return False
     if known.row and known.row.error_class and known.said and known.said.origin is MessageOrigin.SERVICE:
         return False  # that is the deciding line, and the others follow from it
     is_vague = lead.clarity < Clarity.REASON and clarity(lead.words) < Clarity.EVENT
     if is_vague and symptom_in_messages(trouble.agent, [lead.words]):
-        return False  # another row knows it, and lost against this one
-    is_own_reason = lead.origin is MessageOrigin.SERVICE and lead.clarity is Clarity.REASON
-    return known.confidence != CERTAIN or (is_own_reason and trouble.kind is TroubleKind.OPERATION)
+        return False  # it matches a weaker symptom
+    is_service_error = lead.origin is MessageOrigin.SERVICE and lead.clarity is Clarity.REASON
+    return known.confidence != CERTAIN or (is_service_error and trouble.kind is TroubleKind.OPERATION)
 
 
 def _headline(
     incident: Incident,
     trouble: Trouble,
-    stated: Hypothesis,
+    baseline: Hypothesis,
     found: FoundSymptom | None,
     reason: ProgramMessage | None,
     quoted: Sequence[ProgramMessage],
 ) -> ProgramMessage | None:
-    """Return the line that belongs in the title, if that names no reason yet."""
+    """Return the line to quote in a title that does not give a reason yet."""
     if (
         quoted
-        and not is_mentioned(quoted[0].words, stated.clause)
-        and _needs(incident, trouble, stated, reason, quoted[0])
+        and not is_mentioned(quoted[0].words, baseline.clause)
+        and _title_needs_lead(incident, trouble, baseline, reason, quoted[0])
     ):
         return quoted[0]
-    words = _general_words(found)
-    is_told = (
-        found and found.symptom.error_class and any(value in stated.clause for value in values_of(words or "").values())
+    words = _generic_message(found)
+    is_in_title = (
+        found
+        and found.symptom.error_class
+        and any(value in baseline.clause for value in values_of(words or "").values())
     )
-    is_news = words and not is_told and not is_general(words) and not is_mentioned(words, stated.clause)
-    return ProgramMessage(None, words, LogLevel.NONE, MessageOrigin.PASTE) if words and is_news else None
+    is_new = words and not is_in_title and not is_general(words) and not is_mentioned(words, baseline.clause)
+    return ProgramMessage(None, words, LogLevel.NONE, MessageOrigin.PASTE) if words and is_new else None
 
 
-def _needs(
-    incident: Incident, trouble: Trouble, stated: Hypothesis, reason: ProgramMessage | None, lead: ProgramMessage
+def _title_needs_lead(
+    incident: Incident, trouble: Trouble, baseline: Hypothesis, reason: ProgramMessage | None, lead: ProgramMessage
 ) -> bool:
     """Say whether the title of a hypothesis needs a lead."""
     if not _is_close(trouble, lead):
         return False
-    is_own_reason = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
-    is_final = is_own_reason and trouble.timed_out and has_given_up(incident, trouble)
-    if stated.row:
-        has_ended = bool(stated.row.programs) and stated.row.down != FAULT and stated.confidence == CAUSE_UNKNOWN
-        is_last_word = has_ended and lead.origin is MessageOrigin.SERVICE
-        return _restates(stated) or is_last_word or (is_final and stated.confidence != CERTAIN)
+    is_service_error = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
+    is_final = is_service_error and trouble.timed_out and has_given_up(incident, trouble)
+    if baseline.row:
+        has_ended = bool(baseline.row.programs) and baseline.row.down != FAULT and baseline.confidence == CAUSE_UNKNOWN
+        is_exit_message = has_ended and lead.origin is MessageOrigin.SERVICE
+        return _restates(baseline) or is_exit_message or (is_final and baseline.confidence != CERTAIN)
     if trouble.timed_out or trouble.failure is None:
         return is_final
     if reason is None:
-        return lead.origin is not MessageOrigin.PASTE or stated.confidence == POSSIBLE
+        return lead.origin is not MessageOrigin.PASTE or baseline.confidence == POSSIBLE
     if lead.origin is not MessageOrigin.AGENT:
-        return is_own_reason or clarity(reason.words) < Clarity.EVENT
-    is_only_reason = is_mentioned(reason.words, stated.clause) and not is_mentioned(lead.words, reason.words)
+        return is_service_error or clarity(reason.words) < Clarity.EVENT
+    is_only_reason = is_mentioned(reason.words, baseline.clause) and not is_mentioned(lead.words, reason.words)
     return is_only_reason and (is_mentioned(reason.words, lead.words) or clarity(reason.words) < Clarity.EVENT)
 
 
 def _is_close(trouble: Trouble, lead: ProgramMessage) -> bool:
-    """Say whether a lead is close enough for a title: in a long time, some program always complains."""
+    """Say whether a lead is related closely enough for a title.
+
+    Over a long period, some program always logs an error.
+    """
     if lead.origin is MessageOrigin.BYSTANDER:
         return trouble.operation in ("start", None) and not trouble.timed_out
     return lead.origin is not MessageOrigin.KERNEL or lead.clarity is Clarity.REASON
 
 
 def _concerns(incident: Incident, trouble: Trouble, line: ProgramMessage) -> bool:
-    """Say whether a line is about a trouble.  In a bundle, that of another program must name something of the resource."""
+    """Say whether a line concerns a trouble.
+
+    In a bundle, another program's line must name something that the resource uses.
+    """
     if line.origin is not MessageOrigin.BYSTANDER or not (
         trouble.failure and line.source and line.source.file in incident.gathered
     ):
         return True
     values = (parameters_of(incident, trouble.resource or "") or {}).values()
-    things = (trouble.resource or "", *trouble.speakers, *(value for value in values if "/" in value or "." in value))
-    return any(has_name(line.words, thing) or line.speaker in thing.split("/") for thing in things)
+    names = (trouble.resource or "", *trouble.speakers, *(value for value in values if "/" in value or "." in value))
+    return any(has_name(line.words, name) or line.speaker in name.split("/") for name in names)
 
 
-def _to_account_for(
-    stated: Hypothesis, reason: ProgramMessage | None, leads: Sequence[ProgramMessage]
+def _lines_to_explain(
+    baseline: Hypothesis, reason: ProgramMessage | None, leads: Sequence[ProgramMessage]
 ) -> list[ProgramMessage]:
-    """Return the lines by which a fault can be the cause.  Beside an error of a known class, no other class counts."""
-    first = stated.said if stated.row and not _restates(stated) else reason
+    """Return the lines that a fault must explain to be the cause.
+
+    A service error of a known class excludes other classes.
+    """
+    first = baseline.said if baseline.row and not _restates(baseline) else reason
     lines = [
         line for line in (first, *leads[:1], *(line for line in leads if line.origin <= MessageOrigin.AGENT)) if line
     ]
@@ -268,8 +294,8 @@ def _to_account_for(
     return lines
 
 
-def _with_end(incident: Incident, trouble: Trouble, known: Hypothesis) -> Hypothesis:
-    """Return the hypothesis of a row that only restates a failure, with how the service ended."""
+def _with_exit_status(incident: Incident, trouble: Trouble, known: Hypothesis) -> Hypothesis:
+    """Add the service's exit status to a symptom that only restates the failure."""
     end = service_end(incident, trouble)
     if end is None or end.by is not EndedBy.ERROR:
         return known
@@ -277,23 +303,23 @@ def _with_end(incident: Incident, trouble: Trouble, known: Hypothesis) -> Hypoth
     return known._replace(clause=exited_with(end.status), cause="", sources=sources)
 
 
-def _naming(fault: Hypothesis, lines: Sequence[ProgramMessage]) -> Hypothesis:
-    """Return a fault with the first line that names the faulty thing."""
+def _with_naming_line(fault: Hypothesis, lines: Sequence[ProgramMessage]) -> Hypothesis:
+    """Attach to a fault the first line that names the faulty object."""
     names = fault.thing or "", (fault.thing or "").rpartition("/")[2]
     return fault._replace(said=next((line for name in names for line in lines if name in line.words), None))
 
 
-def _is_worth_telling(other: Hypothesis, fault: Hypothesis | None, stated: Hypothesis) -> bool:
-    """Say whether a fault besides the cause is worth a sentence: the table of differences has all of them."""
+def _is_worth_reporting(other: Hypothesis, fault: Hypothesis | None, baseline: Hypothesis) -> bool:
+    """Say whether a secondary fault deserves a sentence. The table of differences lists them all anyway."""
     if fault and (other.key == fault.key or (other.only_locates and not other.clause)):
         return False
     if fault is None:
-        return stated.confidence != CERTAIN
+        return baseline.confidence != CERTAIN
     differs = any(part.aspect is Aspect.DIFFERS for part in other.parts)
     return other.confidence == CERTAIN or (fault.confidence != CERTAIN and differs)
 
 
-def _of_other_programs(incident: Incident, trouble: Trouble) -> list[Hypothesis]:
+def _coincident_errors(incident: Incident, trouble: Trouble) -> list[Hypothesis]:
     """Return the best error of another program as a coincidence: it may be the service under an unknown name."""
     line = next((line for line in leads_of(incident, trouble) if not _concerns(incident, trouble, line)), None)
     if line is None or service_end(incident, trouble):

@@ -1,4 +1,4 @@
-"""Makes hypotheses of what the facts of a node show to be wrong with the things that a trouble names."""
+"""Turns the faults found in a node's collected data into hypotheses for a trouble."""
 
 import posixpath
 from collections import defaultdict
@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.connections import connection_faults
 from ha_report.diagnosis.investigation.faults.full_file_systems import space_faults
-from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, OF_SETTING, Fault, Inquiry, closest
+from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, OF_SETTING, Fault, Inquiry, best_faults
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import software_faults
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, lowered_timeout, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
@@ -26,7 +26,7 @@ from ha_report.diagnosis.investigation.faults.spares.unmet_needs import unmet_ne
 from ha_report.diagnosis.investigation.faults.systemd_and_kernel import reported_faults, unusual_settings
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.preceding_events import onset_of
-from ha_report.diagnosis.investigation.program_messages import MessageOrigin, statements_of
+from ha_report.diagnosis.investigation.program_messages import MessageOrigin, messages_of
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.history.last_state import cluster_nodes, resource_location
@@ -49,34 +49,33 @@ _ERRORS_OF_FAULTS = {
     "no-access": (Error.DENIED, Error.MISSING, Error.READ_ONLY),
     "no-space": (Error.NO_SPACE,),
 }
-_MOST_LINES = 50  # of the trouble, in which further names are looked for
+_MAX_LINES = 50  # lines of the trouble that are searched for more names
 
 
 @per_incident
 def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, ...]) -> tuple[Hypothesis, ...]:
-    """Return the faults of the trouble's node, the closest first; that one with its fix for all nodes that have it.
+    """Return hypotheses for the faults on the trouble's node, best first.
 
-    The facts are of the time of the gathering, so they say nothing of a trouble that is over.  A start can fail for any
-    thing that the resource uses; of other troubles only what their messages prove counts.
+    The first has a fix for all affected nodes.
+    The data dates from the collection, so it says nothing about a trouble that is over. For a stop, and for troubles
+    other than failed operations, only faults that a message proves count.
     """
     if trouble.node is None:
         return ()
     if trouble.failure and is_address(trouble.failure):  # the rules on addresses compare the networks
         return ()
-    lines = [line.words for line in statements_of(incident, trouble) if line.origin <= MessageOrigin.AGENT][
-        -_MOST_LINES:
-    ]
+    lines = [line.words for line in messages_of(incident, trouble) if line.origin <= MessageOrigin.AGENT][-_MAX_LINES:]
     parameters = parameters_of(incident, trouble.resource or "") or {}
     context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
     peers = tuple(node for node in _peers(incident, trouble.resource or "") if node != trouble.node)
     inquiry = Inquiry(incident, trouble, trouble.node, peers, tuple(map(classified, messages)), context)
-    faults = closest(
-        _as_far_as_named(inquiry, fault) for fault in _faults(inquiry) if not _is_from_repair(inquiry, fault)
+    faults = best_faults(
+        _downgrade_unless_named(inquiry, fault) for fault in _faults(inquiry) if not _is_from_repair(inquiry, fault)
     )
     if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
         faults = [fault for fault in faults if fault.confidence == CERTAIN]
-    others = [dict(_elsewhere(inquiry, fault)) if fault is faults[0] else {} for fault in faults]
-    return tuple(_hypothesis(inquiry.node, *each) for each in zip(faults, others, strict=True))
+    others = [dict(_same_fault_on_other_nodes(inquiry, fault)) if fault is faults[0] else {} for fault in faults]
+    return tuple(_hypothesis(inquiry.node, *pair) for pair in zip(faults, others, strict=True))
 
 
 def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothesis:
@@ -98,7 +97,7 @@ def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothe
 
 def _faults(inquiry: Inquiry) -> list[Fault]:
     if inquiry.trouble.lasts is False or not inquiry.incident.facts:
-        return closest((*reported_faults(inquiry), lowered_timeout(inquiry)))
+        return best_faults((*reported_faults(inquiry), lowered_timeout(inquiry)))
     finders = (
         reported_faults,
         misspelt_parameters,
@@ -117,43 +116,45 @@ def _faults(inquiry: Inquiry) -> list[Fault]:
         setting_faults,
         unusual_settings,
     )  # the deepest cause first
-    return closest((*chain.from_iterable(find(inquiry) for find in finders), lowered_timeout(inquiry)))
+    return best_faults((*chain.from_iterable(find(inquiry) for find in finders), lowered_timeout(inquiry)))
 
 
 @per_incident
-def _lasting(incident: Incident, resource: str) -> dict[str | None, Trouble]:
-    """Return for each node the last failure of a resource, if that lasts."""
-    last_ones = {failure.node: failure for failure in failures_of_resource(incident, resource)}
+def _unresolved_failures(incident: Incident, resource: str) -> dict[str | None, Trouble]:
+    """Map each node to the resource's last failure there, if it is unresolved."""
+    last_failures = {failure.node: failure for failure in failures_of_resource(incident, resource)}
     return {
         node: trouble
-        for node, last in last_ones.items()
+        for node, last in last_failures.items()
         if (trouble := from_failures.trouble_of_failure(incident, last)).lasts
     }
 
 
 @per_incident
 def _peers(incident: Incident, resource: str) -> tuple[str, ...]:
-    """Return the nodes on which no failure of a resource lasts; first where it runs, then where it ran."""
-    ran = (stay.node for stay in reversed(run_intervals_of(incident, resource)))
+    """Return the nodes without an unresolved failure of a resource: first where it runs, then where it ran."""
+    ran = (run.node for run in reversed(run_intervals_of(incident, resource)))
     nodes = dict.fromkeys((*resource_location(incident, resource).running, *ran, *cluster_nodes(incident)))
-    return tuple(node for node in nodes if node not in _lasting(incident, resource))
+    return tuple(node for node in nodes if node not in _unresolved_failures(incident, resource))
 
 
-def _elsewhere(first: Inquiry, cause: Fault) -> Iterator[tuple[str, Fault]]:
-    """Yield the same fault of the other nodes, also of those on which the resource was not tried."""
+def _same_fault_on_other_nodes(first: Inquiry, cause: Fault) -> Iterator[tuple[str, Fault]]:
+    """Yield the same fault on other nodes, including nodes where the resource was never tried."""
     incident = first.incident
     for node in cluster_nodes(incident):
         if node != first.node and node not in resource_location(incident, first.resource).running:
             inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
-            own = _lasting(incident, first.resource).get(node)
-            is_of_unit = cause.kind in (OF_SETTING, OF_RUN, "unit-masked")  # its own journal decides
-            is_alike = own and (is_of_unit or any(cause.thing in line.words for line in leads_of(incident, own)))
-            faults = _faults(inquiry._replace(trouble=own) if own and is_alike else inquiry)
+            node_trouble = _unresolved_failures(incident, first.resource).get(node)
+            is_unit_fault = cause.kind in (OF_SETTING, OF_RUN, "unit-masked")  # its own journal decides
+            is_similar = node_trouble and (
+                is_unit_fault or any(cause.thing in line.words for line in leads_of(incident, node_trouble))
+            )
+            faults = _faults(inquiry._replace(trouble=node_trouble) if node_trouble and is_similar else inquiry)
             yield from ((node, fault) for fault in faults if (fault.thing, fault.title) == (cause.thing, cause.title))
 
 
 def _also_on(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
-    """Yield that other nodes have the same fault, unless it is one of the configuration."""
+    """Report that other nodes have the same fault, unless it is one of the configuration."""
     if cause.parts and (
         different := {
             node: fault.parts[0] for node, fault in others.items() if fault.parts and fault.parts != cause.parts
@@ -164,7 +165,7 @@ def _also_on(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
 
 
 def _for_all_nodes(faults: Mapping[str, Fault]) -> Iterator[str]:
-    """Yield the fixes, each once with all nodes that need the same commands."""
+    """Yield the steps of the fixes, merging nodes that need the same commands."""
     nodes_by_commands: dict[tuple[str, ...], list[str]] = defaultdict(list)
     for node, fault in faults.items():
         key = fault.thing, *filter(is_command, fault.fix)
@@ -187,13 +188,13 @@ def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
     return (status.changed_us or 0) > onset_of(inquiry.incident, inquiry.resource, failed_us)
 
 
-def _as_far_as_named(inquiry: Inquiry, fault: Fault) -> Fault:
-    """Return the fault of a path as a mere circumstance, unless a message has that path or the error that it causes."""
+def _downgrade_unless_named(inquiry: Inquiry, fault: Fault) -> Fault:
+    """Downgrade a path fault unless a message contains the path, or the error that the fault would cause."""
     errors = _ERRORS_OF_FAULTS.get(fault.kind)
     if errors is None or fault.confidence != LIKELY or inquiry.reports(*errors):
         return fault
     names = _file_names(inquiry, fault)
-    is_named = any(name in each.words for name in names for each in inquiry.messages if not each.errors)
+    is_named = any(name in message.words for name in names for message in inquiry.messages if not message.errors)
     return fault if is_named else fault._replace(confidence=POSSIBLE)
 
 

@@ -1,6 +1,7 @@
-"""Finds what set a failure off: the command, package, unit or job that touched the thing which the message names.
+"""Finds what triggered a failure: the command, package, unit or job that changed the object named in the error.
 
-Only what happened between the last success and the first failure counts.  Where two activities fit alike, none is named.
+Only activity between the last success and the first failure counts. If two activities fit equally well, neither is
+named.
 """
 
 import posixpath
@@ -15,7 +16,7 @@ from ha_report.diagnosis.investigation.activities import (
     is_file_change,
     was_running,
 )
-from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, class_row, classified, subjects_of
+from ha_report.diagnosis.investigation.error_classes import CONTENT_ERRORS, class_row, classified, subjects_of
 from ha_report.diagnosis.investigation.faults.paths import missing_link_target
 from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.service_endings import service_end, was_ended_from_outside
@@ -37,14 +38,14 @@ from ha_report.numerals import whole_number
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_ENDS = lazy_compile(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
-_OF_SYSTEM = lazy_compile(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
+_STOP_WORDS = lazy_compile(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
+_SYSTEM_DIRECTORY = lazy_compile(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
 _WRITES = lazy_compile(
     r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
     r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
 )
 _NO_LOCAL_SERVER = lazy_compile(r"(?i)(?:127\.0\.0\.1|localhost|::1|sock).{0,200}(?:refused|no such file)")
-_HARMLESS_RUNS = 2  # after so many, the time alone does not connect a job with a failure
+_HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
 
 
 class Trigger(NamedTuple):
@@ -64,23 +65,23 @@ class _Search(NamedTuple):
     node: str
     activities: list[Activity]
     message: Message  # the deciding line
-    things: list[str]  # that are at fault
+    subjects: list[str]  # the faulty paths, ports or names
 
 
 def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | None) -> Trigger | None:
-    """Return the trigger of a failed operation, given its deciding line and the thing that the facts show to be faulty."""
+    """Return the trigger of a failed operation, given its deciding line and the object known to be faulty."""
     message = classified(words)
-    things = [faulty] if faulty and faulty.startswith("/") else [*filter(None, [faulty]), *subjects_of(message)]
+    subjects = [faulty] if faulty and faulty.startswith("/") else [*filter(None, [faulty]), *subjects_of(message)]
     if link := missing_link_target(incident, trouble.node or "", faulty or ""):
-        things.append(link[0])
-    search = _Search(incident, trouble, trouble.node or "", _since_it_worked(incident, trouble), message, things)
+        subjects.append(link[0])
+    search = _Search(incident, trouble, trouble.node or "", _since_it_worked(incident, trouble), message, subjects)
     if was_ended_from_outside(incident, trouble) and not (faulty or "").startswith("/"):
         finders = [_ending_the_service, _just_before_the_end]
     else:
         finders = [
             _holding_the_port,
-            _naming_the_thing,
-            _editing_the_thing,
+            _mentioning_the_subject,
+            _editing_the_subject,
             _running_at_the_edit,
             _typical_of_the_class,
             _stopping_a_server,
@@ -102,19 +103,19 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
 
 def _since_it_worked(incident: Incident, trouble: Trouble) -> list[Activity]:
     resource, node = trouble.resource or "", trouble.node
-    stays = run_intervals_of(incident, resource)
-    if not stays or node is None or trouble.time_us is None:
+    runs = run_intervals_of(incident, resource)
+    if not runs or node is None or trouble.time_us is None:
         return []
     onset_us = onset_of(incident, resource, trouble.time_us)
     since_us = last_good_start(incident, resource, node, onset_us) or (
-        stays[0].begin_us if stays[0].first.is_exact else 0
+        runs[0].begin_us if runs[0].first.is_exact else 0
     )
     found = activities_before(incident, node, trouble.time_us)
     return [each for each in found if since_us - since_us % SECOND <= each.begin_us <= onset_us]
 
 
 def _texts(search: _Search) -> Iterator[Trigger]:
-    """Yield what the commands and jobs are, run and logged; one that complains is more likely another victim."""
+    """Yield the commands and log lines of the activities. Errors are skipped, since they suggest another victim."""
     for each in search.activities:
         if not is_file_change(each):
             yield from (
@@ -132,7 +133,7 @@ def _ending_the_service(search: _Search) -> Iterator[Trigger]:
         is_near = (
             was_running(each.activity, end.time_us) if end else period and each.activity.begin_us >= period.begin_us
         )
-        if is_near and _ENDS.search(each.words) and _names_service(search, each.words):
+        if is_near and _STOP_WORDS.search(each.words) and _names_service(search, each.words):
             yield each
 
 
@@ -149,14 +150,16 @@ def _just_before_the_end(search: _Search) -> Iterator[Trigger]:
 
 
 def _is_rare(search: _Search, activity: Activity) -> bool:
-    """Say whether a command or job has not run time and again without harm."""
+    """Say whether a command or job ran rarely enough to be suspected."""
     return (
         not is_file_change(activity) and sum(each.name == activity.name for each in search.activities) <= _HARMLESS_RUNS
     )
 
 
 def _holding_the_port(search: _Search) -> Iterator[Trigger]:
-    ports = (int(thing) for thing in search.things if thing.isdecimal() and Error.IN_USE in search.message.errors)
+    ports = (
+        int(subject) for subject in search.subjects if subject.isdecimal() and Error.IN_USE in search.message.errors
+    )
     for holder in filter(None, (listener_on(search.incident, search.node, port) for port in ports)):
         for each in search.activities:
             lines = " ".join(search.incident.quotes.evidence(source).text for _, source in each.texts[:2])
@@ -165,58 +168,62 @@ def _holding_the_port(search: _Search) -> Iterator[Trigger]:
                 yield Trigger(each)
 
 
-def _is_about(text: str, thing: str) -> bool:
-    """Say whether a text names a thing; for a path, also one above or below it that is not of the system."""
-    if not thing.startswith("/"):
-        return has_name(text, thing)
+def _is_about(text: str, subject: str) -> bool:
+    """Say whether a text names an object. For a path, a parent or child counts too, unless it is a system directory."""
+    if not subject.startswith("/"):
+        return has_name(text, subject)
     paths = Message(text).paths
-    others = (path for path in paths if not _OF_SYSTEM.fullmatch(path) and not _OF_SYSTEM.fullmatch(thing))
-    return thing in paths or any(is_below(thing, path) or is_below(path, thing) for path in others)
+    others = (
+        path for path in paths if not _SYSTEM_DIRECTORY.fullmatch(path) and not _SYSTEM_DIRECTORY.fullmatch(subject)
+    )
+    return subject in paths or any(is_below(subject, path) or is_below(path, subject) for path in others)
 
 
-def _naming_the_thing(search: _Search) -> Iterator[Trigger]:
-    """Yield who names the thing.  Reading a file does no harm, so one that was not written at that time does not count."""
-    for thing in (thing for thing in search.things if thing.removesuffix(".service") not in search.trouble.speakers):
-        edited_us = _edited_us(search, thing)
+def _mentioning_the_subject(search: _Search) -> Iterator[Trigger]:
+    """Yield the activities that mention the faulty object and may have written to it."""
+    for subject in (
+        subject for subject in search.subjects if subject.removesuffix(".service") not in search.trouble.speakers
+    ):
+        edited_us = _edited_us(search, subject)
         for each in _texts(search):
-            if _is_about(each.words, thing) and (
+            if _is_about(each.words, subject) and (
                 was_running(each.activity, edited_us) if edited_us else _may_write(search, each)
             ):
                 yield each
 
 
-def _edited_us(search: _Search, thing: str) -> int | None:
-    """Return when a thing was changed, unless an attempt to repair it has overwritten that time."""
-    changed_us = _changed_us(search, thing)
+def _edited_us(search: _Search, subject: str) -> int | None:
+    """Return when an object was changed, unless a later repair attempt overwrote that time."""
+    changed_us = _changed_us(search, subject)
     return changed_us if changed_us and changed_us <= (search.trouble.time_us or 0) else None
 
 
-def _changed_us(search: _Search, thing: str) -> int | None:
+def _changed_us(search: _Search, subject: str) -> int | None:
     """Return when a file or its mode was last changed, if that can be the fault."""
-    status = status_of(search.incident, search.node, thing)
+    status = status_of(search.incident, search.node, subject)
     if status is None or search.message.errors & {Error.NO_SPACE, Error.LOCKED, Error.READ_ONLY}:
         return None
     if not status.exists:  # its directory was written when it went away
-        folder = status_of(search.incident, search.node, posixpath.dirname(thing))
-        is_own = folder is not None and not _OF_SYSTEM.fullmatch(folder.path)
-        return folder.modified_us if folder and is_own else None
+        folder = status_of(search.incident, search.node, posixpath.dirname(subject))
+        is_service_directory = folder is not None and not _SYSTEM_DIRECTORY.fullmatch(folder.path)
+        return folder.modified_us if folder and is_service_directory else None
     return status.changed_us if status.kind == "file" or status.changed_us != status.modified_us else None
 
 
 def _running_at_the_edit(search: _Search) -> Iterator[Trigger]:
-    for thing in search.things:
-        edited_us = _edited_us(search, thing)
+    for subject in search.subjects:
+        edited_us = _edited_us(search, subject)
         if edited_us and (activity := _only_one_running(search, edited_us)):
-            status = status_of(search.incident, search.node, thing)
-            path = thing if status and status.exists else posixpath.dirname(thing)
+            status = status_of(search.incident, search.node, subject)
+            path = subject if status and status.exists else posixpath.dirname(subject)
             yield Trigger(activity, changed=path)
 
 
-def _editing_the_thing(search: _Search) -> Iterator[Trigger]:
+def _editing_the_subject(search: _Search) -> Iterator[Trigger]:
     for each in filter(is_file_change, search.activities):
         if (
             each.change
-            and each.change.subject in search.things
+            and each.change.subject in search.subjects
             and (each.change.user or has_fixed_content(each.change.subject))
         ):
             yield Trigger(each)
@@ -224,7 +231,7 @@ def _editing_the_thing(search: _Search) -> Iterator[Trigger]:
 
 def _typical_of_the_class(search: _Search) -> Iterator[Trigger]:
     row = class_row(search.message.words)
-    folders = {posixpath.dirname(thing) for thing in search.things if Error.KEY in search.message.errors}
+    folders = {posixpath.dirname(subject) for subject in search.subjects if Error.KEY in search.message.errors}
     for each in search.activities if row and row.changed_by else ():
         for text, source in each.texts:
             is_near = not folders or any(folder in text for folder in folders) or _names_service(search, text)
@@ -252,7 +259,7 @@ def _replacing_the_release(search: _Search) -> Iterator[Trigger]:
 
 
 def _still_running(search: _Search) -> Iterator[Trigger]:
-    """Yield the job on the service that had not finished when an operation waited in vain."""
+    """Yield the jobs that mention the service and were still running when an operation timed out or hit a lock."""
     is_waiting = Error.LOCKED in search.message.errors or (search.trouble.timed_out and not search.message.errors)
     for each in _texts(search) if is_waiting else ():
         if each.activity.is_job and each.activity.end_us is None and _names_service(search, each.words):
@@ -260,42 +267,42 @@ def _still_running(search: _Search) -> Iterator[Trigger]:
 
 
 def _may_write(search: _Search, trigger: Trigger) -> bool:
-    """Say whether a text tells of a change; to fill a directory or hold a lock, it is enough to use it."""
-    is_by_use = bool(search.message.errors & {Error.NO_SPACE, Error.LOCKED})
+    """Say whether a text indicates a change. For a full disk or a held lock, any use counts."""
+    is_caused_by_use = bool(search.message.errors & {Error.NO_SPACE, Error.LOCKED})
     is_package = trigger.activity.change is not None and trigger.activity.change.kind == PACKAGE
-    return is_by_use or is_package or _WRITES.search(trigger.words) is not None
+    return is_caused_by_use or is_package or _WRITES.search(trigger.words) is not None
 
 
-def _only_one_running(search: _Search, time_us: int, besides: Activity | None = None) -> Activity | None:
+def _only_one_running(search: _Search, time_us: int, excluded: Activity | None = None) -> Activity | None:
     """Return the one command, package or finished job that was under way at a time."""
     running = (each for each in search.activities if was_running(each, time_us) and (each.end_us or not each.is_job))
-    found = {each.name: each for each in running if _is_rare(search, each) and each.name != (besides and besides.name)}
+    found = {
+        each.name: each for each in running if _is_rare(search, each) and each.name != (excluded and excluded.name)
+    }
     return found.popitem()[1] if len(found) == 1 else None
 
 
 def _with_parent(search: _Search, trigger: Trigger) -> Trigger:
-    """Return a trigger with what was under way when a file changed, a tool ran or a package started a unit."""
-    own = trigger.activity
-    if own.change and (own.change.user or not is_file_change(own)):
+    """Add the enclosing activity: the job or package that was running when a file changed, a tool ran or a unit started."""
+    activity = trigger.activity
+    if activity.change and (activity.change.user or not is_file_change(activity)):
         return trigger
-    parent = _only_one_running(search, own.begin_us, own)
-    if parent is None and own.change and (installed_us := _edited_us(search, own.change.subject)):
-        parent = _only_one_running(search, installed_us, own)  # a package's files keep the mtime of its build
+    parent = _only_one_running(search, activity.begin_us, activity)
+    if parent is None and activity.change and (installed_us := _edited_us(search, activity.change.subject)):
+        parent = _only_one_running(search, installed_us, activity)  # a package's files keep the mtime of its build
     is_package = parent is not None and parent.change is not None and parent.change.kind == PACKAGE
-    return trigger._replace(within=parent) if is_package or not own.is_job else trigger
+    return trigger._replace(within=parent) if is_package or not activity.is_job else trigger
 
 
 def _changing_its_data(search: _Search) -> Iterator[Trigger]:
     """Yield what ran when the data of a service changed on a node where the service was not running."""
     if not search.message.errors <= {Error.MISSING, Error.DENIED} or any(map(has_fixed_content, search.message.paths)):
         return
-    stays = [
-        stay for stay in run_intervals_of(search.incident, search.trouble.resource or "") if stay.node == search.node
-    ]
+    runs = [run for run in run_intervals_of(search.incident, search.trouble.resource or "") if run.node == search.node]
     for line in gathered_sections(search.incident, search.node, "culprits.txt").get("changed", ()):
         second, _, folder = line.text.partition("\t")
         time_us = (whole_number(second) or 0) * SECOND
-        is_idle = not any(stay.begin_us - TRIGGER_ACTS <= time_us <= (stay.end_us or time_us) for stay in stays)
+        is_idle = not any(run.begin_us - TRIGGER_ACTS <= time_us <= (run.end_us or time_us) for run in runs)
         is_earlier = search.trouble.period is not None and time_us + SECOND < search.trouble.period.begin_us
         if is_idle and is_earlier and _names_service(search, folder) and (job := _only_one_running(search, time_us)):
             files = Phrase("Files in {folder}", folder=folder)
@@ -304,11 +311,11 @@ def _changing_its_data(search: _Search) -> Iterator[Trigger]:
 
 def _changing_its_files(search: _Search) -> Iterator[Trigger]:
     """Yield the files of the service that a job or a package changed, if the message leaves open what is wrong."""
-    if search.things or not search.message.errors <= {*OF_CONTENT}:
+    if search.subjects or not search.message.errors <= {*CONTENT_ERRORS}:
         return
     for each in filter(is_file_change, search.activities):
-        is_own = each.change and not each.change.user and _names_service(search, each.change.subject)
-        if is_own and _only_one_running(search, each.begin_us):
+        is_service_file = each.change and not each.change.user and _names_service(search, each.change.subject)
+        if is_service_file and _only_one_running(search, each.begin_us):
             yield Trigger(each, is_named=bool(search.message.errors))
 
 

@@ -10,7 +10,7 @@ from ha_report.translation import Phrase
 
 
 def with_misspelt_node(incident: Incident, finding: Finding) -> Finding:
-    """Return a finding on resources that are held back with such a constraint, and its correction as the first step."""
+    """Add a constraint with a misspelt node to a finding about held-back resources, with its correction as the first step."""
     if finding.claim.topic != Topic.HELD_BACK or not lists_nodes(incident):
         return finding
     names = {name for name in (finding.resource, *finding.claim.resources) if name}

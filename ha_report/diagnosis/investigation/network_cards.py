@@ -41,7 +41,7 @@ _FAULTS: tuple[tuple[re.Pattern[str], Callable[[str], Phrase]], ...] = (
     ),
 )
 _DEAD_BOND = lazy_compile(r"\b(?P<bond>[\w.@-]+): now running without any active interface")
-_OF_KERNEL = lazy_compile(
+_KERNEL_FAULT = lazy_compile(
     r"\bkernel: .*(?:" + "|".join((_DEAD_BOND.pattern, *(words.pattern for words, _ in _FAULTS))) + ")"
 )
 # "e1000e 0000:02:00.0 eth0: ...", "NETDEV WATCHDOG: eth0 (tg3): ...", "eth0: Link is down", "for interface eth1".
@@ -54,15 +54,15 @@ _NIC = lazy_compile(
 class CardFault(NamedTuple):
     """A fault of a network card, as the kernel of its node reports it."""
 
-    fault: Phrase  # as it follows "node01 was cut off: "
+    fault: Phrase  # a clause to follow "node01 was cut off: "
     nic: str | None
     lines: tuple[Evidence, ...]
-    bond: str | None = None  # of which no card worked any more
-    node: str | None = None  # only of a fault in pasted lines
+    bond: str | None = None  # the bond, if it has no working card left
+    node: str | None = None  # set only for faults in pasted lines
 
     @property
     def remedy(self) -> tuple[str, ...]:
-        """What to do about it: first what changes nothing."""
+        """The repair steps, read-only steps first."""
         steps: tuple[str, ...] = (
             Phrase(
                 "Check the card's state and error counters. Update its driver and firmware, or replace it. If the link"
@@ -86,22 +86,22 @@ class CardFault(NamedTuple):
 
 
 def card_fault(incident: Incident, node: str | None, time_us: int | None) -> CardFault | None:
-    """Return the gravest fault of a network card that the kernel of `node` reports at about `time_us`."""
-    return _gravest(system_lines(incident, node, time_us, _OF_KERNEL))
+    """Return the most serious network card fault that the kernel of `node` logged around `time_us`."""
+    return _most_serious(system_lines(incident, node, time_us, _KERNEL_FAULT))
 
 
 def pasted_card_fault(incident: Incident) -> CardFault | None:
-    """Return the gravest fault of a network card in the pasted lines of one node, whatever their times are."""
-    lines = [line for line in open_lines(incident) if line.is_made_by_daemon or _OF_KERNEL.search(line.line.text)]
+    """Return the most serious network card fault in the pasted lines of one node, regardless of time."""
+    lines = [line for line in open_lines(incident) if line.is_made_by_daemon or _KERNEL_FAULT.search(line.line.text)]
     nodes = {line.node for line in lines} - {None}
-    of_kernel = sorted((line.line for line in lines if not line.is_made_by_daemon), key=lambda line: line.line)
-    found = _gravest(of_kernel) if len(nodes) <= 1 else None
+    kernel_lines = sorted((line.line for line in lines if not line.is_made_by_daemon), key=lambda line: line.line)
+    found = _most_serious(kernel_lines) if len(nodes) <= 1 else None
     return found and found._replace(node=next(iter(nodes), None))
 
 
-def _gravest(lines: list[Evidence]) -> CardFault | None:
-    for words, fault in _FAULTS:
-        matching = [line for line in lines if words.search(line.text)]
+def _most_serious(lines: list[Evidence]) -> CardFault | None:
+    for pattern, fault in _FAULTS:
+        matching = [line for line in lines if pattern.search(line.text)]
         if matching:
             nic = next(filter(None, map(_nic_in, matching)), None)
             card = Phrase("its network card {nic}", nic=nic) if nic else Phrase("its network card")

@@ -26,41 +26,44 @@ from ha_report.translation import Phrase
 WHY_FROZEN = Phrase(
     "Most likely the machine was overloaded, or its hypervisor paused it for a snapshot, backup or migration."
 )
-_OF_CLUSTER = {
+_WATCHDOG_REASONS = {
     "quorum": Phrase("it had lost its quorum"),
     "corosync": Phrase("corosync did not respond"),
 }
 
 
 def node_hypotheses(incident: Incident, trouble: Trouble, *, has_row: bool) -> list[Hypothesis]:
-    """Return the causes that the episode of a node shows, the most direct first.
+    """Return the possible causes of a node's absence, the most direct first.
 
-    How the machine ended explains more than a known message does, and that more than the circumstances of a loss.
+    How the machine went down takes precedence over a known symptom, which takes precedence over the circumstances of
+    the loss.
     """
     if not isinstance(trouble, NodeTrouble):
         return []
-    found = list(_of_ending(incident, trouble))
+    found = list(_ending_hypotheses(incident, trouble))
     if trouble.episode and trouble.episode.departure.kind != "shutdown" and not has_row:
-        found += _of_loss(incident, trouble.episode)
+        found += _loss_hypotheses(incident, trouble.episode)
     return found
 
 
-def _of_ending(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]:
+def _ending_hypotheses(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]:
     node, end, request, time_us = trouble.node or "", trouble.boot_end, trouble.request, trouble.time_us or 0
     if request and request.reason:
         yield Hypothesis(
             Basis.FAULT, CERTAIN, request.reason, sources=distinct_sources(*request.sources), thing=request.reason
         )
     elif panic := end.panic if end else panic_of(incident, node, time_us, time_us):
-        yield _of_panic(node, panic)
+        yield _panic_hypothesis(node, panic)
     elif end and end.how is ShutdownKind.WATCHDOG:
-        yield _of_watchdog(end)
+        yield _watchdog_hypothesis(end)
 
 
-def _of_loss(incident: Incident, episode: Episode) -> Iterator[Hypothesis]:
+def _loss_hypotheses(incident: Incident, episode: Episode) -> Iterator[Hypothesis]:
     node, noticed_us = episode.node, episode.departure.time_us
     if stall := episode.stall:
-        yield _of_stall(incident, stall, Phrase("it was frozen {length}", length=stall_length(stall)), WHY_FROZEN)
+        yield _stall_hypothesis(
+            incident, stall, Phrase("it was frozen {length}", length=stall_length(stall)), WHY_FROZEN
+        )
     if card := card_fault(incident, node, episode.fact.time_us) or card_fault(incident, node, noticed_us):
         sources = tuple(Source(line.file, line.line) for line in card.lines)
         yield Hypothesis(Basis.FAULT, CERTAIN, card.fault, sources=sources, fix=card.remedy, thing=card.nic)
@@ -72,10 +75,10 @@ def _of_loss(incident: Incident, episode: Episode) -> Iterator[Hypothesis]:
         missed = Phrase(
             "{writer} missed the messages from {node}, which may have been healthy.", writer=stall.node, node=node
         )
-        yield _of_stall(incident, stall, clause, Phrase.joined([missed, WHY_FROZEN]))
+        yield _stall_hypothesis(incident, stall, clause, Phrase.joined([missed, WHY_FROZEN]))
 
 
-def _of_stall(incident: Incident, stall: Fact, clause: str, cause: str) -> Hypothesis:
+def _stall_hypothesis(incident: Incident, stall: Fact, clause: str, cause: str) -> Hypothesis:
     return Hypothesis(
         Basis.FAULT,
         CERTAIN,
@@ -94,7 +97,7 @@ def deciding_timeout(incident: Incident, node: str | None) -> tuple[Part, ...]:
     return (Part(Aspect.CAUSE, timeout.sentence, quotes(incident, [timeout.source])),) if timeout else ()
 
 
-def _of_panic(node: str, panic: Panic) -> Hypothesis:
+def _panic_hypothesis(node: str, panic: Panic) -> Hypothesis:
     """Return the explanation that a saved panic gives."""
     is_triggered = "sysrq" in panic.reason
     if is_triggered:
@@ -112,7 +115,7 @@ def _of_panic(node: str, panic: Panic) -> Hypothesis:
     return Hypothesis(Basis.FAULT, CERTAIN, clause, cause, sources=panic.sources, fix=fix, thing=panic.reason)
 
 
-def _of_watchdog(end: BootEnd) -> Hypothesis:
+def _watchdog_hypothesis(end: BootEnd) -> Hypothesis:
     node, fix = end.boot.node, tuple(_after_watchdog(end))
     if "disk" in end.lacked:
         clause = Phrase("sbd had lost its disk, so the machine was reset by its watchdog")
@@ -122,10 +125,10 @@ def _of_watchdog(end: BootEnd) -> Hypothesis:
                 [cause, Phrase("{node} had lost quorum, or its peer in a two-node cluster.", node=node)]
             )
     else:
-        why = _OF_CLUSTER.get(end.lacked[0], Phrase("sbd did not find the node healthy"))
+        why = _WATCHDOG_REASONS.get(end.lacked[0], Phrase("sbd did not find the node healthy"))
         clause = Phrase("{why}, so the sbd watchdog reset the machine", why=why)
         cause = Phrase("Without a readable disk, sbd keeps a node alive only while the cluster there is healthy.")
-    sources = tuple(Source(each.file, each.line) for each in end.sources)
+    sources = tuple(Source(source.file, source.line) for source in end.sources)
     confidence = CERTAIN if end.is_stated else LIKELY
     return Hypothesis(Basis.FAULT, confidence, clause, cause, sources=sources, fix=fix, thing=f"sbd {end.lacked[0]}")
 

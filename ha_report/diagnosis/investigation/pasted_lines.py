@@ -1,7 +1,7 @@
-"""The lines of any program in a text that somebody chose: people paste the lines that they think are the reason.
+"""Finds possible errors of any program in hand-picked excerpts: people paste the lines that they suspect.
 
-A line of the cluster counts, and so does one without a time.  One of another program counts if it is from the time of a
-trouble, or if nothing else was given.
+Cluster lines and undated lines always count. Other programs' lines count if they are from the time of a trouble, or if
+nothing else was given.
 """
 
 import re
@@ -30,16 +30,16 @@ from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER
 from ha_report.times import SECOND
 
-_MAY_TELL = lazy_compile(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
+_WARNING_OR_AGENT = lazy_compile(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
 _ANY_DAY = (0, 0)
 _NO_DIGITS = str.maketrans("", "", "0123456789")
-_MOST_FAILURES = 20  # the latest, near which lines count
+_MAX_FAILURES = 20  # only lines near the latest failures count
 _NO_TROUBLE = lazy_compile(
     r"fail[- ]?count|failure-timeout|on-fail|^\s*(?:Hint|Loaded|Active|Process|Main PID): |(?:errors?|failures?|failed)[=: ]+0\b|\bno errors?\b|0 errors|^\s*Failed (?:\w+ )?actions:|^\W*\w*OFFLINE: \[|disables this message|\[<[0-9a-f]{8,16}>\] ",
     re.IGNORECASE,
 )
 _SCRIPT_ERROR = lazy_compile(r"/(?:\S+/)?(?:resource\.d|init\.d)/\S+: (?:line )?\d+: ")
-# Commands that print a state, a setting or a file: words such as "failed" and "missing" in it are no messages.
+# Commands that print a state, a setting or a file. Words such as "failed" in their output are not error messages.
 _SHOWS_STATE = lazy_compile(
     r"^(?:crm_mon|cibadmin|cat|[ef]?grep|tail|head|less|more|vim?|sed|ls|ps|ip|ss|netstat|df|journalctl|dmesg|corosync-\w+(?:tool|ctl))\b"
     r"|^(?:pcs|crm) (?:\w+ )?(?:property|constraint|resources?|stonith|nodes|list|describe)(?: +[-|]|$)|\b(?:status|show|config)\b"
@@ -47,16 +47,16 @@ _SHOWS_STATE = lazy_compile(
 _PROGRAM = lazy_compile(r"(?:sudo +)?(?:/\S{0,200}/)?(?P<command>(?P<program>[a-z][\w.-]*)(?: .*|$))")
 _PRINT_FILES = ("cat", "tail", "head", "less", "more", "grep", "egrep")
 _LOG_FILE = lazy_compile(r"(?<![\w.-])([\w.-]{1,80}[._](?:log|err|out|trc)|messages|syslog|ha-log|errorlog)(?![\w/-])")
-# A time near the beginning makes a line one of a log, whatever its format; a status has words before its times.
-_OWN_TIME = lazy_compile(r"(?!\s*(?:[*+]|Last |last-|Active: |Current )).{0,32}?(?<!\d)\d\d:\d\d:\d\d")
+# A time near the start marks a log line in any format. In a status output, words precede the times.
+_LEADING_TIME = lazy_compile(r"(?!\s*(?:[*+]|Last |last-|Active: |Current )).{0,32}?(?<!\d)\d\d:\d\d:\d\d")
 _LEVEL_INSIDE = lazy_compile(r"\b(?:ERROR|FATAL|PANIC|ALERT|CRIT(?:ICAL)?)\b|\[(?:error|emerg|crit|alert)\]")
 _DETAILS = lazy_compile(r" \| \w+=.*")  # which Pacemaker adds in its own log: " | nodeid=1 previous=unknown"
 _BELOW_WARNING = lazy_compile(r"[:)]\s+(?:notice|info|debug|trace): ")
 # What an agent printed, or its result.
-_PASSED_ON = lazy_compile(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
-_AT_PLACE = lazy_compile(r"/etc/[\w./-]+:\d+: ")  # as a check of a configuration prints an error
-_OF_TRACE = lazy_compile(r"\++ ")  # set -x, as for trace_ra
-_OF_DMESG = lazy_compile(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
+_AGENT_OUTPUT = lazy_compile(r"output|std(?:err|out)| \[ (?!input=)|: (?:error|Timed Out)")
+_FILE_AND_LINE = lazy_compile(r"/etc/[\w./-]+:\d+: ")  # as a check of a configuration prints an error
+_SHELL_TRACE = lazy_compile(r"\++ ")  # set -x, as for trace_ra
+_DMESG_PREFIX = lazy_compile(r"\[ *\d{1,9}\.\d{6}\] |\[\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\] ")
 
 
 class PastedLine(NamedTuple):
@@ -66,16 +66,16 @@ class PastedLine(NamedTuple):
     node: str | None
     writer: str | None  # the resource, or else the program
     message: str
-    is_sure: bool  # names trouble, and a program or a level stands before it; other lines can be anybody's text
+    is_sure: bool  # it reports a problem and has a program or level; other lines may be arbitrary text
     clarity: int
-    agent: str | None = None  # that wrote it: agents log as "pgsql(r_db)[123]"
-    event: Event | None = None  # that the parsers made of it
-    stamp: PartialTimestamp | None = None  # between lines that have a time, that of the next one
+    agent: str | None = None  # the agent that wrote it, as in "pgsql(r_db)[123]"
+    event: Event | None = None  # the event parsed from it
+    stamp: PartialTimestamp | None = None  # an undated line between dated ones gets the time of the next
     latest_us: int | None = None  # it was not written after this time
 
     @property
     def source(self) -> Source:
-        """Where it stands."""
+        """Its file and line number."""
         return Source(self.line.file, self.line.line)
 
     @property
@@ -87,7 +87,7 @@ class PastedLine(NamedTuple):
 
 @per_incident
 def pasted_lines(incident: Incident) -> list[PastedLine]:
-    """Return the lines that count, those that report an error first, and of them the clearest."""
+    """Return the relevant lines: definite errors first, then by clarity."""
     texts = pasted_text(incident)
     found = [line for entry in incident.inputs if texts.get(entry.path) for line in _lines_of(incident, entry)]
     # corosync warns of its links at every start; the rule on the network reports those that stay down.
@@ -99,7 +99,7 @@ def pasted_lines(incident: Incident) -> list[PastedLine]:
 
 @per_incident
 def open_lines(incident: Incident) -> list[PastedLine]:
-    """Return the `pasted_lines` after which the cluster did not recover; of those that differ in numbers, the first."""
+    """Return the `pasted_lines` after which the cluster did not recover, without repeats that differ only in numbers."""
     found: dict[tuple[str | None, ...], PastedLine] = {}
     for line in pasted_lines(incident):
         if not cluster_recovered_after(incident, line.source, line.latest_us):
@@ -108,7 +108,7 @@ def open_lines(incident: Incident) -> list[PastedLine]:
 
 
 def lines_before(incident: Incident, stamps: Iterable[PartialTimestamp], length_s: int) -> list[PastedLine]:
-    """Return the `pasted_lines` from so long before one of some times until that time, and those without a time."""
+    """Return the `pasted_lines` from the `length_s` seconds before any of `stamps`, and the undated ones."""
     lines, index = pasted_lines(incident), _by_minute(incident)
     found = set(index.get(None, ()))
     for stamp in stamps:
@@ -136,34 +136,42 @@ def _in_periods(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedL
 
     If nothing shows the cluster at work, anything that it logged may be a trouble, and so may the end of the text.
     """
-    failed = [from_failures.trouble_of_failure(incident, failure) for failure in failures(incident)[-_MOST_FAILURES:]]
+    failed = [from_failures.trouble_of_failure(incident, failure) for failure in failures(incident)[-_MAX_FAILURES:]]
     speakers = frozenset(name for trouble in failed for name in trouble.speakers)
-    is_alive = cluster_has_worked(incident)
-    of_cluster = (line.stamp for line in lines if line.is_made_by_daemon and (line.is_sure or not is_alive))
-    stamps = chain(of_cluster, () if is_alive else _ends(incident), *(stamps_of(incident, each) for each in failed))
+    is_cluster_active = cluster_has_worked(incident)
+    cluster_stamps = (
+        line.stamp for line in lines if line.is_made_by_daemon and (line.is_sure or not is_cluster_active)
+    )
+    stamps = chain(
+        cluster_stamps,
+        () if is_cluster_active else _last_stamps(incident),
+        *(stamps_of(incident, trouble) for trouble in failed),
+    )
     minutes = {_minute_of(stamp) for stamp in stamps if stamp}
     is_near = cache(
         lambda minute: any(minute.is_near(other, PASTED_TOGETHER_S, PASTED_TOGETHER_S) for other in minutes)
     )
     for line in lines:
-        is_own = line.is_made_by_daemon or matches_program_name((line.writer or "").lower(), speakers)
-        if line.stamp is None or is_own or is_near(_minute_of(line.stamp)):
+        is_related = line.is_made_by_daemon or matches_program_name((line.writer or "").lower(), speakers)
+        if line.stamp is None or is_related or is_near(_minute_of(line.stamp)):
             yield line
 
 
 def is_at_the_end(incident: Incident, time_us: int | None) -> bool:
-    """Say whether the files tell of nothing that happened long after a time."""
+    """Say whether the files contain nothing much later than `time_us`."""
     latest_us = max(
-        (incident.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(incident)[-_MOST_FAILURES:]))
+        (incident.window_us[1] or 0, *(failure.time_us or 0 for failure in failures(incident)[-_MAX_FAILURES:]))
     )
     return time_us is None or time_us + PASTED_TOGETHER_S * SECOND >= latest_us
 
 
-def _ends(incident: Incident) -> Iterator[PartialTimestamp | None]:
+def _last_stamps(incident: Incident) -> Iterator[PartialTimestamp | None]:
     """Yield the last time of each file that does not end long before the others."""
     for entry in incident.inputs:
         if is_at_the_end(incident, entry.last_time_us):
-            timed = (line for line in reversed(pasted_text(incident).get(entry.path, ())) if _OWN_TIME.match(line.text))
+            timed = (
+                line for line in reversed(pasted_text(incident).get(entry.path, ())) if _LEADING_TIME.match(line.text)
+            )
             yield from (stamp_of(line.text) for line in islice(timed, 1))
 
 
@@ -173,33 +181,34 @@ def _minute_of(stamp: PartialTimestamp) -> PartialTimestamp:
 
 def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
     is_document = entry.format is not None and not entry.is_log  # of its lines, only errors are messages
-    is_answer = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
+    is_stopped_status = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
     command = None
     for line, event, stamp, latest_us in _dated(incident, entry):
         text = line.text
         if (prompt := command_in(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
             command = _writer_below(typed["command"], typed["program"])
             continue
-        of_kernel = "kernel" if _OF_DMESG.match(text) else None
-        is_logged = of_kernel or _OWN_TIME.match(text)
+        kernel = "kernel" if _DMESG_PREFIX.match(text) else None
+        is_logged = kernel or _LEADING_TIME.match(text)
         header = incident.fields_of(text)
-        if (is_document and not (header.level or command or is_logged or _AT_PLACE.match(text))) or (
-            is_answer and not is_logged
+        if (is_document and not (header.level or command or is_logged or _FILE_AND_LINE.match(text))) or (
+            is_stopped_status and not is_logged
         ):
             continue
         clear = _clarity_of(header.program, text)
         if not header.message or clear is None:
             continue
-        of_shell = command if command in ("pcs", "crm") and not header.has_time else None  # they name a node first
+        shell = command if command in ("pcs", "crm") and not header.has_time else None  # they name a node first
         resource = base_name(event.resource) if event and event.resource else header.resource
-        writer = resource or of_shell or header.program or of_kernel or command
+        writer = resource or shell or header.program or kernel or command
         names_writer = (
             header.level
             or writer
-            or ((is_logged or _OF_TRACE.match(text)) and _LEVEL_INSIDE.search(text))
+            or ((is_logged or _SHELL_TRACE.match(text)) and _LEVEL_INSIDE.search(text))
             or _SCRIPT_ERROR.match(header.message)
         )
-        is_sure = bool(clear and names_writer and (header.level or clarity(header.message)))  # not by the name fail2ban
+        # A program name such as fail2ban is not an error.
+        is_sure = bool(clear and names_writer and (header.level or clarity(header.message)))
         agent = header.program if header.resource else None
         yield PastedLine(line, header.node, writer, header.message, is_sure, clear, agent, event, stamp, latest_us)
 
@@ -207,49 +216,52 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
 def _dated(
     incident: Incident, entry: InputFile
 ) -> list[tuple[Evidence, Event | None, PartialTimestamp | None, int | None]]:
-    """Return the lines of a file that may tell something, each with its event, its written time, and the time of the next event."""
+    """Return a file's potentially relevant lines, each with its event, its timestamp and the time of the next event."""
     events = _events_by_line(incident).get(entry.path, {})
     lines = pasted_text(incident)[entry.path]
-    first = next((line.line for line in lines if _OWN_TIME.match(line.text)), lines[-1].line)
+    first = next((line.line for line in lines if _LEADING_TIME.match(line.text)), lines[-1].line)
     found, stamp, latest_us = [], None, entry.last_time_us if entry.is_log else None
     for line in reversed(lines):
-        event, is_timed = events.get(line.line), _OWN_TIME.match(line.text)
-        if event or not is_timed or _may_tell(line.text.translate(_NO_DIGITS)):
-            stamp = stamp_of(line.text) if is_timed else stamp if line.line > first else None
+        event, is_timed = events.get(line.line), _LEADING_TIME.match(line.text)
+        if event or not is_timed or _may_be_relevant(line.text.translate(_NO_DIGITS)):
+            if is_timed:
+                stamp = stamp_of(line.text)
+            elif line.line <= first:
+                stamp = None
             latest_us = (event and event.time_us) or latest_us
             found.append((line, event, stamp, latest_us if stamp else None))
     return found[::-1]
 
 
 @lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
-def _may_tell(text: str) -> bool:
-    """Say whether a line of a log complains, warns, or is of an agent, whose mere progress some rows know."""
-    return bool(clarity(text) or is_complaint(text) or _MAY_TELL.search(text))
+def _may_be_relevant(text: str) -> bool:
+    """Say whether a log line is an error or warning, or from an agent: some symptoms match agents' progress messages."""
+    return bool(clarity(text) or is_complaint(text) or _WARNING_OR_AGENT.search(text))
 
 
 @per_incident
 def _events_by_line(incident: Incident) -> dict[str, dict[int, Event]]:
-    firsts = {file: lines[0].line for file, lines in pasted_text(incident).items() if lines}
-    found: dict[str, dict[int, Event]] = {file: {} for file in firsts}
+    first_lines = {file: lines[0].line for file, lines in pasted_text(incident).items() if lines}
+    found: dict[str, dict[int, Event]] = {file: {} for file in first_lines}
     for event in incident.event_rows:
-        if event.file in firsts and event.line >= firsts[event.file]:
+        if event.file in first_lines and event.line >= first_lines[event.file]:
             found[event.file][event.line] = event
     return found
 
 
 def _clarity_of(program: str | None, text: str) -> int | None:
-    """Return the clarity of a line; None if it is known to report no trouble.
+    """Return the clarity of a line, or None if it is known to be harmless.
 
-    Pacemaker tells of its usual work in words that can sound like trouble: "Checking for expired actions".
+    Pacemaker's routine messages can sound like problems: "Checking for expired actions".
     """
     if _NO_TROUBLE.search(text) or is_harmless(text):
         return None
-    is_routine = program in PACEMAKER and _BELOW_WARNING.search(text) and not _PASSED_ON.search(text)
+    is_routine = program in PACEMAKER and _BELOW_WARNING.search(text) and not _AGENT_OUTPUT.search(text)
     return 0 if is_routine else clarity(_DETAILS.sub("", text))
 
 
 def _writer_below(command: str, program: str) -> str | None:
-    """Return who wrote the lines below a command: the log that it prints, else itself; None if it prints a state."""
+    """Return the source of a command's output: the log that it prints, or the program itself; None for a status command."""
     if program in _PRINT_FILES and (log := _LOG_FILE.search(command)):
         return log[1]
     return None if _SHOWS_STATE.search(command) else program
@@ -257,7 +269,10 @@ def _writer_below(command: str, program: str) -> str | None:
 
 @per_incident
 def named_resources(incident: Incident) -> frozenset[str]:
-    """Return the resources that the cluster names; in an agent's line, people forget to replace a name that they hide."""
+    """Return the resources that the cluster names.
+
+    Agents' errors are ignored, since people forget to anonymize them.
+    """
     named = (event.resource for event in incident.event_rows if event.kind != "agent-error")
     failed = (operation.resource for operation in incident.failed_operations)
     shown = (state.id for state in incident.resources)

@@ -1,4 +1,4 @@
-"""What came just before a trouble that has no reason of its own: an earlier failure, or a scheduled job."""
+"""Finds what preceded an otherwise unexplained trouble: an earlier failure, or a scheduled job."""
 
 import posixpath
 from bisect import bisect_left, bisect_right
@@ -25,17 +25,17 @@ from ha_report.translation import Phrase
 
 
 def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
-    """Return the failed monitor because of which the cluster ran a stop."""
+    """Return the failed monitor that made the cluster run a stop."""
     if trouble.operation != "stop" or trouble.period is None:
         return None
     begin_us, end_us = trouble.period
     monitors = filter(is_recurring_monitor, failures_at(incident, trouble.resource or "", trouble.node))
     found = (
-        each
-        for each in monitors
-        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _times(each))
+        monitor
+        for monitor in monitors
+        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _times(monitor))
     )
-    return next((from_failures.trouble_of_failure(incident, each) for each in found), None)
+    return next((from_failures.trouble_of_failure(incident, monitor) for monitor in found), None)
 
 
 def _times(failure: Failure) -> list[int]:
@@ -48,14 +48,18 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     failure = trouble.failure
     if failure is None or not is_recurring_monitor(failure):
         return None
-    before = [{job.name: job.line for job in jobs} for jobs in jobs_before(incident, failure)]
-    common = [job for job in (before[0] if before else ()) if all(job in jobs for jobs in before)]
+    jobs_per_failure = [{job.name: job.line for job in jobs} for jobs in jobs_before(incident, failure)]
+    common = [
+        job
+        for job in (jobs_per_failure[0] if jobs_per_failure else ())
+        if all(job in jobs for jobs in jobs_per_failure)
+    ]
     if not common:
         return None
-    proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in before}.values())
+    proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in jobs_per_failure}.values())
     words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
     if len(proof) == 1 or len(common) > 1:
-        if len(before) > len(proof) or not last_good_run(incident, failure.resource, None, None):
+        if len(jobs_per_failure) > len(proof) or not last_good_run(incident, failure.resource, None, None):
             return None
         sentence = Phrase("The scheduled job {job} ran on {node} just before. That may be a coincidence.", **words)
         return Hypothesis(Basis.COINCIDENCE, POSSIBLE, "", parts=(Part(Aspect.OPEN, sentence, proof),))
@@ -76,18 +80,18 @@ def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
 def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
     """Return when a resource first failed since it last worked.  What people did after that was an attempt to repair it."""
     starts, failures = _starts_and_failures(incident, resource)
-    place = bisect_left(starts, failed_us)
-    first = bisect_right(failures, starts[place - 1] if place else 0)
+    index = bisect_left(starts, failed_us)
+    first = bisect_right(failures, starts[index - 1] if index else 0)
     return min([*failures[first : first + 1], failed_us])
 
 
 @per_incident
 def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], list[int]]:
-    """Return when a resource began to run for a while, and when it failed, each in order."""
-    stays = run_intervals_of(incident, resource)
-    starts = (stay.begin_us for stay in stays if stay.end_us is None or stay.end_us - stay.begin_us > SERVICE_WORKED)
-    failed = (each for each in failures_of_resource(incident, resource) if not each.is_probe)
-    return sorted(starts), sorted(time_us for each in failed for time_us in _times(each))
+    """Return the sorted start times of a resource's stable runs, and the sorted times of its failures."""
+    runs = run_intervals_of(incident, resource)
+    starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > SERVICE_WORKED)
+    failed = (failure for failure in failures_of_resource(incident, resource) if not failure.is_probe)
+    return sorted(starts), sorted(time_us for failure in failed for time_us in _times(failure))
 
 
 def has_worked_with(incident: Incident, resource: str, change: Change) -> bool:

@@ -1,4 +1,4 @@
-"""Everything that was said in the period of a trouble, from all sources, and how closely each speaker belongs to it."""
+"""Collects the messages logged during a trouble from all sources, and classifies how closely each program is involved."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -46,17 +46,17 @@ from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 
-# They log errors on any busy machine, and seldom about a resource.
+# Programs that log errors on any busy machine, rarely about a resource.
 _BACKGROUND = lazy_compile(
     r"(?i)(?:sshd|cron|anacron|su|sudo|runuser|login|systemd|dbus|polkit|chrony|ntp|snmp|rsyslog|syslog-ng|postfix|sendmail|audit"
     r"|pacemaker|crm|cib|stonith|fence_|attrd|lrmd|pengine|tengine|ccm|logd)(?:$|d\b|[-_/.]|(?<=_))"
 )
 _NOT_STARTED = lazy_compile(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it before each start
 _SHORT = 200  # characters that `bare_message` leaves whole
-_LINES_ABOVE, _ABOVE_S = 60, 30  # of a daemon's message, in its own file
+_LINES_ABOVE, _ABOVE_S = 60, 30  # searched above a daemon's message, in the same file
 _LINES_OF_INFO = 2
-_DATED = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # by a log, if they have a time
-# Kinds of events of which the cluster's other lines, and so the rules, tell nothing more.
+_DATED = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # their time, if any, comes from a log
+# Event kinds whose meaning the rules do not know.
 _NOT_UNDERSTOOD = ("unexplained", "daemon-warning", "agent-error", "agent-warning", "agent-output")
 
 
@@ -71,9 +71,9 @@ class MessageOrigin(IntEnum):
 
 
 class ProgramMessage(NamedTuple):
-    """What a program said in one line, or in lines that belong together."""
+    """A program's message, in one line or in several that belong together."""
 
-    source: Source | None  # None: the cluster recorded it, and no line with these words is known
+    source: Source | None  # None if the cluster recorded it, but no log line contains it
     words: str
     level: LogLevel
     origin: MessageOrigin
@@ -81,16 +81,16 @@ class ProgramMessage(NamedTuple):
     time_us: int = 0
     text: str = ""  # the whole line
     hint: str = ""  # what the program added in a line of its own
-    is_last_word: bool = False  # the service wrote it right before it exited with an error
+    is_exit_message: bool = False  # the service wrote it right before it exited with an error
 
     @property
     def clarity(self) -> Clarity:
-        """Return how much it tells about a failure."""
+        """How informative the message is about a failure."""
         if self.origin is MessageOrigin.PASTE:
             if clarity(self.text) >= Clarity.REASON:
                 return Clarity.REASON
             return Clarity.TROUBLE if clarity(self.text) >= Clarity.EVENT else Clarity.NOTHING
-        if self.is_last_word:
+        if self.is_exit_message:
             return Clarity.REASON
         if (
             self.origin is MessageOrigin.SERVICE
@@ -105,17 +105,19 @@ class ProgramMessage(NamedTuple):
 
 
 @per_incident
-def statements_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
-    """Return what was said in the period of a trouble; each source in its own order, and each line once."""
-    own = [*_before_vague_error(incident, trouble), *_joined(trouble.reports)] if trouble.agent else []
-    logged = statements_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
+def messages_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
+    """Return the distinct messages logged during a trouble, in order within each source."""
+    agent_messages = (
+        [*_before_vague_error(incident, trouble), *_agent_messages(trouble.reports)] if trouble.agent else []
+    )
+    logged = messages_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
     logged = _before_result(trouble, logged)
     found: dict[Source | None, ProgramMessage] = {}
     for line in (
-        *own,
-        *_above(incident, trouble),
+        *agent_messages,
+        *_lines_above(incident, trouble),
         *logged,
-        *_of_checks(incident, trouble),
+        *_collected_errors(incident, trouble),
         *_pasted(incident, trouble),
     ):
         found.setdefault(line.source, line)
@@ -123,8 +125,8 @@ def statements_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage,
     return tuple(line for line in found.values() if line.source not in reported)
 
 
-def statement_with(incident: Incident, trouble: Trouble, message: str) -> ProgramMessage:
-    """Return a message of a trouble with the line that has it, and its speaker."""
+def locate_message(incident: Incident, trouble: Trouble, message: str) -> ProgramMessage:
+    """Locate a message among a trouble's lines, and return it with its source and program."""
     words = bare_message(clause_of(message))
     for event in trouble.reports:
         if is_mentioned(words, event.text):
@@ -135,7 +137,7 @@ def statement_with(incident: Incident, trouble: Trouble, message: str) -> Progra
             )
             origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE
             return ProgramMessage(Source(event.file, event.line), words, LogLevel.NONE, origin, event.program or "")
-    for line in statements_of(incident, trouble):
+    for line in messages_of(incident, trouble):
         if is_mentioned(words, line.text) or words == line.words:
             return line._replace(words=words)
     results = result_lines(incident, trouble.failure) if trouble.failure else ()
@@ -143,29 +145,31 @@ def statement_with(incident: Incident, trouble: Trouble, message: str) -> Progra
     return ProgramMessage(source, words, LogLevel.NONE, MessageOrigin.AGENT)
 
 
-def statements_in(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
+def messages_in(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
     """Return the lines of the service's own log and of the system log, without those of the cluster and its agents."""
     logged = service_log_between(incident, trouble, node, period.begin_us - SECOND, period.end_us)
-    found = _whole(
-        (_statement(line, line.text, MessageOrigin.SERVICE, path, at), line.text) for at, path, line in logged
+    found = _merge_multiline(
+        (_program_message(line, line.text, MessageOrigin.SERVICE, path, at), line.text) for at, path, line in logged
     )
     if trouble.operation == "monitor":  # an init script reports success, although its program has ended with an error
         output = between(events_of(incident, "agent-output"), *period)
-        own = (
+        resource_output = (
             event for event in output if event.writer == node and base_name(event.resource or "") == trouble.resource
         )
-        of_start = _joined(event for event in own if event.operation == "start")
-        found += [line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type or "") for line in of_start]
-    return [*found, *system_statements(incident, node, period, trouble.speakers)]
+        start_output = _agent_messages(event for event in resource_output if event.operation == "start")
+        found += [
+            line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type or "") for line in start_output
+        ]
+    return [*found, *system_messages(incident, node, period, trouble.speakers)]
 
 
 @per_incident  # the failures of a resource share its good periods
-def system_statements(
+def system_messages(
     incident: Incident, node: str | None, period: TimeRange, names: frozenset[str]
 ) -> list[ProgramMessage]:
-    """Return the lines of the system log, without those of the cluster and its agents; `names` are those of the service.
+    """Return the system log's messages, except from the cluster and its agents. `names` identify the service.
 
-    Of other programs, lines that tell nothing are left out: they are most of a busy log.
+    Uninformative lines of other programs are skipped, since they make up most of a busy log.
     """
     found, hosts = [], hosts_near(incident, node, period)
     for time_us, line in _worth_parsing(lines_between(incident, node, *period), names):
@@ -173,12 +177,12 @@ def system_statements(
         if fields.program is None or fields.resource or fields.node not in hosts:
             continue
         if (origin := _origin(incident, names, fields.program, fields.message)) is not None:
-            found.append((_statement(line, fields.message, origin, fields.program, time_us), fields.message))
-    return _whole(found)
+            found.append((_program_message(line, fields.message, origin, fields.program, time_us), fields.message))
+    return _merge_multiline(found)
 
 
 def _worth_parsing(lines: list[tuple[int, Evidence]], names: frozenset[str]) -> Iterator[tuple[int, Evidence]]:
-    """Return the lines that tell something or have one of the names; they are many, so they are sifted as a column."""
+    """Return the lines that are informative or mention one of `names`. They are filtered in bulk, for speed."""
     texts = [*map(attrgetter("text"), map(itemgetter(1), lines))]
     if not names:
         return compress(lines, are_informative(texts))
@@ -187,23 +191,25 @@ def _worth_parsing(lines: list[tuple[int, Evidence]], names: frozenset[str]) -> 
     return compress(lines, map(any, zip(are_informative(texts), mentions, strict=True)))
 
 
-def _whole(lines: Iterable[tuple[ProgramMessage, str]]) -> list[ProgramMessage]:
-    """Return lines, each given with its message, so that the deciding line of several has their words and their level.
+def _merge_multiline(lines: Iterable[tuple[ProgramMessage, str]]) -> list[ProgramMessage]:
+    """Merge multi-line messages, giving the key line of each the whole text and level.
 
-    The other lines of a message stay for the rows, but are no leads.
+    The other lines are kept for symptom matching, at a level too low to be leads.
     """
     found: list[ProgramMessage] = []
-    for (speaker, origin), of_speaker in groupby(lines, key=lambda pair: (pair[0].speaker, pair[0].origin)):
-        statements, messages = zip(*of_speaker, strict=True)
+    for (speaker, origin), group in groupby(lines, key=lambda pair: (pair[0].speaker, pair[0].origin)):
+        statements, messages = zip(*group, strict=True)
         if origin is not MessageOrigin.SERVICE or speaker in CLUSTER_DAEMONS:
             found += statements
             continue
-        for whole in whole_messages([(line.text, message) for line, message in zip(statements, messages, strict=True)]):
-            level = statements[whole.places[0]].level
-            level = LogLevel.ERROR if whole.is_exception and level is LogLevel.NONE else level
-            found.append(statements[whole.deciding]._replace(words=whole.words, level=level, hint=whole.hint))
-            others = (place for place in whole.places if place != whole.deciding and not is_frame(messages[place]))
-            found += [statements[place]._replace(level=LogLevel.LOW) for place in others]
+        for merged in whole_messages(
+            [(line.text, message) for line, message in zip(statements, messages, strict=True)]
+        ):
+            level = statements[merged.places[0]].level
+            level = LogLevel.ERROR if merged.is_exception and level is LogLevel.NONE else level
+            found.append(statements[merged.deciding]._replace(words=merged.words, level=level, hint=merged.hint))
+            others = (index for index in merged.places if index != merged.deciding and not is_frame(messages[index]))
+            found += [statements[index]._replace(level=LogLevel.LOW) for index in others]
     return found
 
 
@@ -213,7 +219,7 @@ def _before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[Progra
     if (
         first is None
         or not trouble.resource
-        or any(clarity(agent_message(each)) >= Clarity.EVENT for each in trouble.reports)
+        or any(clarity(agent_message(event)) >= Clarity.EVENT for event in trouble.reports)
     ):
         return
     for line in agent_lines_before_result(incident, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
@@ -225,14 +231,14 @@ def _before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[Progra
             )
 
 
-def _statement(
+def _program_message(
     line: Evidence, message: str, origin: MessageOrigin, speaker: str = "", time_us: int = 0
 ) -> ProgramMessage:
     source = Source(line.file, line.line)
     return ProgramMessage(source, clause_of(message), level_of(line.text), origin, speaker, time_us, line.text)
 
 
-def _joined(events: Iterable[Event]) -> list[ProgramMessage]:
+def _agent_messages(events: Iterable[Event]) -> list[ProgramMessage]:
     """Return the agent's lines in order; one that only continues the line before is joined to it."""
     found: list[ProgramMessage] = []
     file = None
@@ -259,12 +265,12 @@ def _joined(events: Iterable[Event]) -> list[ProgramMessage]:
 
 
 def _continues(before: str, words: str) -> bool:
-    """Say whether a line belongs to the one before: that ends open or is a banner, or this one is only the error."""
+    """Say whether a line continues the previous one: that is unfinished or a banner, or this is a bare error text."""
     is_banner = before.startswith(("***", "===")) and len(before) < _SHORT
     return before.endswith((":", ",")) or is_banner or is_general(words)
 
 
-def _above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+def _lines_above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
     """Yield what a daemon or a unit logged right above its message, the last first: it often names the reason."""
     if trouble.agent is not None or not trouble.reports:
         return
@@ -275,28 +281,28 @@ def _above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
         is_near = written is None or reported is None or written.is_near(reported, _ABOVE_S, PROGRAM_CLOCKS_S)
         if is_near and (fields.program is None or matches_program_name(fields.program.lower(), trouble.speakers)):
             origin = MessageOrigin.SERVICE if fields.program else MessageOrigin.PASTE
-            said = _statement(line, fields.message, origin, fields.program or "", trouble.time_us or 0)
+            message = _program_message(line, fields.message, origin, fields.program or "", trouble.time_us or 0)
             # Some daemons write no level to the system log.
             yield (
-                said._replace(level=LogLevel.ERROR)
-                if said.level is LogLevel.NONE and is_complaint(said.words)
-                else said
+                message._replace(level=LogLevel.ERROR)
+                if message.level is LogLevel.NONE and is_complaint(message.words)
+                else message
             )
 
 
-def _of_checks(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
-    """Yield the reasons in a test of the configuration and in the status of a unit, which were gathered later."""
+def _collected_errors(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+    """Yield the errors from the configuration test and the unit status that were collected later."""
     found = []
     for line in errors_in_service_log(incident, trouble, with_logs=trouble.time_us is None):
         fields = incident.fields_of(line.text)
         text = fields.message if fields.program and fields.node else line.text
-        found.append((_statement(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0), text))
+        found.append((_program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0), text))
     troubled = {line.source for line, text in found if clarity(text) >= Clarity.TROUBLE}
-    yield from (line for line in _whole(found) if line.source in troubled)
+    yield from (line for line in _merge_multiline(found) if line.source in troubled)
 
 
 def _pasted(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
-    """Yield the pasted lines that another node, another resource or another time do not rule out, each wording once."""
+    """Yield the distinct pasted lines that do not belong to another node, resource or time."""
     lines = open_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
     if (
         lines
@@ -307,7 +313,7 @@ def _pasted(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
         lines = lines_before(incident, stamps_of(incident, trouble), length_s)
     shapes = set()
     for line in lines:
-        if _can_be_of(incident, trouble, line) and without_varying_numbers(line.message) not in shapes:
+        if _may_concern(incident, trouble, line) and without_varying_numbers(line.message) not in shapes:
             shapes.add(without_varying_numbers(line.message))
             text = agent_message(line.event) if line.event and line.event.kind == "agent-output" else None
             words = bare_message(text or line.message).rstrip(".! ")
@@ -316,24 +322,31 @@ def _pasted(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
             )
 
 
-def _can_be_of(incident: Incident, trouble: Trouble, line: PastedLine) -> bool:
-    """Say whether a pasted line can bear on a trouble.  People replace the host in lines, so that of its agent counts."""
+def _may_concern(incident: Incident, trouble: Trouble, line: PastedLine) -> bool:
+    """Say whether a pasted line can concern a trouble.
+
+    Its agent's lines count even on an unknown host, which may be anonymized.
+    """
     is_understood = line.event is not None and line.event.kind not in _NOT_UNDERSTOOD
-    is_own = line.writer is not None and line.writer == trouble.resource
-    if trouble.resource and not is_own and line.writer in named_resources(incident):
+    is_from_resource = line.writer is not None and line.writer == trouble.resource
+    if trouble.resource and not is_from_resource and line.writer in named_resources(incident):
         return False
-    if line.node not in (None, trouble.node) and trouble.node and (not is_own or line.node in known_nodes(incident)):
+    if (
+        line.node not in (None, trouble.node)
+        and trouble.node
+        and (not is_from_resource or line.node in known_nodes(incident))
+    ):
         return False
     if trouble.kind is TroubleKind.MESSAGE:
         return line.is_sure and not is_understood
     if line.source in trouble.sources or (is_understood and line.writer != "kernel"):
         return False
-    is_aside = line.stamp and line.writer and not line.agent and not is_own
-    return not (is_aside and _origin(incident, trouble.speakers, line.writer or "", line.message) is None)
+    is_other_program = line.stamp and line.writer and not line.agent and not is_from_resource
+    return not (is_other_program and _origin(incident, trouble.speakers, line.writer or "", line.message) is None)
 
 
 def _origin(incident: Incident, names: frozenset[str], program: str, text: str) -> MessageOrigin | None:
-    """Return how a line of the system log belongs to the service with `names`; None if it is about something else."""
+    """Classify how a system log line relates to the service called `names`; None if it is unrelated."""
     if program in CLUSTER_DAEMONS:
         return MessageOrigin.SERVICE if names == {program} else None
     name = program.strip("()").rpartition("/")[2].lower()  # systemd logs as "(name)" until it runs the program
@@ -342,8 +355,8 @@ def _origin(incident: Incident, names: frozenset[str], program: str, text: str) 
     if program == "kernel":
         return MessageOrigin.KERNEL
     if program == "systemd":
-        unit, is_of_unit, _ = text.partition(".service: ")
-        return MessageOrigin.SERVICE if is_of_unit and matches_program_name(unit.lower(), names) else None
+        unit, has_unit, _ = text.partition(".service: ")
+        return MessageOrigin.SERVICE if has_unit and matches_program_name(unit.lower(), names) else None
     if _BACKGROUND.match(program) or matches_program_name(name, _names_of_failed(incident)):
         return None
     return MessageOrigin.BYSTANDER
@@ -356,7 +369,7 @@ def _names_of_failed(incident: Incident) -> frozenset[str]:
 
 
 def _before_result(trouble: Trouble, lines: list[ProgramMessage]) -> list[ProgramMessage]:
-    """Return the lines without those that follow the result of a failed monitor in its log: they are of the recovery."""
+    """Drop the lines after a failed monitor's result in the same log: they belong to the recovery."""
     if trouble.failure is None or trouble.operation != "monitor":
         return lines
     ends = dict(sorted(trouble.failure.first.sources))

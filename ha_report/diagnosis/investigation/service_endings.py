@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, statements_of
+from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, messages_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import lines_between
@@ -14,7 +14,7 @@ from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND
 
-_TOLD_TO_END = lazy_compile(
+_SHUTDOWN_REQUEST = lazy_compile(
     r"(?i)\b(?:received|caught|got)\b.{0,30}(?:\bSIG(?:TERM|INT|QUIT|WINCH)\b|\bsignal 15\b|shutdown request)|\bsignal 15\b.{0,20}received"
     r"|requested shutdown|shutdown requested|normal shutdown|shutting down gracefully"
 )
@@ -27,8 +27,8 @@ class EndedBy(Enum):
     """What ended a service."""
 
     ERROR = "error"  # it exited with a status other than 0
-    REQUEST = "request"  # it was stopped in good order, but not by the cluster
-    SIGNAL = "signal"  # of another process
+    REQUEST = "request"  # it was stopped cleanly, but not by the cluster
+    SIGNAL = "signal"  # another process killed it
 
 
 class ServiceEnd(NamedTuple):
@@ -66,17 +66,22 @@ def _ends_of_unit(incident: Incident, trouble: Trouble) -> Iterator[ServiceEnd]:
 
 
 def was_ended_from_outside(incident: Incident, trouble: Trouble) -> bool:
-    """Say whether something else ended a running service, which had thus survived all errors that it logged."""
+    """Say whether a running service was stopped or killed externally, so that its logged errors were not fatal."""
     end = service_end(incident, trouble)
     return trouble.operation == "monitor" and end is not None and end.by is not EndedBy.ERROR
 
 
 def request_to_end(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
-    """Return the line in which a service reports that it was told to end, before a monitor found it gone."""
+    """Return the line in which a service logs a shutdown request before the monitor failed."""
     if trouble.operation != "monitor" or trouble.time_us is None:
         return None
-    own = (line for line in statements_of(incident, trouble) if line.origin is MessageOrigin.SERVICE)
+    service_lines = (line for line in messages_of(incident, trouble) if line.origin is MessageOrigin.SERVICE)
     # The cluster's own stop can be in the same second as the trouble.
     return next(
-        (line for line in own if line.time_us + SECOND <= trouble.time_us and _TOLD_TO_END.search(line.words)), None
+        (
+            line
+            for line in service_lines
+            if line.time_us + SECOND <= trouble.time_us and _SHUTDOWN_REQUEST.search(line.words)
+        ),
+        None,
     )

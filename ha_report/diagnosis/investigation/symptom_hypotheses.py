@@ -1,4 +1,4 @@
-"""Makes hypotheses of a row and of the causes that it lists, and tests these: each is confirmed, ruled out, or open."""
+"""Builds hypotheses from a symptom and its candidate causes, and tests each: confirmed, ruled out, or undecided."""
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -11,8 +11,8 @@ from ha_report.diagnosis.investigation.error_classes import values_of
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
-from ha_report.diagnosis.investigation.program_messages import statement_with, statements_of
-from ha_report.diagnosis.investigation.symptom_match import SEARCHED, FoundSymptom, sentence, values_in
+from ha_report.diagnosis.investigation.program_messages import locate_message, messages_of
+from ha_report.diagnosis.investigation.symptom_match import MAX_SEARCHED_LENGTH, FoundSymptom, sentence, values_in
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import cluster_nodes, resource_location
@@ -34,40 +34,42 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSI
 from ha_report.knowledge.model import Advice, CandidateCause, CommandStep, Step, Symptom
 from ha_report.translation import Phrase
 
-_MOST_LINES = 30  # of an agent, its last ones: one that waits repeats its messages
-_MOST_PROOF = 3  # lines of the system log, and of lsof or fuser
-_DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # of agents; they hold only if it is known that nothing else is set
-_WORDS = ("reason", "why", "error", "words")  # groups with a clause of the message, not with a name
+_MAX_LINES = 30  # only an agent's last lines: a waiting agent repeats itself
+_MAX_PROOF = 3  # lines of the system log, and of lsof or fuser
+_DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if the parameters are known
+_CLAUSE_GROUPS = ("reason", "why", "error", "words")  # regex groups that hold a clause rather than a name
 _READ_LOG = (Phrase("Read what its agent logged:"), Advice("agent_log", ("{resource}",)))
 
 
-def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None) -> list[Hypothesis]:
-    """Return the hypothesis of a row, and then those of its candidates; `nodes` are all on which it happened."""
+def symptom_hypotheses(
+    incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None
+) -> list[Hypothesis]:
+    """Return a symptom's hypothesis, followed by those of its candidates. `nodes` lists all affected nodes."""
     row = found.symptom
-    inquiry = Inquiry(incident, trouble, trouble.node or "", named=_names(incident, trouble, found, nodes))
+    inquiry = Inquiry(incident, trouble, trouble.node or "", named=_placeholder_values(incident, trouble, found, nodes))
     pattern = re.compile(row.system_log) if row.system_log else None
-    proof = system_lines(incident, trouble.node, trouble.time_us, pattern)[:_MOST_PROOF] if pattern else []
+    proof = system_lines(incident, trouble.node, trouble.time_us, pattern)[:_MAX_PROOF] if pattern else []
     inquiry = inquiry._replace(
         messages=(Message(found.message),), context=tuple(Message(without_header(line)) for line in proof)
     )
-    users = _users(incident, trouble, row, inquiry.named)[:_MOST_PROOF]
+    users = _users(incident, trouble, row, inquiry.named)[:_MAX_PROOF]
     texts = [
         found.message,
-        *map(agent_message, trouble.reports[-_MOST_LINES:]),
+        *map(agent_message, trouble.reports[-_MAX_LINES:]),
         *trouble.reasons,
         *map(without_header, proof),
-        *_on_account(inquiry),
+        *_lines_about_account(inquiry),
     ]
-    results = [(candidate, *_tested(inquiry, candidate, texts)) for candidate in row.candidates]
+    results = [(candidate, *_test_candidate(inquiry, candidate, texts)) for candidate in row.candidates]
     checks = _checks([candidate for candidate, result, _ in results if result.holds is None])
     logged = Phrase("At that time the log says: {line}.", line=without_header(proof[0])) if proof else ""
     is_shared = row.is_configuration_error and row.confidence == CERTAIN
-    of_row = Hypothesis(
+    symptom_hypothesis = Hypothesis(
         Basis.ROW,
         LIKELY if users and found.proof == CAUSE_UNKNOWN else found.proof,
-        _worded(row, row.title, inquiry.named),
-        _worded(row, row.cause, inquiry.named),
-        statement_with(incident, trouble, found.message),
+        _fill_text(row, row.title, inquiry.named),
+        _fill_text(row, row.cause, inquiry.named),
+        locate_message(incident, trouble, found.message),
         parts=(Part(Aspect.CAUSE, logged, tuple(proof)),) if proof else (),
         sources=tuple(user.source for user in users),
         fix=_after_reboot(inquiry, row) or _remedy(inquiry, (*checks, *row.remedy)),
@@ -77,69 +79,78 @@ def row_hypotheses(incident: Incident, trouble: Trouble, found: FoundSymptom, no
         also_on=tuple(cluster_nodes(incident)) if is_shared else (),
         longer_timeout_may_help=trouble.timed_out and row.longer_timeout_may_help and not found.of_service,
     )
-    hypotheses = [of_row, *(_of_candidate(inquiry, found, of_row, *each) for each in results)]
-    return _held_against(inquiry, found, hypotheses, TESTS[row.test].run(inquiry)) if row.test else hypotheses
+    hypotheses = [
+        symptom_hypothesis,
+        *(_candidate_hypothesis(inquiry, found, symptom_hypothesis, *tested) for tested in results),
+    ]
+    return _apply_test_result(inquiry, found, hypotheses, TESTS[row.test].run(inquiry)) if row.test else hypotheses
 
 
-def _held_against(
+def _apply_test_result(
     inquiry: Inquiry, found: FoundSymptom, hypotheses: list[Hypothesis], result: TestResult
 ) -> list[Hypothesis]:
-    """Return the hypotheses of a row after the test of what its title claims, on which its candidates rest as well."""
-    of_row, *others = hypotheses
+    """Update a symptom's hypotheses with the result of the test that checks its title."""
+    symptom_hypothesis, *others = hypotheses
     if result.holds is None or (result.holds and not found.agent_known):
         return hypotheses
     if result.holds:
-        return [of_row._replace(confidence=CERTAIN, sources=(*of_row.sources, *result.sources)), *others]
+        return [
+            symptom_hypothesis._replace(confidence=CERTAIN, sources=(*symptom_hypothesis.sources, *result.sources)),
+            *others,
+        ]
     proof = quotes(inquiry.incident, result.sources)
     if not result.is_sure:
         doubt = Part(Aspect.CAUSE, result.fact, proof)
         return [
-            each._replace(
-                confidence=LIKELY if each.confidence == CERTAIN else each.confidence,
-                parts=(*each.parts, doubt),
+            hypothesis._replace(
+                confidence=LIKELY if hypothesis.confidence == CERTAIN else hypothesis.confidence,
+                parts=(*hypothesis.parts, doubt),
             )
-            if each.row
-            else each
-            for each in hypotheses
+            if hypothesis.row
+            else hypothesis
+            for hypothesis in hypotheses
         ]
-    unexplained = of_row._replace(
+    unexplained = symptom_hypothesis._replace(
         confidence=POSSIBLE,
         clause=Phrase("the files contradict its error message"),
         cause="",
         fix=_remedy(inquiry, _READ_LOG),
         verify=(),
-        key=(*of_row.key, RULED_OUT),
+        key=(*symptom_hypothesis.key, RULED_OUT),
         also_on=(),
     )
     fact = Part(Aspect.RULED_OUT, result.fact, proof)
-    return [unexplained, Hypothesis(Basis.CANDIDATE, RULED_OUT, of_row.clause, parts=(fact,))]
+    return [unexplained, Hypothesis(Basis.CANDIDATE, RULED_OUT, symptom_hypothesis.clause, parts=(fact,))]
 
 
-def _tested(inquiry: Inquiry, candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
-    """Return what the files say of a candidate, and the message that has its words.
+def _test_candidate(inquiry: Inquiry, candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
+    """Test a candidate cause. Return the result, and the message that matches its pattern.
 
-    Words that no line has rule nothing out: the line may be cut or lost.
+    A missing match rules nothing out, since the line may be truncated or lost.
     """
     if candidate.test:
         return TESTS[candidate.test].run(inquiry), None
-    return found_words(candidate, texts) if candidate.words else (TestResult(None), None)
+    return match_candidate(candidate, texts) if candidate.words else (TestResult(None), None)
 
 
-def found_words(candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
-    """Return the values of a candidate's words, and the first text that has them; they can also span several texts."""
-    lines = [join_escaped_lines(text)[:SEARCHED] for text in texts]
-    whole = "; ".join(lines)[:SEARCHED]
-    found = [match for line in (*lines, whole) for match in candidate.pattern.finditer(line)]
+def match_candidate(candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
+    """Match a candidate's pattern against the texts, singly and joined.
+
+    Return the result and the first matching text.
+    """
+    lines = [join_escaped_lines(text)[:MAX_SEARCHED_LENGTH] for text in texts]
+    joined = "; ".join(lines)[:MAX_SEARCHED_LENGTH]
+    found = [match for line in (*lines, joined) for match in candidate.pattern.finditer(line)]
     if not found:
         return TestResult(None), None
     names = max(map(values_in, found), key=len)
     return TestResult(holds=True, names=names), found[0].string if found[0].string in lines else None
 
 
-def _of_candidate(
+def _candidate_hypothesis(
     inquiry: Inquiry,
     found: FoundSymptom,
-    of_row: Hypothesis,
+    symptom_hypothesis: Hypothesis,
     candidate: CandidateCause,
     result: TestResult,
     message: str | None,
@@ -151,43 +162,43 @@ def _of_candidate(
         aspect, confidence = (Aspect.OPEN, POSSIBLE) if result.holds is None else (Aspect.RULED_OUT, RULED_OUT)
         facts = (Part(aspect, result.fact, quotes(incident, result.sources)),) if result.fact else ()
         return Hypothesis(Basis.CANDIDATE, confidence, clause, parts=facts)
-    because = Phrase("{title}, because {why}", title=_worded(row, row.title, inquiry.named), why=clause)
-    waiting = (
+    because = Phrase("{title}, because {why}", title=_fill_text(row, row.title, inquiry.named), why=clause)
+    affected_nodes = (
         node
         for node in cluster_nodes(incident)
         if candidate.everywhere or (candidate.test and TESTS[candidate.test].run(inquiry._replace(node=node)).holds)
     )
-    return of_row._replace(
+    return symptom_hypothesis._replace(
         basis=Basis.CANDIDATE,
         confidence=candidate.confidence if result.is_sure and found.agent_known else LIKELY,
-        clause=_worded(row, candidate.title, inquiry.named) if candidate.title else because,
-        cause=Phrase.joined([_worded(row, candidate.cause or row.cause, inquiry.named), result.fact]),
-        said=statement_with(incident, inquiry.trouble, message) if message else of_row.said,
-        sources=(*result.sources, *of_row.sources),
+        clause=_fill_text(row, candidate.title, inquiry.named) if candidate.title else because,
+        cause=Phrase.joined([_fill_text(row, candidate.cause or row.cause, inquiry.named), result.fact]),
+        said=locate_message(incident, inquiry.trouble, message) if message else symptom_hypothesis.said,
+        sources=(*result.sources, *symptom_hypothesis.sources),
         fix=_after_reboot(inquiry, row) or _remedy(inquiry, candidate.fix or row.remedy),
-        key=(*of_row.key, candidate.say),
-        also_on=tuple(waiting),
-        longer_timeout_may_help=of_row.longer_timeout_may_help and candidate.longer_timeout_may_help,
+        key=(*symptom_hypothesis.key, candidate.say),
+        also_on=tuple(affected_nodes),
+        longer_timeout_may_help=symptom_hypothesis.longer_timeout_may_help and candidate.longer_timeout_may_help,
     )
 
 
-def _names(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None) -> dict[str, str]:
-    """Return the values for the names in a row's texts."""
+def _placeholder_values(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None) -> dict[str, str]:
+    """Return the values for the placeholders in a symptom's texts."""
     row = found.symptom
-    names = _of_resource(incident, trouble, nodes) if row.agents else {}
+    names = _resource_values(incident, trouble, nodes) if row.agents else {}
     if row.error_class:  # a parameter with such a name can be about something else
         names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
         names |= values_of(clause_of(found.message))
     names |= {**found.groups, **trouble.named}
-    names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP names accounts so
+    names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP's account names use the lower-case SID
     if users := _users(incident, trouble, row, names):
         names["users"] = Phrase(" by {processes}", processes=describe_processes(users))
     subject = filled_in(row.subject, concrete_values(names))
     return {**names, "subject": subject} if subject else names
 
 
-def _of_resource(incident: Incident, trouble: Trouble, nodes: str | None) -> dict[str, str]:
-    """Return the parameters of a resource and what failed; of a fence device, also its agent and its likeliest plug."""
+def _resource_values(incident: Incident, trouble: Trouble, nodes: str | None) -> dict[str, str]:
+    """Return placeholder values for a resource: its parameters, what failed, and a fence device's agent and plug."""
     configured = parameters_of(incident, trouble.resource) if trouble.resource else None
     parameters = {} if configured is None else {**_DEFAULTS, **configured}
     names = {name: value for name, value in parameters.items() if value and not re.search(r"[{}\0]", value)}
@@ -206,14 +217,17 @@ def _of_resource(incident: Incident, trouble: Trouble, nodes: str | None) -> dic
 
 
 def _users(incident: Incident, trouble: Trouble, row: Symptom, names: Mapping[str, str]) -> list[OpenFile]:
-    """Return what uses the path that a row reports as in use."""
+    """Return the processes that use the path which a symptom reports as busy."""
     return path_users(incident, trouble.resource, trouble.node, str(sentence(row.in_use, names))) if row.in_use else []
 
 
-def _worded(row: Symptom, template: str, names: Mapping[str, str]) -> str:
-    """Return a text of a row.  Those of daemons are whole sentences, so the words that begin one get a capital letter."""
+def _fill_text(row: Symptom, template: str, names: Mapping[str, str]) -> str:
+    """Fill in a symptom's text. Daemons' texts are whole sentences, so a leading value is capitalized."""
     if row.programs and template.startswith("{"):
-        names = {**names, **{name: names[name][:1].upper() + names[name][1:] for name in _WORDS if name in names}}
+        names = {
+            **names,
+            **{name: names[name][:1].upper() + names[name][1:] for name in _CLAUSE_GROUPS if name in names},
+        }
         if template.startswith("{node") and isinstance(names.get("node"), Phrase):
             names = {**names, "node": Phrase("This node")}
     return sentence(template, names)
@@ -229,10 +243,10 @@ def _checks(candidates: Sequence[CandidateCause]) -> Iterator[Step]:
 
 
 def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
-    """Return the steps that work in the cluster's last state: a service that is stopped cannot be asked."""
+    """Return the steps that are useful in the cluster's last state: a stopped service cannot be queried."""
     incident, resource = inquiry.incident, inquiry.resource
-    if any(map(_asks_service, steps)) and resource and inquiry.node in resource_location(incident, resource).stopped:
-        steps = [*_without(steps, _asks_service)]
+    if any(map(_queries_service, steps)) and resource and inquiry.node in resource_location(incident, resource).stopped:
+        steps = [*_without(steps, _queries_service)]
         steps = [*_READ_LOG, *steps] if all(isinstance(step, str) for step in steps) else steps
     if has_log(incident, inquiry.node, inquiry.trouble.time_us, *SYSTEM_LOGS):
         steps = [*_without(steps, _reads_system_log)]
@@ -240,7 +254,7 @@ def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
 
 
 def _without(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Iterator[Step]:
-    """Yield the steps without the useless commands; where a sentence leads to one, without all that it leads to."""
+    """Drop the useless commands. If the first command after a sentence is useless, drop that whole step."""
     sentences: list[Step] = []
     for are_sentences, run in groupby(steps, key=lambda step: isinstance(step, str)):
         if are_sentences:
@@ -255,7 +269,7 @@ def _without(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Itera
     yield from sentences
 
 
-def _asks_service(step: Step) -> bool:
+def _queries_service(step: Step) -> bool:
     return isinstance(step, CommandStep) and needs_service(step.name)
 
 
@@ -263,10 +277,10 @@ def _reads_system_log(step: Step) -> bool:
     return step == CommandStep("system.unit_log") or (isinstance(step, Advice) and step.function == "kernel_log")
 
 
-def _on_account(inquiry: Inquiry) -> list[str]:
-    """Return what was said of the account in the message: a server logs more than it tells its client."""
+def _lines_about_account(inquiry: Inquiry) -> list[str]:
+    """Return the logged lines that mention the message's account: a server logs more than it reveals to its client."""
     account = inquiry.named.get("account")
-    lines = statements_of(inquiry.incident, inquiry.trouble) if account else ()
+    lines = messages_of(inquiry.incident, inquiry.trouble) if account else ()
     return [line.words for line in lines if account and has_name(line.words, account)]
 
 

@@ -1,4 +1,4 @@
-"""Tells the trigger of a failed operation in its finding: in the headline, among the changes, and as a step."""
+"""Adds the trigger of a failed operation to its finding: in the title, among the changes, and as a step."""
 
 from collections.abc import Iterator
 
@@ -9,7 +9,7 @@ from ha_report.diagnosis.investigation.find_trigger import Trigger, trigger_of
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.investigation.preceding_events import job_before
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
-from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE, fitted, with_occasion
+from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE, shorten_title, with_trigger_clause
 from ha_report.incident.changes.model import FILE
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
@@ -22,30 +22,32 @@ from ha_report.translation import Phrase
 
 
 def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Finding | None:
-    """Return a finding with what set its failure off; None if the files do not show that, or it is the cause already."""
+    """Add the trigger to a finding. Return None if no trigger is found, or the cause already covers it."""
     if any(each.is_chosen and each.basis == Basis.COINCIDENCE.value for each in finding.claim.tested):
         return None
     quoted = [part.words for part in finding.parts if part.aspect is Aspect.SAID and part.words]
-    said = next(iter(quoted), "")
-    if not classified(said).errors and not classified(said).paths:
-        said = next(filter(class_row, quoted), said)
-    trigger = trigger_of(incident, trouble, said, finding.claim.faulty)
-    if trigger is None or _is_told_by_cause(trigger, finding):
+    message = next(iter(quoted), "")
+    if not classified(message).errors and not classified(message).paths:
+        message = next(filter(class_row, quoted), message)
+    trigger = trigger_of(incident, trouble, message, finding.claim.faulty)
+    if trigger is None or _is_covered_by_cause(trigger, finding):
         return None
     coincidence = job_before(incident, trouble)
     parts = [part for part in finding.parts if not (coincidence and part in coincidence.parts)]
     parts += [_part(incident, Trigger(trigger.within), trouble)] if trigger.within else []
-    touches_named_path = trigger.is_named and bool(classified(said).paths)
-    titles = (with_occasion(finding.title, occasion) for occasion in _occasions(trigger) if trigger.is_named)
+    touches_named_path = trigger.is_named and bool(classified(message).paths)
+    titles = (with_trigger_clause(finding.title, clause) for clause in _trigger_clauses(trigger) if trigger.is_named)
     return finding._replace(
-        title=next((title for title in titles if len(fitted(incident, title)) <= LONGEST_HEADLINE), finding.title),
+        title=next(
+            (title for title in titles if len(shorten_title(incident, title)) <= LONGEST_HEADLINE), finding.title
+        ),
         parts=(*parts, _part(incident, trigger, trouble)),
         remedy=_steps(incident, finding, trouble, trigger),
         claim=finding.claim._replace(only_quotes=finding.claim.only_quotes and not touches_named_path),
     )
 
 
-def _is_told_by_cause(trigger: Trigger, finding: Finding) -> bool:
+def _is_covered_by_cause(trigger: Trigger, finding: Finding) -> bool:
     """Say whether the trigger is only that the faulty thing changed, and nobody is known to have done it."""
     change = trigger.activity.change
     if change and change.user and change.kind == FILE:
@@ -53,7 +55,7 @@ def _is_told_by_cause(trigger: Trigger, finding: Finding) -> bool:
     return trigger.within is None and (change.subject if change else trigger.activity.name) == finding.claim.faulty
 
 
-def _occasions(trigger: Trigger) -> Iterator[str]:
+def _trigger_clauses(trigger: Trigger) -> Iterator[str]:
     """Yield the clauses for a headline, the fullest first."""
     if trigger.within and is_file_change(trigger.activity):
         yield Phrase("{user} changed {name}", user=trigger.within.name, name=trigger.activity.name)
@@ -93,26 +95,26 @@ def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
 
 
 def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trigger) -> tuple[str, ...]:
-    """Return the steps with the one on the trigger: a job or a tool would do the same again."""
+    """Add a step about the trigger to the remedy, since a job or tool would do the same again."""
     steps, actor = finding.remedy, trigger.within or trigger.activity
     words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}
-    place = steps.index(CLEAN_UP) if CLEAN_UP in steps else len(steps)
+    index = steps.index(CLEAN_UP) if CLEAN_UP in steps else len(steps)
     if was_ended_from_outside(incident, trouble) and not (finding.claim.faulty or "").startswith("/"):
         step = Phrase(
             "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
         )
-        return steps if actor.change else (step, *steps[place:])
+        return steps if actor.change else (step, *steps[index:])
     if actor.is_stop and not finding.claim.faulty:
         return Phrase("If {resource} needs {name}, start that unit again on {node}.", **words), *steps
     if finding.confidence in (CAUSE_UNKNOWN, POSSIBLE) or not (finding.symptom or finding.claim.faulty):
         step = Phrase(
             "The failure began after {occasion}. Review that change, and undo it on the affected nodes.",
-            occasion=next(_occasions(trigger)),
+            occasion=next(_trigger_clauses(trigger)),
         )
         operations = {failure.operation for failure in failures_of_resource(incident, trouble.resource or "")}
-        place = place if "stop" in operations else 0  # the steps after a failed stop protect the data
-        return *steps[:place], step, *steps[place:]
+        index = index if "stop" in operations else 0  # the steps after a failed stop protect the data
+        return *steps[:index], step, *steps[index:]
     if actor.change or edits_accounts(actor) or (finding.claim.faulty or "").isdecimal():
         return steps  # it does not recur, or the step that frees the port disables it
     step = Phrase("Review what {name} did on {node}. Correct or disable it on all nodes before it runs again.", **words)
-    return *steps[:place], step, *steps[place:]
+    return *steps[:index], step, *steps[index:]

@@ -1,1 +1,1 @@
-"""Looks up what the messages and parameters of a failed resource name, on its node and on a node where it works."""
+"""Checks the paths, ports and accounts that a failed resource uses, on its node and on a node where it works."""

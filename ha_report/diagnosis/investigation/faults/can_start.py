@@ -1,4 +1,4 @@
-"""Can a resource start on a node?  The one answer, by the facts of that node and of those where the resource runs."""
+"""Determines whether a resource can start on a node, from that node's data and that of the nodes where it runs."""
 
 from collections.abc import Iterator
 
@@ -7,7 +7,7 @@ from ha_report.diagnosis.investigation.faults.interfaces import interface_fault
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import agent_fault, missing_account, missing_package
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.paths import full_disk, missing_path
-from ha_report.diagnosis.investigation.faults.permissions import OF_ACCOUNT, closed_only_here
+from ha_report.diagnosis.investigation.faults.permissions import ACCOUNT_PARAMETER, denied_only_here
 from ha_report.diagnosis.investigation.faults.ports_and_routes import unresolved
 from ha_report.diagnosis.investigation.faults.systemd_and_kernel import obstacles_of_unit
 from ha_report.files.safe_regex import lazy_compile
@@ -24,11 +24,12 @@ from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.placement.cib.resources import parameters_on
 from ha_report.placement.cib_at_time import latest_cib
 
-# Parameters that name what a service reads or runs.  What others name, it may create; for a missing httpd, agents find another.
-_READ = lazy_compile(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")
-_RUN = lazy_compile(r"(?i)bin(?:ary|file|dir)?$|exe$|program|script|^(?:pgctl|psql)$")
+# Parameters that name what a service reads or runs. It may create other paths itself, and agents find a substitute for
+# a missing httpd.
+_INPUT_PARAMETER = lazy_compile(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")
+_PROGRAM_PARAMETER = lazy_compile(r"(?i)bin(?:ary|file|dir)?$|exe$|program|script|^(?:pgctl|psql)$")
 # Agents that add no interface, account or file to a node, other than what they mount.
-_BRING_NOTHING = frozenset(
+_PROVIDE_NOTHING = frozenset(
     "IPaddr2 IPaddr IPv6addr IPsrcaddr Route SendArp Filesystem LVM LVM-activate drbd Raid1 iscsi lvmlockd controld sfex ping"
     " pingd ethmonitor azure-lb portblock Dummy Delay Stateful pgsql mysql apache nginx".split()
 )
@@ -36,7 +37,7 @@ _BRING_NOTHING = frozenset(
 
 @per_incident
 def start_faults(incident: Incident, resource: str, node: str, time_us: int | None = None) -> tuple[Fault, ...]:
-    """Return what the facts of a node show to be in the way of a primitive, by the files nearest to `time_us`.
+    """Return the faults that would prevent a primitive from starting on a node, using the files nearest to `time_us`.
 
     A fault has an `rc` if the start is certain to fail.  Without its agent, nothing else matters.
     """
@@ -46,21 +47,21 @@ def start_faults(incident: Incident, resource: str, node: str, time_us: int | No
         return (fault,)
     found = (
         interface_fault(inquiry),
-        *_of_parameters(inquiry, is_running=runs_elsewhere(inquiry)),
+        *_parameter_faults(inquiry, is_running=runs_elsewhere(inquiry)),
         *obstacles_of_unit(inquiry),
     )
-    return with_doubts(inquiry, [fault for fault in found if fault])
+    return uncertain_if_provided(inquiry, [fault for fault in found if fault])
 
 
 def inquiry_into(incident: Incident, resource: str, node: str, time_us: int | None = None) -> Inquiry | None:
-    """Return the question whether a primitive can start on a node; None if its parameters there are not known."""
+    """Build the inquiry for starting a primitive on a node; None if its parameters there are not known."""
     configured = resource_of(incident, resource)
     parameters = _parameters(incident, configured, node) if configured else None
     if configured is None or parameters is None:
         return None
     trouble = Trouble(TroubleKind.OPERATION, resource, node, time_us, agent=configured.agent, named=parameters)
-    homes = tuple(other for other in resource_location(incident, resource).running if other != node)
-    peers = homes or tuple(other for other in cluster_nodes(incident) if other != node)
+    active_nodes = tuple(other for other in resource_location(incident, resource).running if other != node)
+    peers = active_nodes or tuple(other for other in cluster_nodes(incident) if other != node)
     return Inquiry(incident, trouble, node, peers, (), ())
 
 
@@ -69,9 +70,9 @@ def runs_elsewhere(inquiry: Inquiry) -> bool:
     return any(peer in resource_location(inquiry.incident, inquiry.resource).running for peer in inquiry.peers[:1])
 
 
-def with_doubts(inquiry: Inquiry, faults: list[Fault]) -> tuple[Fault, ...]:
-    """Return faults, none of them certain if a resource that starts first may bring what is missing."""
-    if faults and not _agents_of(inquiry, "order") <= _BRING_NOTHING:
+def uncertain_if_provided(inquiry: Inquiry, faults: list[Fault]) -> tuple[Fault, ...]:
+    """Mark the faults as uncertain if a resource that starts earlier may provide what is missing."""
+    if faults and not _agents_of(inquiry, "order") <= _PROVIDE_NOTHING:
         return tuple(fault._replace(rc=None) for fault in faults)
     return tuple(faults)
 
@@ -91,7 +92,7 @@ def start_proof(incident: Incident, resource: str, fault: Fault) -> tuple[Source
 
 
 def _parameters(incident: Incident, resource: ConfiguredResource, node: str) -> dict[str, str] | None:
-    """Return the parameters on a node, with those of the group and clone; None if rules choose them and no CIB tells how."""
+    """Return the parameters on a node, including inherited ones; None if they depend on rules and there is no CIB."""
     if not resource.by_rule:
         levels = (*reversed(parents_of(incident, resource.id)), resource)
         return {name: value for level in levels for name, value in level.parameters.items()}
@@ -117,40 +118,52 @@ def _agents_of(inquiry: Inquiry, kind: str) -> set[str | None]:
     }
 
 
-def _of_parameters(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault | None]:
-    """Yield what is wrong with the accounts, paths and names in parameters; a node where it runs shows what it needs."""
-    own = inquiry.trouble.named
+def _parameter_faults(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault | None]:
+    """Report what is wrong with the accounts, paths and names in parameters; a node where it runs shows what it needs."""
+    configured = inquiry.trouble.named
     is_stock = (inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
-    for name, value in {**defaults_of(inquiry.incident, inquiry.trouble), **own}.items():
+    for name, value in {**defaults_of(inquiry.incident, inquiry.trouble), **configured}.items():
         faults: list[Fault | None] = []
         if value.startswith("/"):
-            is_needed = name in own and bool(_READ.search(name) or _RUN.search(name)) and not is_log(value)
+            is_needed = (
+                name in configured
+                and bool(_INPUT_PARAMETER.search(name) or _PROGRAM_PARAMETER.search(name))
+                and not is_log(value)
+            )
             if is_running or (is_needed and is_stock):
-                faults += _of_path(inquiry, name, value, is_needed=is_needed, is_running=is_running)
-        elif value and OF_ACCOUNT.search(name):
+                faults += _path_faults(inquiry, name, value, is_needed=is_needed, is_running=is_running)
+        elif value and ACCOUNT_PARAMETER.search(name):
             fault = missing_account(inquiry, value, POSSIBLE, needs_peer=True)
-            faults.append(_failing(fault, is_certain=name in own or is_stock))
-        elif name in own and is_running:
+            faults.append(_failing(fault, is_certain=name in configured or is_stock))
+        elif name in configured and is_running:
             faults.append(unresolved(inquiry, value.partition(":")[0], POSSIBLE))
         yield from (fault._replace(parameter=name) for fault in faults if fault)
     if is_running:
         yield missing_package(inquiry)
 
 
-def _of_path(inquiry: Inquiry, name: str, path: str, *, is_needed: bool, is_running: bool) -> Iterator[Fault | None]:
+def _path_faults(
+    inquiry: Inquiry, name: str, path: str, *, is_needed: bool, is_running: bool
+) -> Iterator[Fault | None]:
     incident = inquiry.incident
-    good = next(filter(None, (status_of(incident, peer, path) for peer in inquiry.peers)), None)
-    is_disk = good is not None and good.kind == "block device" and _agents_of(inquiry, "order") <= {*ADDRESS_AGENTS}
+    peer_status = next(filter(None, (status_of(incident, peer, path) for peer in inquiry.peers)), None)
+    is_disk = (
+        peer_status is not None
+        and peer_status.kind == "block device"
+        and _agents_of(inquiry, "order") <= {*ADDRESS_AGENTS}
+    )
     is_provided = is_below(path, *cluster_mounts(incident), *cluster_links(incident)) or (
         is_volatile(path) and not is_disk
     )
-    if is_provided or (is_running and not (good.exists if good else is_needed)):
+    if is_provided or (is_running and not (peer_status.exists if peer_status else is_needed)):
         return
     if fault := missing_path(inquiry, path, LIKELY):
         yield _failing(fault, is_certain=is_needed and not may_come_with_storage(inquiry, path))
     elif not is_disk:
-        yield closed_only_here(inquiry, path, is_run=bool(_RUN.search(name)) and not _READ.search(name))
-    if is_log(path) or (good and good.kind == "directory"):
+        yield denied_only_here(
+            inquiry, path, is_run=bool(_PROGRAM_PARAMETER.search(name)) and not _INPUT_PARAMETER.search(name)
+        )
+    if is_log(path) or (peer_status and peer_status.kind == "directory"):
         yield full_disk(inquiry, path, POSSIBLE)
 
 

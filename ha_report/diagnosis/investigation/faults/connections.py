@@ -1,4 +1,4 @@
-"""Asks who listens: at the other end of a refused connection, or in the place of a service that could not start."""
+"""Examines listening ports, to explain a refused connection or a service that is already running."""
 
 from collections.abc import Iterator
 
@@ -28,21 +28,23 @@ _TAKEN = lazy_compile(r"(?i)\b(?:is|already|address) in use|already running|anot
 
 
 def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield why a port on a node of the cluster refused the resource, and which copy of its service is in its way."""
+    """Report why a port on a cluster node refused a connection, or which running copy of the service blocks its start."""
     for message in inquiry.messages if inquiry.node == inquiry.trouble.node else ():
         if "refused" in message.words.lower():
             address = next(map(str, message.addresses), None)
             is_local = address is None and any(name in message.words for name in ("127.0.0.1", "localhost", "::1"))
-            host = inquiry.node if is_local else _holder(inquiry, address)
+            host = inquiry.node if is_local else _node_with_address(inquiry, address)
             yield from (_refused(inquiry, host, address, port) for port in message.ports if host)
         elif inquiry.trouble.operation == "start" and _TAKEN.search(message.words) and not message.ports:
             yield _second_copy(inquiry)
 
 
 def _second_copy(inquiry: Inquiry) -> Fault | None:
-    """Return a process of the service that listens on a node where no resource accounts for it."""
-    own = (row for row in listeners_on(inquiry.incident, inquiry.node) if row.pid and _is_own(inquiry, row))
-    copy = next((row for row in own if not _owners(inquiry, row)), None)
+    """Report a process of the service that listens on a node where no resource accounts for it."""
+    service_listeners = (
+        row for row in listeners_on(inquiry.incident, inquiry.node) if row.pid and _belongs_to_service(inquiry, row)
+    )
+    copy = next((row for row in service_listeners if not _owners(inquiry, row)), None)
     if copy is None or inquiry.node in resource_location(inquiry.incident, inquiry.resource).running:
         return None
     process = f"{copy.process} (pid {copy.pid})"
@@ -58,7 +60,7 @@ def _second_copy(inquiry: Inquiry) -> Fault | None:
     return Fault(LIKELY, copy.process or "", title, parts, free_port(inquiry, copy, process))
 
 
-def _holder(inquiry: Inquiry, address: str | None) -> str | None:
+def _node_with_address(inquiry: Inquiry, address: str | None) -> str | None:
     networks = ((node, network_at(inquiry.incident, node, None)) for node in cluster_nodes(inquiry.incident))
     return next((node for node, network in networks if address and network and network.holds(address)), None)
 
@@ -67,7 +69,7 @@ def _refused(inquiry: Inquiry, host: str, address: str | None, port: int) -> Fau
     listeners = [row for row in listeners_on(inquiry.incident, host, port) if row.protocol.startswith("tcp")]
     if not listeners:
         return _only_on_peer(inquiry, host, port)
-    if _is_own(inquiry, listeners[0]):
+    if _belongs_to_service(inquiry, listeners[0]):
         return None
     wanted = [address] if address else ["127.0.0.1", "::1"]
     reached = (row for row in listeners if is_on_all_addresses(row) or _address(row) in wanted)
@@ -85,7 +87,7 @@ def is_on_all_addresses(listener: ListeningPort) -> bool:
     return _address(listener) in _ANY_ADDRESS
 
 
-def _is_own(inquiry: Inquiry, listener: ListeningPort) -> bool:
+def _belongs_to_service(inquiry: Inquiry, listener: ListeningPort) -> bool:
     return matches_program_name((listener.process or "").lower(), inquiry.service_names)
 
 
@@ -125,7 +127,7 @@ def _other_address(inquiry: Inquiry, host: str, address: str, listener: Listenin
 
 
 def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | None:
-    """Return the missing order, if the server listens now, but finished its start only after the resource began its own."""
+    """Report a missing order constraint, if the server is listening now but was still starting when the resource started."""
     incident, period, owner = inquiry.incident, inquiry.trouble.period, _owner(inquiry, listener)
     if (
         owner is None
@@ -134,14 +136,14 @@ def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | 
         or is_linked(incident, "order", inquiry.resource, owner)
     ):
         return None
-    stays = (stay for stay in run_intervals_of(incident, owner) if stay.node == host and stay.first.is_exact)
-    stay = next((stay for stay in stays if period.begin_us < stay.begin_us < period.end_us + ONE_TRANSITION), None)
-    if stay is None:
+    runs = (run for run in run_intervals_of(incident, owner) if run.node == host and run.first.is_exact)
+    run = next((run for run in runs if period.begin_us < run.begin_us < period.end_us + ONE_TRANSITION), None)
+    if run is None:
         return None
     words = {"resource": inquiry.resource, "server": owner, "port": listener.port, "node": host}
     fact = Phrase(
         "{server} listens on port {port}, but its start on {node} ended only at {time}.",
-        time=format_time(stay.begin_us),
+        time=format_time(run.begin_us),
         **words,
     )
     first, then = outermost(incident, owner), outermost(incident, inquiry.resource)
@@ -153,15 +155,15 @@ def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | 
     else:
         title = Phrase("it started before {server}, which it needs, as no order constraint makes it wait", **words)
         fix = Phrase("Make {resource} start after {server}:", **words), *add_order(incident, first, inquiry.resource)
-    return Fault(CERTAIN, owner, title, (inquiry.fact(fact, listener.source, stay.source),), fix)
+    return Fault(CERTAIN, owner, title, (inquiry.fact(fact, listener.source, run.source),), fix)
 
 
 def _only_on_peer(inquiry: Inquiry, host: str, port: int) -> Fault | None:
-    """Return a server outside the cluster that runs on the other node, but not on this one."""
+    """Report a server outside the cluster that runs on the other node, but not on this one."""
     for peer in inquiry.peers if host == inquiry.node and listeners_on(inquiry.incident, host) else ():
         for listener in listeners_on(inquiry.incident, peer, port):
             is_server = listener.process and listener.pid != 1 and listener.protocol.startswith("tcp")  # no socket unit
-            if is_server and not _is_own(inquiry, listener) and not _owners(inquiry, listener):
+            if is_server and not _belongs_to_service(inquiry, listener) and not _owners(inquiry, listener):
                 words = {"process": listener.process, "port": port, "node": host, "peer": peer}
                 differs = Phrase("{process} listens on port {port} on {peer}; on {node}, nothing does.", **words)
                 step = Phrase("Start {process} on {node}, on port {port}, and have it start at boot.", **words)

@@ -1,11 +1,11 @@
-"""The look-up for "no space": which file system is full, what fills it, and what kept the service from emptying it."""
+"""Investigates "no space" errors: which file system is full, what fills it, and what kept the service from emptying it."""
 
 import posixpath
 from collections.abc import Iterator
 
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.paths import lack_of_space
-from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, statements_in
+from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, messages_in
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.lines.gathered_sections import gathered_sections
@@ -19,6 +19,7 @@ from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, rank_of
 from ha_report.translation import Phrase
 
+_FULL = 100
 _NEARLY_FULL = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
 _FILE = lazy_compile(r"(?<![\w./-])[\w./-]{1,200}/[\w.-]+")
 _USAGE = lazy_compile(r"(\d{1,15})\t(/.*)")
@@ -26,11 +27,11 @@ _FAILED_TASK = lazy_compile(r"(?i)\b((?:archiv|purg|rotat|prun|clean|upload|ship
 
 
 def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the full file systems of the paths in the messages, or else of those that the resource uses."""
+    """Report the full file systems of the paths in the messages, or else of those that the resource uses."""
     machines = (facts for node, facts in machine_facts(inquiry.incident) if node == inquiry.node)
     disks = [disk for facts in machines for disk in facts.file_systems]
-    least = _NEARLY_FULL if inquiry.reports(Error.NO_SPACE) else 100
-    full = [disk for disk in disks if disk.used_percent >= least and _is_writable(inquiry, disk)]
+    threshold = _NEARLY_FULL if inquiry.reports(Error.NO_SPACE) else _FULL
+    full = [disk for disk in disks if disk.used_percent >= threshold and _is_writable(inquiry, disk)]
     for disk in sorted(full, key=lambda disk: -disk.used_percent):
         if (confidence := _confidence(inquiry, disk, disks)) is not None:
             yield _with_backlog(inquiry, _with_largest(inquiry, disk, lack_of_space(inquiry, disk, confidence)))
@@ -42,15 +43,19 @@ def _is_writable(inquiry: Inquiry, disk: FileSystem) -> bool:
 
 
 def _confidence(inquiry: Inquiry, disk: FileSystem, disks: list[FileSystem]) -> Confidence | None:
-    """Return how closely a full file system belongs to the failure; None if the resource is not known to use it."""
-    inner = [each.mount for each in disks if not is_below(disk.mount, each.mount)]
+    """Return how strongly a full file system is linked to the failure; None if the resource is not known to use it."""
+    inner = [other.mount for other in disks if not is_below(disk.mount, other.mount)]
     confidences = [
         confidence
         for confidence, text in inquiry.texts(Error.NO_SPACE)
         if any(is_below(path, disk.mount) and not is_below(path, *inner) for path in text.paths)
     ]
     if any(Error.NO_SPACE in message.errors and not message.paths for message in inquiry.messages):
-        return CERTAIN if confidences else LIKELY if disk.used_percent >= 100 else None  # noqa: PLR2004
+        if confidences:
+            return CERTAIN
+        if disk.used_percent >= _FULL:
+            return LIKELY
+        return None
     return min(confidences, key=rank_of, default=None)
 
 
@@ -60,10 +65,10 @@ def _with_largest(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
     lines = gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get(heading, [])
     sizes = [(int(found[1]), found[2], line) for line in lines if (found := _USAGE.fullmatch(line.text))]
     total = next((size for size, path, _ in sizes if path == disk.mount), 0)
-    large = [each for each in sizes if each[1] != disk.mount and 0 < total < 2 * each[0]]
+    large = [entry for entry in sizes if entry[1] != disk.mount and 0 < total < 2 * entry[0]]
     if not large:
         return fault
-    size, path, line = max(large, key=lambda each: len(each[1]))
+    size, path, line = max(large, key=lambda entry: len(entry[1]))
     fact = Phrase("{path} holds {percent} % of what is stored there.", path=path, percent=str(100 * size // total))
     title = Phrase("{title}, mostly because of {path}", title=fault.title, path=path)
     return fault._replace(
@@ -92,7 +97,7 @@ def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, ProgramMessage]]
     folders = sorted({posixpath.dirname(path) for text in texts for path in _FILE.findall(text)})
     if not folders or (end_us := inquiry.trouble.time_us) is None:
         return
-    for line in statements_in(inquiry.incident, inquiry.trouble, inquiry.node, TimeRange(end_us - DISK_FILLS, end_us)):
+    for line in messages_in(inquiry.incident, inquiry.trouble, inquiry.node, TimeRange(end_us - DISK_FILLS, end_us)):
         if (
             line.origin is MessageOrigin.SERVICE
             and "o space" not in line.words

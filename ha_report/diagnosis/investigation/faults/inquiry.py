@@ -1,4 +1,4 @@
-"""The question, what is wrong for a resource on a node, and the form of an answer."""
+"""Defines `Inquiry`, the input of every search for faults on a node, and the types of the results."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import wraps
@@ -35,17 +35,17 @@ class Fault(NamedTuple):
     parts: tuple[Part, ...]
     fix: tuple[str, ...]  # for this node
     verify: tuple[str, ...] = ()
-    kind: str = ""  # of one that can be in the way of a start: "no-agent", "no-path", ...
-    parameter: str | None = None  # that names the thing
-    rc: int | None = None  # of a start that is certain to fail
+    kind: str = ""  # for a fault that can prevent a start: "no-agent", "no-path", ...
+    parameter: str | None = None  # the parameter that names the faulty object
+    rc: int | None = None  # the expected return code, if a start is certain to fail
     only_locates: bool = False  # it says where to look, not what is wrong there
 
 
 class TestResult(NamedTuple):
-    """What the files say of a row or of one of its candidates."""
+    """The result of testing a symptom or one of its candidate causes."""
 
-    holds: bool | None  # None: they do not tell
-    fact: str = ""  # the sentence that decides
+    holds: bool | None  # None if the files do not show it
+    fact: str = ""  # the sentence that justifies the result
     sources: tuple[Source, ...] = ()
     names: Mapping[str, str] = MappingProxyType({})  # values for the candidate's texts
     is_sure: bool = True  # False: the fact is of another time, or does not exclude other causes
@@ -57,19 +57,19 @@ class Inquiry(NamedTuple):
     incident: Incident
     trouble: Trouble
     node: str
-    peers: tuple[str, ...] = ()  # nodes on which it has not failed so; first those on which it ran
-    messages: tuple[Message, ...] = ()  # that the finding quotes
-    context: tuple[Message, ...] = ()  # its parameters, and the other lines of the operation; these have no errors
-    named: Mapping[str, str] = MappingProxyType({})  # the values for the texts of a row
+    peers: tuple[str, ...] = ()  # nodes without this failure, those where the resource ran first
+    messages: tuple[Message, ...] = ()  # the messages that the finding quotes
+    context: tuple[Message, ...] = ()  # its parameters and the operation's other lines, without error classes
+    named: Mapping[str, str] = MappingProxyType({})  # values for a symptom's placeholders
 
     @property
     def subject(self) -> str | None:
-        """The path or name that a row is about."""
+        """The path or name that a symptom is about."""
         return concrete_values(self.named).get("subject")
 
     @property
     def resource(self) -> str:
-        """The resource that is to run; empty if the trouble is not of one."""
+        """The trouble's resource; empty if it has none."""
         return self.trouble.resource or ""
 
     @property
@@ -84,18 +84,24 @@ class Inquiry(NamedTuple):
 
     @property
     def worked_us(self) -> int:
-        """When the resource last started well on this node; 0 if it never did."""
+        """When the resource last started successfully on this node; 0 if it never did."""
         return last_good_start(self.incident, self.resource, self.node, self.trouble.time_us) or 0
 
-    def is_as_before(self, status: PathStatus) -> bool:
-        """Say whether a path has not been changed since the resource started well with it."""
+    def is_unchanged(self, status: PathStatus) -> bool:
+        """Say whether a path is unchanged since the resource's last successful start."""
         return status.changed_us is not None and status.changed_us + SECOND < self.worked_us
 
     def texts(self, *errors: Error) -> Iterator[tuple[Confidence, Message]]:
         """Yield all texts, each with the confidence in a fault that causes one of `errors` and concerns a thing in it."""
         for message in self.messages:
+            if message.errors & {*errors}:
+                confidence = CERTAIN
+            elif message.errors:
+                confidence = POSSIBLE
+            else:
+                confidence = LIKELY
             yield (
-                CERTAIN if message.errors & {*errors} else POSSIBLE if message.errors else LIKELY,
+                confidence,
                 message,
             )
         yield from ((POSSIBLE, message) for message in self.context)
@@ -105,40 +111,40 @@ class Inquiry(NamedTuple):
         return any(message.errors & {*errors} for message in self.messages)
 
     def fact(self, sentence: str, *sources: Source | None) -> Part:
-        """Return a sentence on the cause with its proof."""
+        """Return a sentence about the cause with its proof."""
         return Part(Aspect.CAUSE, sentence, quotes(self.incident, sources))
 
     def difference(self, sentence: str, *sources: Source | None) -> Part:
-        """Return a sentence on what differs between two nodes, with its proof."""
+        """Return a sentence about what differs between two nodes, with its proof."""
         return Part(Aspect.DIFFERS, sentence, quotes(self.incident, sources))
 
     def risk(self, kind: str, thing: str, part: Part, *fix: str) -> Fault:
-        """Return something that may be in the way of a start, though no message names it."""
-        return Fault(POSSIBLE, thing, "", (part,), self.here(*fix), kind=kind)
+        """Return a fault that may prevent a start, although no message names it."""
+        return Fault(POSSIBLE, thing, "", (part,), self.on_node(*fix), kind=kind)
 
-    def here(self, *steps: str | None) -> tuple[str, ...]:
-        """Return steps with their commands bound to this node; one that could not be filled in is left out."""
+    def on_node(self, *steps: str | None) -> tuple[str, ...]:
+        """Bind the steps' commands to this node, and drop the steps that are None."""
         return tuple(step.on(step.node or self.node) if isinstance(step, Command) else step for step in steps if step)
 
 
 def per_inquiry(function: Callable[[Inquiry], Result]) -> Callable[[Inquiry], Result]:
-    """Return a function of an inquiry that works out each result once; it is given no peers and no values of a row."""
+    """Cache a function of an inquiry. The inquiry that it receives has no peers and no placeholder values."""
 
     @per_incident
-    def of_parts(
+    def compute(
         incident: Incident, trouble: Trouble, node: str, messages: tuple[Message, ...], context: tuple[Message, ...]
     ) -> Result:
         return function(Inquiry(incident, trouble, node, messages=messages, context=context))
 
     @wraps(function)
     def cached(inquiry: Inquiry) -> Result:
-        return of_parts(inquiry.incident, inquiry.trouble, inquiry.node, inquiry.messages, inquiry.context)
+        return compute(inquiry.incident, inquiry.trouble, inquiry.node, inquiry.messages, inquiry.context)
 
     return cached
 
 
-def closest(faults: Iterable[Fault | None]) -> list[Fault]:
-    """Return one fault for each thing, the closest first."""
+def best_faults(faults: Iterable[Fault | None]) -> list[Fault]:
+    """Return the best-supported fault for each object, best first."""
     found: dict[str, Fault] = {}
     for fault in sorted(
         filter(None, faults), key=lambda fault: (rank_of(fault.confidence), fault.only_locates, not fault.title)

@@ -16,11 +16,11 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.translation import Phrase
 
-_MOST_LINES = 3
+_MAX_LINES = 3
 
 
 def interface_fault(inquiry: Inquiry) -> Fault | None:
-    """Return what the network of the node lacks for a resource that is an address."""
+    """Report what the network of the node lacks for a resource that is an address."""
     parameters = inquiry.trouble.named
     address, nic = parameters.get("ip", ""), bare_name(parameters.get("nic", ""))
     if inquiry.trouble.agent_type not in ("IPaddr2", "IPaddr") or (ip := ip_of(address)) is None or ip.is_loopback:
@@ -37,7 +37,7 @@ def interface_fault(inquiry: Inquiry) -> Fault | None:
 
 
 def _is_provided(inquiry: Inquiry, address: str) -> bool:
-    """Say whether another address of the cluster can bring the route with it."""
+    """Say whether another cluster address can provide the route."""
     others = (resource.parameters for resource, _ in addresses(inquiry.incident) if resource.id != inquiry.resource)
     networks = (network_of(other["ip"], other.get("cidr_netmask")) for other in others if other.get("nic"))
     ip = ip_of(address)
@@ -46,10 +46,10 @@ def _is_provided(inquiry: Inquiry, address: str) -> bool:
 
 def _no_interface(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Fault:
     words = {"node": inquiry.node, "nic": nic}
-    lines = [row.source for row in network.interfaces if row.name != "lo"][:_MOST_LINES]
+    lines = [row.source for row in network.interfaces if row.name != "lo"][:_MAX_LINES]
     instead = listed(name for name, _ in network.in_segment(address))
     fact = inquiry.fact(Phrase("{node} has no interface {nic}.", **words), *lines)
-    fix = inquiry.here(
+    fix = inquiry.on_node(
         Phrase("Add the interface {nic} to {node}, or rename the one that it has:", **words), networking.ADDRESSES
     )
     return Fault(
@@ -57,7 +57,7 @@ def _no_interface(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str
         nic,
         Phrase("there is no interface {nic}", nic=nic),
         (fact, *_other_interfaces(inquiry, network, address, nic)),
-        same_name_or_none(inquiry.incident, inquiry.resource, nic, instead) if instead else fix,
+        rename_or_unset_nic_steps(inquiry.incident, inquiry.resource, nic, instead) if instead else fix,
         kind="no-interface",
         parameter="nic",
         rc=OcfRc.NOT_CONFIGURED,
@@ -67,9 +67,9 @@ def _no_interface(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str
 def _other_interfaces(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Iterator[Part]:
     if network.names():
         yield inquiry.fact(Phrase("{node} has {names}.", node=inquiry.node, names=listed(network.names())))
-    if here := listed(name for name, _ in network.in_segment(address)):
+    if in_segment := listed(name for name, _ in network.in_segment(address)):
         yield inquiry.fact(
-            Phrase("Its interface in the network segment of {address} is {here}.", address=address, here=here)
+            Phrase("Its interface in the network segment of {address} is {here}.", address=address, here=in_segment)
         )
     networks = last_networks(inquiry.incident)
     if others := listed(other.node for other in networks if nic in other.names() and other.node != inquiry.node):
@@ -78,7 +78,7 @@ def _other_interfaces(inquiry: Inquiry, network: NodeNetwork, address: str, nic:
         yield inquiry.fact(Phrase("No node has {nic}.", nic=nic))
 
 
-def same_name_or_none(incident: Incident, resource: str, nic: str, instead: str = "") -> tuple[str, ...]:
+def rename_or_unset_nic_steps(incident: Incident, resource: str, nic: str, instead: str = "") -> tuple[str, ...]:
     """Return the steps for an address whose interface has another name on a node."""
     step = Phrase(
         "Give the interface the same name on every node, here {nic}{instead}, or omit nic, so that each node uses"
@@ -100,7 +100,7 @@ def _down(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault:
             interfaces=Phrase("{names} of {node}", names=words["nic"], node=inquiry.node),
         )
     )
-    fix = inquiry.here(
+    fix = inquiry.on_node(
         Phrase("Set it up, also for the next boot:"), *(networking.SET_UP.given(nic=nic) for nic in down)
     )
     title = Phrase("{interfaces} in {segment} is down", interfaces=words["nic"], segment=words["segment"])
@@ -117,34 +117,34 @@ def _down(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault:
 
 
 def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault | None:
-    """Return that no interface is in the network of the address.  With nic and cidr_netmask it starts all the same."""
+    """Return a fault if no interface is in the address's network. With nic and cidr_netmask, it starts anyway."""
     others, is_needed = interfaces_in_segment(inquiry.incident, address), needs_route(inquiry.trouble.named)
     others.pop(inquiry.node, None)
     if not is_needed and not _has_static_address(inquiry.incident, address):
         return None
     segments = network.segments()
     words = {"node": inquiry.node, "segment": _segment(inquiry, address)}
-    own = listed(Phrase("{name} in {network}", name=name, network=segment) for name, segment, _ in segments)
+    local_segments = listed(Phrase("{name} in {network}", name=name, network=segment) for name, segment, _ in segments)
     parts = [
         inquiry.fact(
-            Phrase("{node} has no interface in {segment}.", **words), *(row[2] for row in segments[:_MOST_LINES])
+            Phrase("{node} has no interface in {segment}.", **words), *(row[2] for row in segments[:_MAX_LINES])
         ),
     ]
-    if own:
-        parts.append(inquiry.fact(Phrase("{node} has only {own}.", own=own, **words)))
-    like = ""
+    if local_segments:
+        parts.append(inquiry.fact(Phrase("{node} has only {own}.", own=local_segments, **words)))
+    peer_hint = ""
     if others:
         interfaces = listed(Phrase("{names} of {node}", names=name, node=node) for node, (name, _) in others.items())
         differs = Phrase("Other nodes have an interface in this segment: {interfaces}.", interfaces=interfaces)
         parts.append(inquiry.difference(differs, next(iter(others.values()))[1]))
-        like = Phrase(" (on other nodes it is {names})", names=listed(name for name, _ in others.values()))
+        peer_hint = Phrase(" (on other nodes it is {names})", names=listed(name for name, _ in others.values()))
     return Fault(
         LIKELY,
         address,
         Phrase("no interface there is in {segment}", **words),
         tuple(parts),
-        (give_interface(inquiry.node, words["segment"], like),),
-        inquiry.here(connected_route(address)),
+        (give_interface(inquiry.node, words["segment"], peer_hint),),
+        inquiry.on_node(connected_route(address)),
         kind="no-segment",
         parameter="ip",
         rc=OcfRc.UNKNOWN_ERROR if is_needed and ":" not in address else None,  # for IPv6, any route will do
@@ -152,10 +152,10 @@ def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault 
 
 
 def _has_static_address(incident: Incident, address: str) -> bool:
-    """Say whether any node is in the network of an address by itself, and not through an address of the cluster."""
-    moving = {ip_of(other) for _, other in addresses(incident)}
+    """Say whether any node has a static address in the network of `address`."""
+    floating = {ip_of(other) for _, other in addresses(incident)}
     static = [
-        row for network in last_networks(incident) for row in network.addresses if ip_of(row.address) not in moving
+        row for network in last_networks(incident) for row in network.addresses if ip_of(row.address) not in floating
     ]
     return bool(NodeNetwork("", None, addresses=static).in_segment(address))
 
@@ -166,10 +166,10 @@ def _segment(inquiry: Inquiry, address: str) -> str:
     )
 
 
-def give_interface(nodes: str, segment: str, like: str = "") -> str:
+def give_interface(nodes: str, segment: str, peer_hint: str = "") -> str:
     """Return the step for nodes that are outside the network of an address."""
     return Phrase(
-        "Give {nodes} an interface with an address in {segment}{like}.", nodes=nodes, segment=segment, like=like
+        "Give {nodes} an interface with an address in {segment}{like}.", nodes=nodes, segment=segment, like=peer_hint
     )
 
 

@@ -1,4 +1,4 @@
-"""Faults of what is installed: a missing agent or account, a masked unit, and a package that was removed or that only the other node has."""
+"""Finds faults in what is installed: a missing agent, account, package or library, or a masked unit."""
 
 import posixpath
 import re
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import install_package, repairs, reprobe_command, system, units
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.permissions import OF_ACCOUNT
+from ha_report.diagnosis.investigation.faults.permissions import ACCOUNT_PARAMETER
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.core import OcfRc, Source
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, packages_of, unit_of
@@ -16,8 +16,8 @@ from ha_report.incident.results.finding import Part
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of, weakest
 from ha_report.translation import Phrase
 
-_SHORTEST = 4  # letters of a word that can point to a package
-_IN_MANY_NAMES = frozenset(
+_MIN_WORD_LENGTH = 4  # letters of a word that can point to a package
+_GENERIC_WORDS = frozenset(
     "common core data file files server client utils tools libs base config plugin plugins module modules system linux".split()
 )
 _NOT_NEEDED = ("-doc", "-dev", "-devel", "-dbg", "-dbgsym", "-debuginfo", "-lang")
@@ -34,7 +34,7 @@ _PACKAGES = {
 
 
 def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the accounts and packages that the resource needs and its node lacks."""
+    """Report the accounts and packages that the resource needs and its node lacks."""
     yield from filter(None, _accounts(inquiry))
     installed = packages_of(inquiry.incident, inquiry.node)
     absent = {**dict(_only_on_peers(inquiry)), **dict(_removed(inquiry))}
@@ -51,28 +51,28 @@ def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the libraries that the loader does not find, although a package of that name is installed."""
+    """Report the libraries that the loader does not find, although a package of that name is installed."""
     for message in inquiry.messages:
         for library in message.libraries if Error.MISSING in message.errors else ():
             packages = packages_of(inquiry.incident, inquiry.node)
-            package = min((name for name in packages if _holds(name, library)), key=len, default=None)
+            package = min((name for name in packages if _provides_library(name, library)), key=len, default=None)
             if package is not None:
                 words = {"library": library, "package": package, "node": inquiry.node}
                 fact = Phrase("The package {package} should provide it, and is installed on {node}.", **words)
                 step = Phrase("Reinstall {package} on {node}:", **words)
-                fix = inquiry.here(step, *install_package(inquiry.incident, package, again=True))
+                fix = inquiry.on_node(step, *install_package(inquiry.incident, package, again=True))
                 title = Phrase("the library {library} is missing", **words)
                 yield Fault(CERTAIN, library, title, (inquiry.fact(fact, packages[package].source),), fix)
 
 
-def _holds(package: str, library: str) -> bool:
+def _provides_library(package: str, library: str) -> bool:
     """Say whether a package is named after a library: libssl3 after libssl.so.3, but not libssl-dev or libsslfoo."""
-    name, stem = _plain(package), _plain(library.partition(".so")[0])
+    name, stem = _normalized(package), _normalized(library.partition(".so")[0])
     return name.startswith(stem) and re.fullmatch(r"(?:\d[a-z\d]*)?", name.removeprefix(stem)) is not None
 
 
 def agent_fault(inquiry: Inquiry) -> Fault | None:
-    """Return that the agent of the resource is not installed, or that its unit is masked."""
+    """Report that the agent of the resource is not installed, or that its unit is masked."""
     incident, node = inquiry.incident, inquiry.node
     agent, unit = agent_on(incident, node, inquiry.trouble.agent), unit_of(incident, node, inquiry.trouble.agent)
     if unit is not None and unit.state.startswith("masked"):
@@ -87,35 +87,35 @@ def agent_fault(inquiry: Inquiry) -> Fault | None:
 
 
 def masked_unit(inquiry: Inquiry, unit: str, source: Source | None) -> Fault:
-    """Return that a unit is masked, as `source` shows."""
+    """Report that a unit is masked, as `source` shows."""
     fact = inquiry.fact(Phrase("The unit {unit} is masked on {node}.", unit=unit, node=inquiry.node), source)
-    fix = inquiry.here(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit))
+    fix = inquiry.on_node(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit))
     return Fault(LIKELY, unit, "", (fact,), fix, kind="unit-masked")
 
 
 def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
-    configured = {value for name, value in inquiry.parameters.items() if OF_ACCOUNT.search(name)}
+    configured = {value for name, value in inquiry.parameters.items() if ACCOUNT_PARAMETER.search(name)}
     named = {name for message in inquiry.messages for name in message.names}
-    for own in system_of(inquiry.incident, inquiry.node).accounts:
-        if own.name in configured | named:
-            yield missing_account(inquiry, own.name, CERTAIN if own.name in named else POSSIBLE)
+    for account in system_of(inquiry.incident, inquiry.node).accounts:
+        if account.name in configured | named:
+            yield missing_account(inquiry, account.name, CERTAIN if account.name in named else POSSIBLE)
 
 
 def missing_account(inquiry: Inquiry, name: str, confidence: Confidence, *, needs_peer: bool = False) -> Fault | None:
-    """Return an account that the node lacks.  One that no other node has either may be an account of a database."""
-    own = account_of(inquiry.incident, inquiry.node, name)
+    """Return a fault for a missing account. If no node has it, it may be a database account."""
+    local_account = account_of(inquiry.incident, inquiry.node, name)
     others = ((peer, account_of(inquiry.incident, peer, name)) for peer in inquiry.peers)
-    peer, good = next(((peer, row) for peer, row in others if row and row.exists), (None, None))
-    if own is None or own.exists or (needs_peer and not peer):
+    peer, peer_account = next(((peer, row) for peer, row in others if row and row.exists), (None, None))
+    if local_account is None or local_account.exists or (needs_peer and not peer):
         return None
     words = {"account": name, "node": inquiry.node}
-    part = inquiry.fact(Phrase("{node} has no account {account}.", **words), own.source)
+    part = inquiry.fact(Phrase("{node} has no account {account}.", **words), local_account.source)
     fix: tuple[str, ...] = (Phrase("Create the account {account} on {node}, or correct its name.", **words),)
-    if peer and good and good.uid is not None:
+    if peer and peer_account and peer_account.uid is not None:
         differs = Phrase("{peer} has the account {account}; {node} does not.", peer=peer, **words)
-        part = inquiry.difference(differs, own.source, good.source)
-        fix = _create_account(inquiry, name, good.uid, peer)
-    verify = inquiry.here(Phrase("The account must be listed:"), system.USER.given(name=name))
+        part = inquiry.difference(differs, local_account.source, peer_account.source)
+        fix = _create_account(inquiry, name, peer_account.uid, peer)
+    verify = inquiry.on_node(Phrase("The account must be listed:"), system.USER.given(name=name))
     title = Phrase("the account {account} does not exist", **words)
     return Fault(confidence if peer else weakest(confidence, LIKELY), name, title, (part,), fix, verify, "no-account")
 
@@ -133,7 +133,7 @@ def _create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -> tuple[s
         )
         return (step,)
     step = Phrase("Create {account} on {node}, with the same UID as on {peer}:", **words)
-    return inquiry.here(step, repairs.ADD_ACCOUNT.given(uid=str(uid), name=name))
+    return inquiry.on_node(step, repairs.ADD_ACCOUNT.given(uid=str(uid), name=name))
 
 
 def create_group(inquiry: Inquiry, name: str) -> tuple[str, ...]:
@@ -142,11 +142,11 @@ def create_group(inquiry: Inquiry, name: str) -> tuple[str, ...]:
         "Create the group {group} on {node}, with the same ID as on the other nodes:", group=name, node=inquiry.node
     )
     shown = (system.GROUP.given(name=name).on(peer) for peer in inquiry.peers[:1])
-    return inquiry.here(step, *shown, units.ADD_GROUP.given(gid=None, name=name))
+    return inquiry.on_node(step, *shown, units.ADD_GROUP.given(gid=None, name=name))
 
 
 def missing_package(inquiry: Inquiry) -> Fault | None:
-    """Return the package with the name of the agent or unit, if only the other node has it."""
+    """Report the package with the name of the agent or unit, if only the other node has it."""
     wanted = (inquiry.trouble.agent_type or "").lower().removesuffix(".service")
     names, installed = (
         re.compile(_PACKAGES.get(wanted) or re.escape(wanted)),
@@ -160,7 +160,7 @@ def missing_package(inquiry: Inquiry) -> Fault | None:
 
 def _to_install(inquiry: Inquiry, package: str, confidence: Confidence, title: str, part: Part) -> Fault:
     step = Phrase("Install {package} on {node}:", package=package, node=inquiry.node)
-    fix = inquiry.here(step, *install_package(inquiry.incident, package))
+    fix = inquiry.on_node(step, *install_package(inquiry.incident, package))
     return Fault(confidence, package, title, (part,), fix, kind="no-package")
 
 
@@ -195,21 +195,21 @@ def _removed(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
 
 
 def _confidence(inquiry: Inquiry, package: str) -> Confidence | None:
-    """Return how a package belongs to a failure, by its name: no file says what the package held."""
+    """Judge by its name how strongly a package is linked to a failure. Its contents are not known."""
     if package.endswith(_NOT_NEEDED):
         return None
     words = set(_words(package))
-    own = {word for word in words if word.removeprefix("lib") in inquiry.service_names}
+    service_words = {word for word in words if word.removeprefix("lib") in inquiry.service_names}
     for message in inquiry.messages:
-        is_library = any(_holds(package, library) for library in message.libraries)
-        is_of_program = package in _programs(message) or (own and all(map(is_program, message.paths)))
-        if is_library or (Error.MISSING in message.errors and is_of_program):
+        is_library = any(_provides_library(package, library) for library in message.libraries)
+        provides_program = package in _programs(message) or (service_words and all(map(is_program, message.paths)))
+        if is_library or (Error.MISSING in message.errors and provides_program):
             return CERTAIN
-    said = {word for message in inquiry.messages for word in _words(message.words)} - _IN_MANY_NAMES
-    is_missed = inquiry.reports(Error.MISSING)
-    if (own and (words - own) & said) or (is_missed and words & said):
+    message_words = {word for message in inquiry.messages for word in _words(message.words)} - _GENERIC_WORDS
+    reports_missing = inquiry.reports(Error.MISSING)
+    if (service_words and (words - service_words) & message_words) or (reports_missing and words & message_words):
         return LIKELY
-    return POSSIBLE if own else None
+    return POSSIBLE if service_words else None
 
 
 def _programs(message: Message) -> set[str]:
@@ -217,8 +217,8 @@ def _programs(message: Message) -> set[str]:
 
 
 def _words(text: str) -> list[str]:
-    return [word for word in re.findall(r"[a-z]+", text.lower()) if len(word) >= _SHORTEST]
+    return [word for word in re.findall(r"[a-z]+", text.lower()) if len(word) >= _MIN_WORD_LENGTH]
 
 
-def _plain(name: str) -> str:
+def _normalized(name: str) -> str:
     return re.sub(r"[^a-z0-9]", "", name.lower())

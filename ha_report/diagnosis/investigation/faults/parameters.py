@@ -1,4 +1,4 @@
-"""Faults of parameters: one is a letter off a real one, or the resource has not started since one was changed."""
+"""Finds faults in a resource's parameters: a misspelt name, or a change after which the resource has not started."""
 
 from collections.abc import Iterator
 
@@ -27,12 +27,12 @@ from ha_report.knowledge.stock_agents import stock_parameters
 from ha_report.translation import Phrase
 
 _DEFAULT_TIMEOUT = "op_defaults timeout"
-_OF_PARAMETERS = (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED)
+_PARAMETER_ERRORS = (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED)
 _SECRET = lazy_compile(r"(?i)pass|pwd|secret|token|key$")  # its values stay out of sentences and commands
 
 
 def defaults_of(incident: Incident, trouble: Trouble) -> dict[str, str]:
-    """Return the parameters of a failed agent with their defaults, by its meta-data or else by its releases."""
+    """Return an agent's parameters and defaults, from its collected meta-data or else from the known releases."""
     agents = system_of(incident, trouble.node).agents if trouble.node else ()
     for agent in agents:
         if agent.name == trouble.agent and agent.parameters:
@@ -41,7 +41,10 @@ def defaults_of(incident: Incident, trouble: Trouble) -> dict[str, str]:
 
 
 def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the typing errors; one is the cause if a message has the name or the default of the parameter that was meant."""
+    """Report the misspelt parameters.
+
+    One is proved to be the cause if a message has the intended name or its default.
+    """
     incident, trouble = inquiry.incident, inquiry.trouble
     resource = resource_of(incident, inquiry.resource)
     if resource is None or not resource.parameters:
@@ -52,15 +55,20 @@ def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
         named = [other for other in unset if _is_named(inquiry, other, defaults[other])]
         if len(named or unset) != 1:
             continue
-        meant, is_named = (named or unset)[0], bool(named)
-        default = defaults[meant] if defaults[meant] != value else ""
-        confidence = CERTAIN if is_named else LIKELY if trouble.rc in _OF_PARAMETERS else POSSIBLE
-        words = {"name": name, "meant": meant, "agent": trouble.agent, "default": default}
+        intended, is_named = (named or unset)[0], bool(named)
+        default = defaults[intended] if defaults[intended] != value else ""
+        if is_named:
+            confidence = CERTAIN
+        elif trouble.rc in _PARAMETER_ERRORS:
+            confidence = LIKELY
+        else:
+            confidence = POSSIBLE
+        words = {"name": name, "meant": intended, "agent": trouble.agent, "default": default}
         fact = Phrase("{agent} has no parameter {name}, and ignores it.", **words)
         instead = Phrase("It uses the default for {meant}, {default}.", **words) if default else ""
         fix = (
             Phrase("Set {meant} instead:", **words),
-            *set_parameter(incident, resource.id, meant, value),
+            *set_parameter(incident, resource.id, intended, value),
             Phrase("Delete {name}:", **words),
             *delete_parameter(incident, resource.id, name),
         )
@@ -78,16 +86,16 @@ def _is_named(inquiry: Inquiry, name: str, default: str) -> bool:
 
 
 def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the parameters that were changed while the resource worked, if it has not started since."""
+    """Report the parameters that were changed while the resource worked, if it has not started since."""
     incident, resource = inquiry.incident, inquiry.resource
     failed_us = inquiry.trouble.time_us and onset_of(incident, resource, inquiry.trouble.time_us)
-    stay = last_good_run(incident, resource, None, None)
-    if stay is None or failed_us is None:
+    run = last_good_run(incident, resource, None, None)
+    if run is None or failed_us is None:
         return
     for change in changes_of(incident):
         kind, _, name = (change.name or "").partition(" ")
         is_current = change.subject == resource and kind == "params" and inquiry.parameters.get(name) == change.after
-        if not is_current or not stay.begin_us < (change.since_us or change.time_us) <= failed_us:
+        if not is_current or not run.begin_us < (change.since_us or change.time_us) <= failed_us:
             continue
         is_named = any(change.after and change.after in message.words for message in inquiry.messages)
         if not is_named and inquiry.reports(Error.NO_SPACE, Error.READ_ONLY, Error.LIBRARY, Error.LOCKED):
@@ -101,10 +109,10 @@ def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
             time=format_time(change.time_us),
         )
         part = inquiry.fact(fact, *change.sources[:1])
-        yield Fault(CERTAIN if is_named else LIKELY, name, title, (part,), _undone(incident, change, name))
+        yield Fault(CERTAIN if is_named else LIKELY, name, title, (part,), _undo_steps(incident, change, name))
 
 
-def _undone(incident: Incident, change: Change, name: str) -> tuple[str, ...]:
+def _undo_steps(incident: Incident, change: Change, name: str) -> tuple[str, ...]:
     step = Phrase("Undo the change to {name}:", name=name)
     if change.effect == ADDED:
         return step, *delete_parameter(incident, change.subject, name)
@@ -116,7 +124,7 @@ def _undone(incident: Incident, change: Change, name: str) -> tuple[str, ...]:
 
 
 def lowered_timeout(inquiry: Inquiry) -> Fault | None:
-    """Return the timeout that was lowered before the operation ran into it, unless the operation used to be faster still."""
+    """Return a fault if the timeout was lowered before it was hit, unless the operation used to fit into the new value."""
     incident, trouble = inquiry.incident, inquiry.trouble
     change = _last_change_of_timeout(inquiry) if trouble.timed_out else None
     if change is None or trouble.failure is None or has_given_up(incident, trouble):
@@ -124,7 +132,7 @@ def lowered_timeout(inquiry: Inquiry) -> Fault | None:
     old_ms, new_ms, took_ms = (
         _timeout_ms(change, change.before),
         _timeout_ms(change, change.after),
-        _took_ms(inquiry, trouble.failure),
+        _last_duration_ms(inquiry, trouble.failure),
     )
     if not 0 < new_ms < old_ms or (took_ms is not None and took_ms < new_ms):
         return None
@@ -140,10 +148,17 @@ def lowered_timeout(inquiry: Inquiry) -> Fault | None:
 def _last_change_of_timeout(inquiry: Inquiry) -> Change | None:
     onset_us = onset_of(inquiry.incident, inquiry.resource, inquiry.trouble.time_us or 0)
     resource, operation = resource_of(inquiry.incident, inquiry.resource), inquiry.trouble.operation
-    has_own = resource is None or any(each.name == operation and each.timeout_ms for each in resource.operations)
+    has_explicit_timeout = resource is None or any(
+        configured.name == operation and configured.timeout_ms for configured in resource.operations
+    )
     for change in reversed(changes_of(inquiry.incident)):
-        is_own = change.subject == inquiry.resource and (change.name or "").split()[:2] == ["op", operation]
-        if change.time_us <= onset_us and (is_own or (change.name == _DEFAULT_TIMEOUT and not has_own)):
+        is_operation_change = change.subject == inquiry.resource and (change.name or "").split()[:2] == [
+            "op",
+            operation,
+        ]
+        if change.time_us <= onset_us and (
+            is_operation_change or (change.name == _DEFAULT_TIMEOUT and not has_explicit_timeout)
+        ):
             return change
     return None
 
@@ -152,7 +167,7 @@ def _timeout_ms(change: Change, value: str | None) -> int:
     return timeout_ms_in(f"timeout={value}" if change.name == _DEFAULT_TIMEOUT else value or "") or 0
 
 
-def _took_ms(inquiry: Inquiry, failure: Failure) -> int | None:
+def _last_duration_ms(inquiry: Inquiry, failure: Failure) -> int | None:
     """Return how long the operation took when it last succeeded."""
     for event in reversed(between(results_of(inquiry.incident, inquiry.resource), 0, failure.time_us or 0)):
         if event.operation == failure.operation and event.rc == OcfRc.OK and event.time_us:

@@ -1,17 +1,17 @@
-"""Faults of files and directories: one is missing, closed to the service, of other content, or on a full file system."""
+"""Finds faults of files and directories: missing, inaccessible, different from a peer's, or on a full file system."""
 
 import posixpath
 import shlex
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs, set_parameter, system
-from ha_report.diagnosis.investigation.error_classes import OF_CONTENT, classified
+from ha_report.diagnosis.investigation.error_classes import CONTENT_ERRORS, classified
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.permissions import (
-    closed_to_service,
+    denied_to_service,
     foreign_entries,
-    not_executable,
-    wrong_rights,
+    missing_execute_bit,
+    wrong_permissions,
 )
 from ha_report.diagnosis.investigation.faults.service_config import SHARED_FOLDERS, service_lines
 from ha_report.diagnosis.investigation.faults.verify_candidate_causes import not_mounted
@@ -42,8 +42,12 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_OF_KERNEL = ("/dev", "/proc", "/sys")  # agents create these by activating storage; their symptoms know more
-OF_ONE_NODE = (
+_KERNEL_DIRECTORIES = (
+    "/dev",
+    "/proc",
+    "/sys",
+)  # agents create these by activating storage, so their symptoms are more specific
+NODE_SPECIFIC_SUFFIXES = (
     ".key",
     ".crt",
     ".pem",
@@ -53,18 +57,18 @@ OF_ONE_NODE = (
     ".keytab",
     "/debian.cnf",
 )  # such files often differ on purpose
-_OF_RUNNING = lazy_compile(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \d+: ")
-_OWNER_RUNS = 0o100
+_EXECUTION_WORDS = lazy_compile(r"(?i)exec|spawn|\b(?:ba|da)?sh: |line \d+: |: \d+: ")
+_OWNER_EXECUTE = 0o100
 
 
 def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield what is wrong with each path that a message or a parameter names, and with the service's configuration."""
+    """Report what is wrong with each path that a message or a parameter names, and with the service's configuration."""
     for find, errors in (
         (missing_path, (Error.MISSING,)),
-        (wrong_rights, (Error.DENIED,)),
-        (not_executable, (Error.MISSING,)),
+        (wrong_permissions, (Error.DENIED,)),
+        (missing_execute_bit, (Error.MISSING,)),
         (_read_only, (Error.READ_ONLY,)),
-        (other_content, OF_CONTENT),
+        (content_difference, CONTENT_ERRORS),
     ):
         named = {
             path: confidence
@@ -73,22 +77,22 @@ def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
         }
         named = dict.fromkeys(_paths_of_service(inquiry), POSSIBLE) | named
         is_named = any(_paths_in(inquiry, message) or message.programs for message in inquiry.messages)
-        if inquiry.reports(*errors) and not is_named and find is not other_content:
+        if inquiry.reports(*errors) and not is_named and find is not content_difference:
             # The message has a relative name, or none.  Another node must then show that the path is not as it should be.
             compared = (path for path in named if path_on_peer(inquiry, path) or path in inquiry.parameters.values())
             named |= dict.fromkeys(compared, LIKELY)
         for path, confidence in named.items():
-            if not is_below(path, *_OF_KERNEL):
+            if not is_below(path, *_KERNEL_DIRECTORIES):
                 yield find(inquiry, path, confidence)
     for text in (*inquiry.messages, *inquiry.context):
         if "ermission denied" in text.words:
-            yield from (no_exec(inquiry, path) for path in text.paths if _is_run(inquiry, path, text))
-    yield from _closed_since(inquiry)
+            yield from (no_exec(inquiry, path) for path in text.paths if _is_executed(inquiry, path, text))
+    yield from _newly_inaccessible(inquiry)
     yield foreign_entries(inquiry)
 
 
 def _paths_in(inquiry: Inquiry, message: Message) -> list[str]:
-    """Return the paths of a message; with an error, also the known ones of which it has only the last part."""
+    """Return the paths in a message. For an error, include known paths that it names only by their base name."""
     if not message.errors:
         return message.paths
     names, words = set(message.file_names), set(message.names)
@@ -103,29 +107,29 @@ def _configured_paths(inquiry: Inquiry) -> list[str]:
     return [path for line in service_lines(inquiry) if "/" in line.text for path in Message(line.text).paths]
 
 
-def _closed_since(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield the paths in the configuration that were closed to the service since it last started, if no message tells more."""
+def _newly_inaccessible(inquiry: Inquiry) -> Iterator[Fault | None]:
+    """Report the configured paths that became inaccessible since the last start, unless a message is more specific."""
     worked_us = last_good_start(inquiry.incident, inquiry.resource, None, inquiry.trouble.time_us) or 0
-    is_open = not any(
+    is_unspecific = not any(
         message.paths or (Error.DENIED not in message.errors and clarity(message.words) >= Clarity.EVENT)
         for message in inquiry.messages
     )
-    for path in _configured_paths(inquiry) if is_open and worked_us else ():
+    for path in _configured_paths(inquiry) if is_unspecific and worked_us else ():
         status = status_of(inquiry.incident, inquiry.node, path)
         if status and status.exists and has_fixed_content(path) and (status.changed_us or 0) + SECOND >= worked_us:
-            yield closed_to_service(inquiry, path)
+            yield denied_to_service(inquiry, path)
 
 
-def _is_run(inquiry: Inquiry, path: str, message: Message) -> bool:
+def _is_executed(inquiry: Inquiry, path: str, message: Message) -> bool:
     status = status_of(inquiry.incident, inquiry.node, path)
     if status is None:
         # A shell says the same of a file into which it cannot redirect output.
-        return is_program(path) or (_OF_RUNNING.search(message.words) is not None and not is_log(path))
-    return status.kind == "file" and bool((status.mode or 0) & _OWNER_RUNS)
+        return is_program(path) or (_EXECUTION_WORDS.search(message.words) is not None and not is_log(path))
+    return status.kind == "file" and bool((status.mode or 0) & _OWNER_EXECUTE)
 
 
 def no_exec(inquiry: Inquiry, path: str) -> Fault | None:
-    """Return the file system of a program, if it is mounted noexec; also one that the cluster has unmounted since."""
+    """Return a fault if a program is on a noexec file system, even one that the cluster has since unmounted."""
     incident = inquiry.incident
     provider, mount = provider_of(incident, path, inquiry.resource), mount_of(incident, inquiry.node, path)
     options = provider.parameters.get("options", "").split(",") if provider else []
@@ -162,27 +166,33 @@ def path_on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:
 
 
 def missing_path(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
-    """Return the first part of a path that does not exist, unless the service would create it."""
-    gap = first_missing(inquiry.incident, inquiry.node, path)
-    if gap is None:
+    """Report the first part of a path that does not exist, unless the service would create it."""
+    missing = first_missing(inquiry.incident, inquiry.node, path)
+    if missing is None:
         return None
-    if link := _dangling_link(inquiry, gap.path, confidence):
+    if link := _dangling_link(inquiry, missing.path, confidence):
         return link
-    if unmounted := _unmounted(inquiry, gap.path, confidence):
+    if unmounted := _unmounted(inquiry, missing.path, confidence):
         return unmounted
-    found = path_on_peer(inquiry, gap.path)
-    is_folder, is_output = gap.path != path, is_log(path) or (is_volatile(path) and not is_below(path, "/dev"))
+    found = path_on_peer(inquiry, missing.path)
+    is_folder, is_output = missing.path != path, is_log(path) or (is_volatile(path) and not is_below(path, "/dev"))
     if is_output and not (is_folder and (confidence == CERTAIN or not is_volatile(path))):
         return None  # the service would make it
-    words = {"path": gap.path, "node": inquiry.node}
+    words = {"path": missing.path, "node": inquiry.node}
     title = Phrase("the directory {path} is missing", **words) if is_folder else Phrase("{path} is missing", **words)
-    verify = inquiry.here(Phrase("{path} must exist:", **words), system.PATH_PARTS.given(path=gap.path))
+    verify = inquiry.on_node(Phrase("{path} must exist:", **words), system.PATH_PARTS.given(path=missing.path))
     if found is not None:
-        peer, good = found
+        peer, peer_status = found
         differs = Phrase("{peer} has {path}; {node} does not.", peer=peer, **words)
-        fix = _created(inquiry, good) if is_output else _copied(inquiry, peer, good.path)
+        fix = _create_steps(inquiry, peer_status) if is_output else _copy_steps(inquiry, peer, peer_status.path)
         return Fault(
-            confidence, gap.path, title, (inquiry.difference(differs, gap.source, good.source),), fix, verify, "no-path"
+            confidence,
+            missing.path,
+            title,
+            (inquiry.difference(differs, missing.source, peer_status.source),),
+            fix,
+            verify,
+            "no-path",
         )
     if confidence == POSSIBLE:
         return None
@@ -191,49 +201,55 @@ def missing_path(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault |
         if is_output
         else Phrase("Restore {path} on {node}, or correct the setting that names it.", **words)
     )
-    fact = inquiry.fact(Phrase("{path} does not exist on {node}.", **words), gap.source)
-    return Fault(confidence, gap.path, title, (fact,), (step,), verify, "no-path")
+    fact = inquiry.fact(Phrase("{path} does not exist on {node}.", **words), missing.source)
+    return Fault(confidence, missing.path, title, (fact,), (step,), verify, "no-path")
 
 
-def _created(inquiry: Inquiry, good: PathStatus) -> tuple[str, ...]:
-    mode = "" if good.mode is None else f"{good.mode:o}"
-    names = {"path": good.path, "owner": good.owner or "", "group": good.group or "", "mode": mode}
+def _create_steps(inquiry: Inquiry, peer_status: PathStatus) -> tuple[str, ...]:
+    mode = "" if peer_status.mode is None else f"{peer_status.mode:o}"
+    names = {"path": peer_status.path, "owner": peer_status.owner or "", "group": peer_status.group or "", "mode": mode}
     step = Phrase(
-        "Create {path} on {node}, with the owner and mode of the other node:", path=good.path, node=inquiry.node
+        "Create {path} on {node}, with the owner and mode of the other node:", path=peer_status.path, node=inquiry.node
     )
-    again = Phrase("/run is emptied at each boot, so add the directory to /etc/tmpfiles.d, too.")
-    return inquiry.here(
-        step, repairs.CREATE_DIRECTORY.given(**names), again if is_below(good.path, "/run", "/var/run") else None
+    tmpfiles_note = Phrase("/run is emptied at each boot, so add the directory to /etc/tmpfiles.d, too.")
+    return inquiry.on_node(
+        step,
+        repairs.CREATE_DIRECTORY.given(**names),
+        tmpfiles_note if is_below(peer_status.path, "/run", "/var/run") else None,
     )
 
 
-def _copied(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
-    """Return how to fetch a file or folder; a copy of a service's data would be out of date, or in use."""
+def _copy_steps(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
+    """Return the steps to fetch a file or folder; a copy of a service's data would be out of date, or in use."""
     words = {"path": path, "peer": peer, "node": inquiry.node}
     if is_below(path, "/dev"):
         return (Phrase("Attach the disk to {node}, under the name {path}.", **words),)
     if not has_fixed_content(path):
         return (Phrase("Restore or create {path} on {node}, with the same owner and mode as on {peer}.", **words),)
     copy = repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}"))
-    return inquiry.here(Phrase("Copy {path} from {peer} to {node}:", **words), copy)
+    return inquiry.on_node(Phrase("Copy {path} from {peer} to {node}:", **words), copy)
 
 
-def other_content(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
-    """Return a file that should be the same as on the other node, and is not."""
-    own, found = status_of(inquiry.incident, inquiry.node, path), path_on_peer(inquiry, path)
-    if own is None or found is None or not has_fixed_content(path):
+def content_difference(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+    """Report a file that should be the same as on the other node, and is not."""
+    local_status, found = status_of(inquiry.incident, inquiry.node, path), path_on_peer(inquiry, path)
+    if local_status is None or found is None or not has_fixed_content(path):
         return None
-    peer, good = found
-    if None in (own.checksum, good.checksum) or own.checksum == good.checksum or inquiry.is_as_before(own):
+    peer, peer_status = found
+    if (
+        None in (local_status.checksum, peer_status.checksum)
+        or local_status.checksum == peer_status.checksum
+        or inquiry.is_unchanged(local_status)
+    ):
         return None
-    is_new = max(own.modified_us or 0, good.modified_us or 0) >= (inquiry.incident.window_us[0] or 0)
-    if confidence == POSSIBLE and not is_new and path.endswith(OF_ONE_NODE):
+    is_new = max(local_status.modified_us or 0, peer_status.modified_us or 0) >= (inquiry.incident.window_us[0] or 0)
+    if confidence == POSSIBLE and not is_new and path.endswith(NODE_SPECIFIC_SUFFIXES):
         return None
     texts = (config_files(inquiry.incident, node).get(path) for node in (inquiry.node, peer))
     if all(text and text.is_whole for text in texts):  # their lines are compared
         return None
-    fault = unlike_file(inquiry, peer, own, good)
-    replace = inquiry.here(
+    fault = differing_file(inquiry, peer, local_status, peer_status)
+    replace = inquiry.on_node(
         Phrase("If the file should be the same on all nodes, back it up and copy the one from {peer}:", peer=peer),
         repairs.KEEP_COPY.given(path=path),
         repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}")),
@@ -241,17 +257,19 @@ def other_content(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault 
     return fault if confidence == POSSIBLE else fault._replace(confidence=LIKELY, fix=(*fault.fix, *replace))
 
 
-def unlike_file(inquiry: Inquiry, peer: str, own: PathStatus, good: PathStatus) -> Fault:
-    """Return that a file differs between two nodes, with the step that compares them."""
-    words = {"path": own.path, "peer": peer, "node": inquiry.node}
-    differs = inquiry.difference(Phrase("{path} differs between {node} and {peer}.", **words), own.source, good.source)
+def differing_file(inquiry: Inquiry, peer: str, local_status: PathStatus, peer_status: PathStatus) -> Fault:
+    """Report that a file differs between two nodes, with the step that compares them."""
+    words = {"path": local_status.path, "peer": peer, "node": inquiry.node}
+    differs = inquiry.difference(
+        Phrase("{path} differs between {node} and {peer}.", **words), local_status.source, peer_status.source
+    )
     step = Phrase("Compare {path} on {node} with the one on {peer}:", **words)
-    compare = repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(own.path), path=own.path)
-    return inquiry.risk("other-content", own.path, differs, step, compare)
+    compare = repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(local_status.path), path=local_status.path)
+    return inquiry.risk("other-content", local_status.path, differs, step, compare)
 
 
 def full_disk(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
-    """Return the file system of a path, if it has no space or no inodes left."""
+    """Report the file system of a path, if it has no space or no inodes left."""
     disk = full_file_system(inquiry.incident, inquiry.node, path)
     mount = mount_of(inquiry.incident, inquiry.node, path)
     if disk is None or (mount and "ro" in mount.options):  # images are always full
@@ -260,7 +278,7 @@ def full_disk(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | No
 
 
 def lack_of_space(inquiry: Inquiry, disk: FileSystem, confidence: Confidence) -> Fault:
-    """Return that a file system has no space or no inodes left."""
+    """Report that a file system has no space or no inodes left."""
     words = {"mount": disk.mount, "node": inquiry.node}
     if disk.of_inodes:
         title = Phrase("the file system {mount} has no inodes left", **words)
@@ -277,9 +295,9 @@ def lack_of_space(inquiry: Inquiry, disk: FileSystem, confidence: Confidence) ->
         Phrase("{mount} must be below 100 %:", **words),
         system.FREE_INODES if disk.of_inodes else system.FREE_SPACE,
     )
-    fix = inquiry.here(step, search.given(path=disk.mount))
+    fix = inquiry.on_node(step, search.given(path=disk.mount))
     return Fault(
-        confidence, disk.mount, title, (inquiry.fact(fact, disk.source),), fix, inquiry.here(*verify), "no-space"
+        confidence, disk.mount, title, (inquiry.fact(fact, disk.source),), fix, inquiry.on_node(*verify), "no-space"
     )
 
 
@@ -337,7 +355,7 @@ def missing_link_target(incident: Incident, node: str, path: str) -> tuple[str, 
 
 
 def _unmounted(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
-    """Return the file system that /etc/fstab lists for a missing path, if it is not mounted."""
+    """Report the file system that /etc/fstab lists for a missing path, if it is not mounted."""
     result = not_mounted(inquiry._replace(named={"subject": path}))
     if not result.holds:
         return None

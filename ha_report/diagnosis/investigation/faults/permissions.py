@@ -1,4 +1,4 @@
-"""Finds the owner or mode that keeps a service from a path: one that differs from the other node, or denies its account."""
+"""Finds the owner or mode that denies a service access to a path, by comparison with a peer or with its account."""
 
 import posixpath
 from collections.abc import Iterator
@@ -31,84 +31,106 @@ from ha_report.incident.results.finding import Part
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.translation import Phrase
 
-# Not test_user and its like, with which an agent logs in to a database.
-OF_ACCOUNT = lazy_compile(
+# Excludes test_user and similar parameters, which are database logins.
+ACCOUNT_PARAMETER = lazy_compile(
     r"(?i)^(?!test_|monitor_|replication_|check_|db_)(?:.*_)?(?:user(?:name)?|pgdba|owner|account|run_?as)$"
 )
 _RUNS_AS = lazy_compile(
     r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?"
 )
-_SHARED = lazy_compile(
+_SYSTEM_DIRECTORY = lazy_compile(
     r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
 )
 _LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
-ANYBODY_RUNS = 0o111
+ANY_EXECUTE_BIT = 0o111
 
 
-def wrong_rights(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
-    """Return the first part of a path whose owner or mode is in the way."""
-    way, account, closed = _way(inquiry, path), service_account(inquiry), _first_closed(inquiry, path)
-    has_other_uid = closed and account and _other_uid(inquiry, account, closed[0].path)
-    for status in () if has_other_uid else [closed[0]] if closed else reversed(way):
-        if fault := _unlike_peer(inquiry, status, confidence):
+def wrong_permissions(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+    """Return a fault for the first component of a path whose owner or mode denies access."""
+    components, account, denied = (
+        _path_components(inquiry, path),
+        service_account(inquiry),
+        _first_denied(inquiry, path),
+    )
+    has_other_uid = denied and account and _other_uid(inquiry, account, denied[0].path)
+    if has_other_uid:
+        suspects = []
+    elif denied:
+        suspects = [denied[0]]
+    else:
+        suspects = components[::-1]
+    for status in suspects:
+        if fault := _peer_difference(inquiry, status, confidence):
             return fault
-    if closed and _SHARED.fullmatch(closed[0].path) and confidence != CERTAIN:
+    if denied and _SYSTEM_DIRECTORY.fullmatch(denied[0].path) and confidence != CERTAIN:
         return None
-    return _closed(inquiry, account, *closed, confidence) if closed and confidence != POSSIBLE else None
+    return _access_fault(inquiry, account, *denied, confidence) if denied and confidence != POSSIBLE else None
 
 
-def closed_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
-    """Return a path that the service may use on the other node, but not on this one; `is_run` says that it is a program."""
-    there = inquiry._replace(node=inquiry.peers[0]) if inquiry.peers else inquiry
-    own, good = (status_of(inquiry.incident, node, path) for node in (inquiry.node, there.node))
-    if is_run and own and _nobody_runs(own) and good and (good.mode or 0) & ANYBODY_RUNS:
-        fault = _unlike_peer(inquiry, own, POSSIBLE)
+def denied_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
+    """Return a fault if the service can access a path on the peer, but not here. `is_run` marks it as a program."""
+    peer_inquiry = inquiry._replace(node=inquiry.peers[0]) if inquiry.peers else inquiry
+    local_status, peer_status = (status_of(inquiry.incident, node, path) for node in (inquiry.node, peer_inquiry.node))
+    if (
+        is_run
+        and local_status
+        and _has_no_execute_bit(local_status)
+        and peer_status
+        and (peer_status.mode or 0) & ANY_EXECUTE_BIT
+    ):
+        fault = _peer_difference(inquiry, local_status, POSSIBLE)
         return fault and fault._replace(rc=OcfRc.UNKNOWN_ERROR)
-    closed = _first_closed(inquiry, path)
-    return _unlike_peer(inquiry, closed[0], POSSIBLE) if closed and not _first_closed(there, path) else None
+    denied = _first_denied(inquiry, path)
+    return _peer_difference(inquiry, denied[0], POSSIBLE) if denied and not _first_denied(peer_inquiry, path) else None
 
 
-def _way(inquiry: Inquiry, path: str) -> list[PathStatus]:
+def _path_components(inquiry: Inquiry, path: str) -> list[PathStatus]:
     """Return the parts of a path whose owner and mode are known."""
     statuses = (status_of(inquiry.incident, inquiry.node, part) for part in path_ancestors(path))
     return [status for status in statuses if status and status.exists and rights_of(status)]
 
 
-def _first_closed(inquiry: Inquiry, path: str) -> tuple[PathStatus, int] | None:
-    """Return the first part of a path on which the service lacks permissions, and these."""
+def _first_denied(inquiry: Inquiry, path: str) -> tuple[PathStatus, int] | None:
+    """Return the first component of a path that the service cannot access, and the missing permission bits."""
     account = service_account(inquiry)
     is_new = is_volatile(path) or first_missing(inquiry.incident, inquiry.node, path) is not None
-    lacking = ((status, _lacking(account, status, path, is_new=is_new)) for status in _way(inquiry, path))
+    lacking = (
+        (status, _missing_bits(account, status, path, is_new=is_new)) for status in _path_components(inquiry, path)
+    )
     return next(((status, bits) for status, bits in lacking if bits), None)
 
 
-def not_executable(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
-    """Return a program that nobody may run; agents report that it was not found."""
+def missing_execute_bit(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+    """Return a fault for a program without execute permission, which agents report as not found."""
     status = status_of(inquiry.incident, inquiry.node, path) if is_program(path) else None
     return (
-        wrong_rights(inquiry, path, confidence) if status and status.exists and _lacking(None, status, path) else None
+        wrong_permissions(inquiry, path, confidence)
+        if status and status.exists and _missing_bits(None, status, path)
+        else None
     )
 
 
-def closed_program(inquiry: Inquiry, path: str) -> Fault | None:
-    """Return the owner or mode that kept a file from being run, in whatever folder it is."""
-    status, fault = status_of(inquiry.incident, inquiry.node, path), wrong_rights(inquiry, path, CERTAIN)
-    return fault or (_closed(inquiry, None, status, ENTER, CERTAIN) if status and _nobody_runs(status) else None)
+def not_executable(inquiry: Inquiry, path: str) -> Fault | None:
+    """Return a fault for the owner or mode that prevented a file from being executed, in any directory."""
+    status, fault = status_of(inquiry.incident, inquiry.node, path), wrong_permissions(inquiry, path, CERTAIN)
+    return fault or (
+        _access_fault(inquiry, None, status, ENTER, CERTAIN) if status and _has_no_execute_bit(status) else None
+    )
 
 
-def _nobody_runs(status: PathStatus) -> bool:
-    return status.mode is not None and not status.mode & ANYBODY_RUNS
+def _has_no_execute_bit(status: PathStatus) -> bool:
+    return status.mode is not None and not status.mode & ANY_EXECUTE_BIT
 
 
-def closed_to_service(inquiry: Inquiry, path: str) -> Fault | None:
-    """Return the first part of a path that the account of the service may not use."""
-    closed = _first_closed(inquiry, path)
+def denied_to_service(inquiry: Inquiry, path: str) -> Fault | None:
+    """Report the first part of a path that the account of the service may not use."""
+    denied = _first_denied(inquiry, path)
     confidence = LIKELY if inquiry.reports(Error.DENIED) else POSSIBLE
-    return _closed(inquiry, service_account(inquiry), *closed, confidence) if closed else None
+    return _access_fault(inquiry, service_account(inquiry), *denied, confidence) if denied else None
 
 
 def foreign_entries(inquiry: Inquiry) -> Fault | None:
-    """Return the entries in a data folder of the service that another account owns, and keeps it from writing."""
+    """Return a fault if a data directory has entries that another account owns and the service cannot write."""
     account = service_account(inquiry) if inquiry.reports(Error.DENIED) else None
     if account is None or account.uid == 0:
         return None
@@ -116,30 +138,30 @@ def foreign_entries(inquiry: Inquiry) -> Fault | None:
     rows = system_of(inquiry.incident, inquiry.node).folder_entries  # one for each owner and mode
     for row in rows:
         folder = status_of(inquiry.incident, inquiry.node, row.folder)
-        is_meant = any(is_below(path, row.folder) for path in paths) or not paths
-        if is_meant and folder and folder.owner == account.name != row.owner and "w" not in row.mode[4:]:
+        is_relevant = any(is_below(path, row.folder) for path in paths) or not paths
+        if is_relevant and folder and folder.owner == account.name != row.owner and "w" not in row.mode[4:]:
             words = {"path": row.folder, "owner": row.owner, "account": account.name, "node": inquiry.node}
             fact = Phrase(
                 "{path} belongs to {account}, but {owner} owns {count} of the entries in it on {node}.",
-                count=sum(each.number for each in rows if (each.folder, each.owner) == (row.folder, row.owner)),
+                count=sum(entry.number for entry in rows if (entry.folder, entry.owner) == (row.folder, row.owner)),
                 **words,
             )
             part = inquiry.fact(fact, row.source)
-            if unlike := _other_uid(inquiry, account, row.folder):
-                return unlike._replace(parts=(part, *unlike.parts))
+            if uid_fault := _other_uid(inquiry, account, row.folder):
+                return uid_fault._replace(parts=(part, *uid_fault.parts))
             title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
             step = Phrase("Make {account} the owner of these files on {node}:", **words)
-            fix = inquiry.here(step, repairs.GIVE_ALL_TO.given(**words))
+            fix = inquiry.on_node(step, repairs.GIVE_ALL_TO.given(**words))
             return Fault(LIKELY, row.folder, title, (part,), fix)
     return None
 
 
-@per_inquiry  # each path in the configuration asks for it
+@per_inquiry  # called for every path in the configuration
 def service_account(inquiry: Inquiry) -> Account | None:
     """Return the account under which the service runs: by a parameter, its unit or its configuration, else by its name."""
     incident, node = inquiry.incident, inquiry.node
     settings = {**defaults_of(incident, inquiry.trouble), **inquiry.parameters}
-    names = [value for name, value in settings.items() if value and OF_ACCOUNT.search(name)]
+    names = [value for name, value in settings.items() if value and ACCOUNT_PARAMETER.search(name)]
     if unit := unit_name(inquiry.trouble.agent):
         names += [user.value for user in unit_on(incident, node, unit).all("User")[-1:] if user.value]
     names += [found[1] for line in service_lines(inquiry) if (found := _RUNS_AS.fullmatch(line.text))]
@@ -154,11 +176,14 @@ def service_account(inquiry: Inquiry) -> Account | None:
     return None
 
 
-def _lacking(account: Account | None, status: PathStatus, path: str, *, is_new: bool = False) -> int:
-    """Return the permissions that the service needs on the way to `path`, and lacks; with `is_new` it has to create that."""
+def _missing_bits(account: Account | None, status: PathStatus, path: str, *, is_new: bool = False) -> int:
+    """Return the permission bits that the service lacks on one component of `path`.
+
+    With `is_new`, it must create the path.
+    """
     if status.kind == "file" and is_program(path):
-        is_closed = not (status.mode or 0) & ANYBODY_RUNS or (account and not is_allowed(account, status, ENTER))
-        return ENTER if is_closed else 0
+        is_denied = not (status.mode or 0) & ANY_EXECUTE_BIT or (account and not is_allowed(account, status, ENTER))
+        return ENTER if is_denied else 0
     if account is None:
         return 0
     needed = [ENTER] if status.kind == "directory" else []
@@ -169,57 +194,76 @@ def _lacking(account: Account | None, status: PathStatus, path: str, *, is_new: 
     return sum(bit for bit in needed if is_allowed(account, status, bit) is False)
 
 
-def _unlike_peer(inquiry: Inquiry, own: PathStatus, confidence: Confidence) -> Fault | None:
-    statuses = ((peer, status_of(inquiry.incident, peer, own.path)) for peer in inquiry.peers)
-    peer, good = next(((peer, status) for peer, status in statuses if status and rights_of(status)), (None, own))
-    if rights_of(good) == rights_of(own) or inquiry.is_as_before(own):
+def _peer_difference(inquiry: Inquiry, local_status: PathStatus, confidence: Confidence) -> Fault | None:
+    statuses = ((peer, status_of(inquiry.incident, peer, local_status.path)) for peer in inquiry.peers)
+    peer, peer_status = next(
+        ((peer, status) for peer, status in statuses if status and rights_of(status)), (None, local_status)
+    )
+    if rights_of(peer_status) == rights_of(local_status) or inquiry.is_unchanged(local_status):
         return None
-    words = {"path": own.path, "node": inquiry.node, "peer": peer}
-    owners = [f"{status.owner}:{status.group}" for status in (own, good)]
-    modes = [f"{status.mode:03o}" for status in (own, good)]
+    words = {"path": local_status.path, "node": inquiry.node, "peer": peer}
+    owners = [f"{status.owner}:{status.group}" for status in (local_status, peer_status)]
+    modes = [f"{status.mode:03o}" for status in (local_status, peer_status)]
     commands = []
     if modes[0] != modes[1]:
         title = Phrase("{path} has mode {own} instead of {good}", own=modes[0], good=modes[1], **words)
-        commands.append(repairs.SET_MODE.given(mode=modes[1], path=own.path))
+        commands.append(repairs.SET_MODE.given(mode=modes[1], path=local_status.path))
     if owners[0] != owners[1]:
         title = Phrase("{path} belongs to {own} instead of {good}", own=owners[0], good=owners[1], **words)
-        commands.insert(0, repairs.SET_OWNER.given(owner=good.owner, group=good.group, path=own.path))
+        commands.insert(
+            0, repairs.SET_OWNER.given(owner=peer_status.owner, group=peer_status.group, path=local_status.path)
+        )
     differs = Phrase(
-        "{path} is {own} on {node}, and {good} on {peer}.", own=rights_of(own), good=rights_of(good), **words
+        "{path} is {own} on {node}, and {good} on {peer}.",
+        own=rights_of(local_status),
+        good=rights_of(peer_status),
+        **words,
     )
     step = Phrase("Give {path} on {node} the owner and mode that it has on {peer}:", **words)
-    part = inquiry.difference(differs, own.source, good.source)
-    return _fault(inquiry, own, confidence, title, part, (step, *commands))
+    part = inquiry.difference(differs, local_status.source, peer_status.source)
+    return _fault(inquiry, local_status, confidence, title, part, (step, *commands))
 
 
-def _closed(inquiry: Inquiry, account: Account | None, own: PathStatus, bits: int, confidence: Confidence) -> Fault:
-    """Return the fault that no other node shows; a file that others own may be theirs for a reason."""
+def _access_fault(
+    inquiry: Inquiry, account: Account | None, local_status: PathStatus, bits: int, confidence: Confidence
+) -> Fault:
+    """Return an access fault when no peer shows the right permissions. Another owner may be intentional."""
     letters = "".join(letter for bit, letter in _LETTERS.items() if bits & bit)
-    words = {"path": own.path, "node": inquiry.node, "account": account.name if account else ""}
+    words = {"path": local_status.path, "node": inquiry.node, "account": account.name if account else ""}
     fact = Phrase(
         "On {node}, {path} belongs to {owner} and has mode {mode}.",
-        owner=f"{own.owner}:{own.group}",
-        mode=f"{own.mode:03o}",
+        owner=f"{local_status.owner}:{local_status.group}",
+        mode=f"{local_status.mode:03o}",
         **words,
     )
     fix: tuple[str, ...]
-    if account is None or (own.kind == "file" and bits == ENTER):
+    if account is None or (local_status.kind == "file" and bits == ENTER):
         title = Phrase("{path} is not executable", **words)
-        fix = Phrase("Make {path} executable on {node}:", **words), repairs.SET_MODE.given(mode="a+x", path=own.path)
+        fix = (
+            Phrase("Make {path} executable on {node}:", **words),
+            repairs.SET_MODE.given(mode="a+x", path=local_status.path),
+        )
     else:
         title = Phrase("the permissions of {path} deny {account} access", **words)
         step = Phrase("Give {account} access to {path} on {node}:", **words)
-        if own.owner != account.name:
+        if local_status.owner != account.name:
             step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
-        fix = step, *_opened(account, own, letters)
-        if is_allowed(account._replace(groups=(own.group or "",)), own, bits) and (
-            lost := lost_group(inquiry, account.name, own.group or "", own.path)
+        fix = step, *_grant_commands(account, local_status, letters)
+        if is_allowed(account._replace(groups=(local_status.group or "",)), local_status, bits) and (
+            lost := lost_group(inquiry, account.name, local_status.group or "", local_status.path)
         ):
-            return lost._replace(confidence=confidence, parts=(inquiry.fact(fact, own.source), *lost.parts))
-        if own.owner != account.name and (unlike := _other_uid(inquiry, account, own.path)):
-            fault = _fault(inquiry, own, confidence, unlike.title, inquiry.fact(fact, own.source), unlike.fix)
-            return fault._replace(parts=(*fault.parts, *unlike.parts))
-    return _fault(inquiry, own, confidence, title, inquiry.fact(fact, own.source), fix)
+            return lost._replace(confidence=confidence, parts=(inquiry.fact(fact, local_status.source), *lost.parts))
+        if local_status.owner != account.name and (uid_fault := _other_uid(inquiry, account, local_status.path)):
+            fault = _fault(
+                inquiry,
+                local_status,
+                confidence,
+                uid_fault.title,
+                inquiry.fact(fact, local_status.source),
+                uid_fault.fix,
+            )
+            return fault._replace(parts=(*fault.parts, *uid_fault.parts))
+    return _fault(inquiry, local_status, confidence, title, inquiry.fact(fact, local_status.source), fix)
 
 
 def lost_group(inquiry: Inquiry, name: str, group: str, path: str) -> Fault | None:
@@ -233,7 +277,7 @@ def lost_group(inquiry: Inquiry, name: str, group: str, path: str) -> Fault | No
     words = {"account": name, "group": group, "path": path, "node": inquiry.node}
     title = Phrase("{account} is not in the group {group}, so it may not use {path}", **words)
     step = Phrase("Add {account} to the group {group} on {node}:", **words)
-    fix = inquiry.here(step, repairs.ADD_TO_GROUP.given(group=group, name=name))
+    fix = inquiry.on_node(step, repairs.ADD_TO_GROUP.given(group=group, name=name))
     return Fault(POSSIBLE, path, title, (proof,), fix, kind="no-access")
 
 
@@ -250,7 +294,7 @@ def _signs_of_membership(inquiry: Inquiry, account: Account, group: str) -> Iter
 
 
 def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
-    """Return that a path is on shared storage, and that the account has another number on another node."""
+    """Return a fault if a path is on shared storage and the account has a different UID on another node."""
     incident = inquiry.incident
     for node in cluster_nodes(incident) if provider_of(incident, path, inquiry.resource) else ():
         other = account_of(incident, node, account.name)
@@ -269,26 +313,32 @@ def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
     return None
 
 
-def _opened(account: Account, own: PathStatus, letters: str) -> tuple[str, ...]:
-    owned = own._replace(owner=account.name)
-    still_closed = any(
+def _grant_commands(account: Account, local_status: PathStatus, letters: str) -> tuple[str, ...]:
+    owned = local_status._replace(owner=account.name)
+    is_still_denied = any(
         is_allowed(account, owned, bit) is False for bit, letter in _LETTERS.items() if letter in letters
     )
     return (
-        *([repairs.GIVE_TO.given(owner=account.name, path=own.path)] if own.owner != account.name else ()),
-        *([repairs.SET_MODE.given(mode=f"u+{letters}", path=own.path)] if still_closed else ()),
+        *(
+            [repairs.GIVE_TO.given(owner=account.name, path=local_status.path)]
+            if local_status.owner != account.name
+            else ()
+        ),
+        *([repairs.SET_MODE.given(mode=f"u+{letters}", path=local_status.path)] if is_still_denied else ()),
     )
 
 
 def _fault(
-    inquiry: Inquiry, own: PathStatus, confidence: Confidence, title: str, part: Part, fix: tuple[str, ...]
+    inquiry: Inquiry, local_status: PathStatus, confidence: Confidence, title: str, part: Part, fix: tuple[str, ...]
 ) -> Fault:
-    if _SHARED.fullmatch(own.path):
+    if _SYSTEM_DIRECTORY.fullmatch(local_status.path):
         step = Phrase(
             "The whole system shares {path}. If its owner or mode on {node} was changed, undo that; otherwise give the service a directory of its own.",
-            path=own.path,
+            path=local_status.path,
             node=inquiry.node,
         )
         fix = (step,)
-    verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.given(path=own.path)
-    return Fault(confidence, own.path, title, (part,), inquiry.here(*fix), inquiry.here(*verify), "no-access")
+    verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.given(path=local_status.path)
+    return Fault(
+        confidence, local_status.path, title, (part,), inquiry.on_node(*fix), inquiry.on_node(*verify), "no-access"
+    )

@@ -25,13 +25,13 @@ from ha_report.translation import Phrase
 _LISTENS = lazy_compile(r"(?i)listen|bind|port\b|socket|accept")
 _NUMBER = lazy_compile(r"(?:(?<![\w./-])|(?<= -p))\d{2,5}(?![\w./-])")
 _CANNOT_LISTEN = lazy_compile(r"(?i)(?:not|n't|unable to|failed to) (?:bind|listen)|\b(?:bind|listen)\S* failed")
-_OF_CLIENT = lazy_compile(r"(?i)connect|reach|answer|respond|repl[yi]|peer|remote|upstream")
+_CLIENT_WORDS = lazy_compile(r"(?i)connect|reach|answer|respond|repl[yi]|peer|remote|upstream")
 _UNREACHABLE = lazy_compile(r"(?i)network is unreachable|no route to host|E(?:NET|HOST)UNREACH")
-_DEAD_ENDS = ("unreachable", "blackhole", "prohibit")
+_REJECT_ROUTE_TYPES = ("unreachable", "blackhole", "prohibit")
 
 
 def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield what is wrong with each port, address and host name that a message or a parameter names."""
+    """Report what is wrong with each port, address and host name that a message or a parameter names."""
     yield from _ports(inquiry)
     for confidence, text in inquiry.texts(Error.UNRESOLVED):
         yield from (unresolved(inquiry, name, confidence) for name in text.names)
@@ -47,12 +47,15 @@ def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 
 def _ports(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield who has a port that the service wants to listen on; a client names ports that should be taken."""
+    """Report the processes that hold a port the service wants to listen on.
+
+    Ports in client errors are meant to be in use.
+    """
     named = {
         port: confidence
         for confidence, text in reversed([*inquiry.texts(Error.IN_USE)])
         for port in text.ports
-        if confidence == CERTAIN or (confidence == LIKELY and not _OF_CLIENT.search(text.words))
+        if confidence == CERTAIN or (confidence == LIKELY and not _CLIENT_WORDS.search(text.words))
     }
     if named:
         yield from (_port_taken(inquiry, port, confidence) for port, confidence in named.items())
@@ -62,7 +65,7 @@ def _ports(inquiry: Inquiry) -> Iterator[Fault | None]:
 
 
 def _is_about_listening(message: Message) -> bool:
-    return not message.errors and bool(_CANNOT_LISTEN.search(message.words)) and not _OF_CLIENT.search(message.words)
+    return not message.errors and bool(_CANNOT_LISTEN.search(message.words)) and not _CLIENT_WORDS.search(message.words)
 
 
 def _configured_ports(inquiry: Inquiry) -> list[int]:
@@ -84,7 +87,7 @@ def _is_same_program(inquiry: Inquiry, listener: ListeningPort) -> bool:
 
 
 def _listeners_only_here(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the listeners that the first peer lacks, for a service whose port is in none of the files."""
+    """Report the listeners that the first peer lacks, for a service whose port is in none of the files."""
     on_peer = {row.process for peer in inquiry.peers[:1] for row in listeners_on(inquiry.incident, peer)}
     for row in listeners_on(inquiry.incident, inquiry.node) if on_peer and inquiry.reports(Error.IN_USE) else ():
         if row.process and row.process not in on_peer:
@@ -100,7 +103,7 @@ def _port_taken(inquiry: Inquiry, port: int, confidence: Confidence) -> Fault | 
     process = f"{holder.process} (pid {holder.pid})" if holder.pid else holder.process
     words = {"process": process, "node": inquiry.node, "port": port}
     fact = Phrase("{process} was still using the port on {node} when the logs were collected.", **words)
-    verify = inquiry.here(
+    verify = inquiry.on_node(
         Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS
     )
     title = Phrase("its port {port} is already in use by {process}", port=port, process=holder.process)
@@ -110,25 +113,25 @@ def _port_taken(inquiry: Inquiry, port: int, confidence: Confidence) -> Fault | 
 
 
 def free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -> tuple[str, ...]:
-    """Return how to take a port from the process that has it; systemd itself holds those of socket units."""
+    """Return the steps to take a port from the process that has it; systemd itself holds those of socket units."""
     words = {"process": process, "node": inquiry.node, "port": str(holder.port)}
     if holder.pid == 1:
         step = Phrase(
             "A socket unit holds port {port} on {node}. Stop and disable it. This lists those units:", **words
         )
-        return inquiry.here(step, system.SOCKET_UNITS)
+        return inquiry.on_node(step, system.SOCKET_UNITS)
     if holder.pid and has_systemd(inquiry.incident):
         step = Phrase(
             "Stop {process} on {node}, or give it another port. If it has a unit, disable that too. This shows the unit:",
             **words,
         )
-        return inquiry.here(step, system.UNIT.given(unit=str(holder.pid)))
+        return inquiry.on_node(step, system.UNIT.given(unit=str(holder.pid)))
     step = Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words)
-    return inquiry.here(step, system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS)
+    return inquiry.on_node(step, system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS)
 
 
 def unresolved(inquiry: Inquiry, name: str, confidence: Confidence) -> Fault | None:
-    """Return a host name that /etc/hosts of the node lacks, and that of another node has."""
+    """Return a fault if a host name is missing from this node's /etc/hosts but present on another node."""
     incident, node = inquiry.incident, inquiry.node
     if not system_of(incident, node).hosts or host_entry(incident, node, name):
         return None
@@ -141,29 +144,39 @@ def unresolved(inquiry: Inquiry, name: str, confidence: Confidence) -> Fault | N
             differs = Phrase("{name} is in /etc/hosts on {peer}, but not on {node}.", **words)
             parts = (inquiry.difference(differs, entry.source),)
             add = repairs.ADD_NAME.given(line=" ".join([entry.address, *entry.names]))
-            fix = inquiry.here(Phrase("Add the entry from {peer} to /etc/hosts on {node}:", **words), add)
-            verify = inquiry.here(Phrase("This must print an address:"), networking.ADDRESSES_OF_NAME.given(name=name))
+            fix = inquiry.on_node(Phrase("Add the entry from {peer} to /etc/hosts on {node}:", **words), add)
+            verify = inquiry.on_node(
+                Phrase("This must print an address:"), networking.ADDRESSES_OF_NAME.given(name=name)
+            )
             return Fault(confidence, name, title, parts, fix, verify, "no-host-name")
     return None
 
 
 def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
-    """Return why a service cannot listen on an address."""
+    """Report why a service cannot listen on an address."""
     incident, name = inquiry.incident, f"net.ipv{ip.version}.ip_nonlocal_bind"
     if network.holds(str(ip)) or inquiry.node != inquiry.trouble.node:
         return None
     words = {"address": str(ip), "node": inquiry.node, "name": name, "resource": inquiry.resource}
-    own = sysctl_of(incident, inquiry.node, name)
+    local_setting = sysctl_of(incident, inquiry.node, name)
     for peer in inquiry.peers:
-        if own and (good := sysctl_of(incident, peer, name)) and (own.value, good.value) == ("0", "1"):
+        if (
+            local_setting
+            and (peer_setting := sysctl_of(incident, peer, name))
+            and (local_setting.value, peer_setting.value) == ("0", "1")
+        ):
             title = Phrase("it listens on {address} before the node has that address, and {name} is 0", **words)
             differs = Phrase("{name} is 1 on {peer}, and 0 on {node}.", peer=peer, **words)
-            fix = inquiry.here(
+            fix = inquiry.on_node(
                 Phrase("Set {name} on {node}, and add it to /etc/sysctl.d to make it persistent:", **words),
                 repairs.SET_SYSCTL.given(setting=f"{name}=1"),
             )
-            return Fault(CERTAIN, name, title, (inquiry.difference(differs, own.source, good.source),), fix)
-    names = dict.fromkeys(each.id for configuration in configurations(incident) for each in configuration.resources)
+            return Fault(
+                CERTAIN, name, title, (inquiry.difference(differs, local_setting.source, peer_setting.source),), fix
+            )
+    names = dict.fromkeys(
+        resource.id for configuration in configurations(incident) for resource in configuration.resources
+    )
     latest = filter(None, (resource_of(incident, name) for name in names))
     owner = next((resource for resource in latest if ip_of(resource.parameters.get("ip")) == ip), None)
     title = Phrase("it cannot listen on {address}, as the node does not have that address", **words)
@@ -174,8 +187,8 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
         parts = inquiry.fact(fact), *(where_set(inquiry, line) if line else ())
         return Fault(CERTAIN, str(ip), title, parts, fix)
     begin_us = inquiry.trouble.period.begin_us if inquiry.trouble.period else 0
-    stays = (stay for stay in run_intervals_of(incident, owner.id) if stay.node == inquiry.node)
-    was_running = any(stay.begin_us < begin_us <= (stay.end_us or begin_us) for stay in stays)
+    runs = (run for run in run_intervals_of(incident, owner.id) if run.node == inquiry.node)
+    was_running = any(run.begin_us < begin_us <= (run.end_us or begin_us) for run in runs)
     if was_running or all(is_linked(incident, kind, inquiry.resource, owner.id) for kind in ("order", "colocation")):
         return None  # no constraint is missing
     fact = Phrase("{address} is the address of {owner}, which was not running on {node}.", owner=owner.id, **words)
@@ -197,50 +210,55 @@ def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, confidence: Confid
         return None
     words = {"address": str(ip), "node": inquiry.node}
     title = Phrase("there is no route to {address}", **words)
-    verify = inquiry.here(Phrase("This must print a route:"), repairs.ROUTE_TO.given(ip=str(ip)))
-    if dead_end := _dead_end(network, ip):
-        kind, _, destination = dead_end.destination.partition(" ")
-        fact = Phrase("{node} has the route {route}, which discards packets.", route=dead_end.destination, **words)
+    verify = inquiry.on_node(Phrase("This must print a route:"), repairs.ROUTE_TO.given(ip=str(ip)))
+    if reject_route := _reject_route(network, ip):
+        kind, _, destination = reject_route.destination.partition(" ")
+        fact = Phrase("{node} has the route {route}, which discards packets.", route=reject_route.destination, **words)
         step = Phrase("Unless it is wanted, delete that route on {node}:", **words)
-        fix = inquiry.here(step, repairs.DELETE_ROUTE.given(type=kind, network=destination))
-        return Fault(confidence, str(ip), title, (inquiry.fact(fact, dead_end.source),), fix, verify)
-    own = route_to(network, ip)
-    if own and own.destination != "default":
+        fix = inquiry.on_node(step, repairs.DELETE_ROUTE.given(type=kind, network=destination))
+        return Fault(confidence, str(ip), title, (inquiry.fact(fact, reject_route.source),), fix, verify)
+    local_route = route_to(network, ip)
+    if local_route and local_route.destination != "default":
         return None
     for peer in inquiry.peers:
         other = network_at(inquiry.incident, peer, inquiry.trouble.time_us)
-        good = route_to(other, ip) if other else None
-        if other and good in routes_to_others(other) and good and not (own and good.destination == "default"):
-            words |= {"network": good.destination, "peer": peer}
+        peer_route = route_to(other, ip) if other else None
+        if (
+            other
+            and peer_route in routes_to_others(other)
+            and peer_route
+            and not (local_route and peer_route.destination == "default")
+        ):
+            words |= {"network": peer_route.destination, "peer": peer}
             differs = Phrase("{peer} has a route to {network}; {node} does not.", **words)
-            title = Phrase("the route to {network} is missing", **words) if own else title
-            part = inquiry.difference(differs, good.source)
-            confidence = weakest(confidence, LIKELY) if own else confidence
-            return Fault(confidence, str(ip), title, (part,), _route_as(inquiry, good), verify)
-    if own or confidence == POSSIBLE:
+            title = Phrase("the route to {network} is missing", **words) if local_route else title
+            part = inquiry.difference(differs, peer_route.source)
+            confidence = weakest(confidence, LIKELY) if local_route else confidence
+            return Fault(confidence, str(ip), title, (part,), _add_route_steps(inquiry, peer_route), verify)
+    if local_route or confidence == POSSIBLE:
         return None
     part = inquiry.fact(Phrase("No route of {node} leads to {address}.", **words), network.routes[0].source)
     step = Phrase("If {address} is right, add a route to it on {node}.", **words)
     return Fault(confidence, str(ip), title, (part,), (step,), verify)
 
 
-def _dead_end(network: NodeNetwork, ip: Ip) -> Route | None:
+def _reject_route(network: NodeNetwork, ip: Ip) -> Route | None:
     """Return the route that discards packets to an address, if no other is as specific.
 
-    One for "default" is the last resort of IPv6 on old kernels, or of a VRF; a route does not tell its table.
+    Such default routes are ignored: old kernels add one for IPv6, as does a VRF, and the routing table is not known.
     """
     plain = {
         route._replace(destination=route.destination.partition(" ")[2]): route
         for route in network.routes
-        if route.destination.startswith(_DEAD_ENDS) and not route.destination.endswith("default")
+        if route.destination.startswith(_REJECT_ROUTE_TYPES) and not route.destination.endswith("default")
     }
     best = route_to(replace(network, routes=[*network.routes, *plain]), ip)
     return plain.get(best) if best else None
 
 
-def _route_as(inquiry: Inquiry, good: Route) -> tuple[str, ...]:
-    words = {"node": inquiry.node, "network": good.destination}
-    if good.gateway is None:
+def _add_route_steps(inquiry: Inquiry, peer_route: Route) -> tuple[str, ...]:
+    words = {"node": inquiry.node, "network": peer_route.destination}
+    if peer_route.gateway is None:
         return (Phrase("Set up an address in {network} on {node}, as on the other node.", **words),)
     step = Phrase("Add the route on {node}, and put it in the network configuration to make it persistent:", **words)
-    return inquiry.here(step, repairs.ADD_ROUTE.given(network=good.destination, gateway=good.gateway))
+    return inquiry.on_node(step, repairs.ADD_ROUTE.given(network=peer_route.destination, gateway=peer_route.gateway))

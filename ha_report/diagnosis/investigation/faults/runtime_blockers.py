@@ -1,4 +1,4 @@
-"""The look-ups for a connection that a firewall blocks, a held lock, a missing variable and a suspended process."""
+"""Finds what blocks a service at run time: a firewall rule, a held lock, a missing variable or a suspended process."""
 
 import posixpath
 from collections.abc import Iterator
@@ -20,19 +20,19 @@ _PORTS = lazy_compile(r"\bdports? ")
 
 
 def firewall_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the rules of the node's firewall that block the port or the address to which a connection failed."""
+    """Report the rules of the node's firewall that block the port or the address to which a connection failed."""
     machines = [facts for node, facts in machine_facts(inquiry.incident) if node == inquiry.node]
     rules = [rule for facts in machines for rule in facts.firewall_rules if rule.value == "block"]
     for message in (message for message in inquiry.messages if Error.NO_ANSWER in message.errors):
         for rule in rules:
-            things = message.ports if _PORTS.search(rule.name) else message.addresses
-            if thing := next((str(each) for each in things if has_name(rule.name, str(each))), None):
-                words = {"node": inquiry.node, "rule": rule.name, "thing": thing}
+            targets = message.ports if _PORTS.search(rule.name) else message.addresses
+            if target := next((str(value) for value in targets if has_name(rule.name, str(value))), None):
+                words = {"node": inquiry.node, "rule": rule.name, "thing": target}
                 fact = inquiry.fact(Phrase('The firewall of {node} has the rule "{rule}".', **words), rule.source)
                 step = Phrase("Allow this connection in the firewall of {node}, and in its saved rules.", **words)
                 yield Fault(
                     LIKELY,
-                    thing,
+                    target,
                     Phrase("a firewall rule blocks its connection to {thing}", **words),
                     (fact,),
                     (step,),
@@ -40,25 +40,25 @@ def firewall_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the processes that hold a lock on a file which a message on a lock names."""
+    """Report the processes that hold a lock on a file named in a locking error."""
     paths = [path for message in inquiry.messages if "lock" in message.words.lower() for path in message.paths]
     for line in gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get("locks", ()) if paths else ():
-        held = _LOCK.fullmatch(line.text.strip())
-        if held and (held[3] in paths or posixpath.dirname(held[3]) in paths):
-            words = {"pid": held[1], "process": held[2], "path": held[3], "node": inquiry.node}
+        lock = _LOCK.fullmatch(line.text.strip())
+        if lock and (lock[3] in paths or posixpath.dirname(lock[3]) in paths):
+            words = {"pid": lock[1], "process": lock[2], "path": lock[3], "node": inquiry.node}
             fact = Phrase("{process} (pid {pid}) still held it on {node} when the files were gathered.", **words)
             step = Phrase("On {node}, let {process} finish, or stop it. Do not delete the lock while it runs:", **words)
             yield Fault(
                 CERTAIN if inquiry.reports(Error.LOCKED) else LIKELY,
-                held[3],
+                lock[3],
                 Phrase("{process} holds the lock on {path}", **words),
                 (inquiry.fact(fact, Source(line.file, line.line)),),
-                inquiry.here(step, system.PROCESS.given(pid=held[1])),
+                inquiry.on_node(step, system.PROCESS.given(pid=lock[1])),
             )
 
 
 def variable_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the file from which a unit that misses a variable takes its environment."""
+    """Report the environment file of a unit that reports a missing variable."""
     unit = unit_name(inquiry.trouble.agent) if inquiry.reports(Error.UNSET) else None
     for setting in unit_on(inquiry.incident, inquiry.node, unit).all("EnvironmentFile")[-1:] if unit else ():
         for path in paths_in(setting, also_optional=True):
@@ -67,9 +67,9 @@ def variable_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def stopped_processes(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield a process of the service that a signal has suspended, if an operation waited for it in vain."""
+    """Report the service's processes that are suspended by a signal, if an operation timed out."""
     machines = (facts for node, facts in machine_facts(inquiry.incident) if node == inquiry.node)
-    for process in (each for facts in machines for each in facts.processes) if inquiry.trouble.timed_out else ():
+    for process in (process for facts in machines for process in facts.processes) if inquiry.trouble.timed_out else ():
         if process.is_stopped and matches_program_name(process.name.lower(), inquiry.service_names):
             words = {"process": process.name, "node": inquiry.node}
             fact = inquiry.fact(Phrase("ps shows {process} in the state T on {node}.", **words), process.source)

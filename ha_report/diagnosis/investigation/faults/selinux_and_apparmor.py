@@ -32,21 +32,21 @@ _PORT_TYPES = {
     "redis_t": "redis_port_t",
     "squid_t": "squid_port_t",
 }
-_MAY_CONNECT = {"httpd_t": "httpd_can_network_connect", "haproxy_t": "haproxy_connect_any"}
-_OF_NO_SERVICE = ("unreserved_port_t", "reserved_port_t", "hi_reserved_port_t", "ephemeral_port_t", "port_t")
+_CONNECT_BOOLEANS = {"httpd_t": "httpd_can_network_connect", "haproxy_t": "haproxy_connect_any"}
+_GENERIC_PORT_TYPES = ("unreserved_port_t", "reserved_port_t", "hi_reserved_port_t", "ephemeral_port_t", "port_t")
 _RULE_LETTERS = str.maketrans({"c": "w", "d": "w", "a": "w", "x": "ix"})
 
 
 class DeniedAccess(NamedTuple):
-    """A record of the kernel on an access that it denied."""
+    """A kernel audit record of a denied access."""
 
     fields: Mapping[str, str]
-    access: str | None  # SELinux's permissions; None: it is of AppArmor
+    access: str | None  # SELinux's permissions; None for AppArmor
     source: Source
 
     @property
     def port(self) -> str | None:
-        """The port that it was to bind or to connect to."""
+        """The port that the process tried to bind or connect to."""
         return self.fields.get("src") or self.fields.get("dest")
 
     def type_of(self, context: str) -> str:
@@ -55,21 +55,21 @@ class DeniedAccess(NamedTuple):
 
 
 def denial_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the denials of that time that are for what a message names, or else for a program of the service."""
+    """Report the denials at that time that concern an object in a message, or else one of the service's programs."""
     trouble = inquiry.trouble
     messages = [message for message in inquiry.messages if Error.DENIED in message.errors]
     for line in system_lines(inquiry.incident, inquiry.node, trouble.time_us, _DENIED):
-        refusal = _refusal(line.text, Source(line.file, line.line))
-        thing = next(filter(None, (_named(refusal, message) for message in messages)), None)
-        is_own = matches_program_name(refusal.fields.get("comm", "").lower(), trouble.speakers)
+        denial = _parse_denial(line.text, Source(line.file, line.line))
+        target = next(filter(None, (_denied_target(denial, message) for message in messages)), None)
+        is_service_process = matches_program_name(denial.fields.get("comm", "").lower(), trouble.speakers)
         is_vague = not any(message.paths for message in messages)
-        if thing or (is_own and is_vague):
-            fault = (_of_apparmor if refusal.access is None else _of_selinux)(inquiry, refusal, thing)
+        if target or (is_service_process and is_vague):
+            fault = (_apparmor_fault if denial.access is None else _selinux_fault)(inquiry, denial, target)
             check = Phrase("No new denials should be listed on {nodes}:", nodes=inquiry.node), system.DENIED_ACCESS
-            yield fault._replace(confidence=CERTAIN if thing else LIKELY, verify=inquiry.here(*check))
+            yield fault._replace(confidence=CERTAIN if target else LIKELY, verify=inquiry.on_node(*check))
 
 
-def _refusal(text: str, source: Source) -> DeniedAccess:
+def _parse_denial(text: str, source: Source) -> DeniedAccess:
     fields = {name: quoted or _decoded(name, bare) for name, quoted, bare in _FIELD.findall(text)}
     match = _DENIED.search(text)
     return DeniedAccess(fields, match["access"] if match else None, source)
@@ -80,11 +80,11 @@ def _decoded(name: str, value: str) -> str:
     return bytes.fromhex(value).decode(errors="replace") if is_hex else value
 
 
-def _named(refusal: DeniedAccess, message: Message) -> str | None:
-    """Return the port or the part of a path in a message that was denied; SELinux often has only its last name."""
-    if refusal.port:
-        return refusal.port if refusal.port in map(str, message.ports) else None
-    name = refusal.fields.get("path") or refusal.fields.get("name")
+def _denied_target(denial: DeniedAccess, message: Message) -> str | None:
+    """Return the denied port or path component that a message names. SELinux often logs only the base name."""
+    if denial.port:
+        return denial.port if denial.port in map(str, message.ports) else None
+    name = denial.fields.get("path") or denial.fields.get("name")
     for path in message.paths if name else ():
         if name and name.startswith("/") and name != "/" and (is_below(path, name) or posixpath.dirname(name) == path):
             return name.rstrip("/")
@@ -93,18 +93,18 @@ def _named(refusal: DeniedAccess, message: Message) -> str | None:
     return None
 
 
-def _of_apparmor(inquiry: Inquiry, refusal: DeniedAccess, thing: str | None) -> Fault:
-    fields = refusal.fields
+def _apparmor_fault(inquiry: Inquiry, denial: DeniedAccess, target: str | None) -> Fault:
+    fields = denial.fields
     profile, name = fields.get("profile", "?"), fields.get("name")
     if "capname" in fields:
-        thing, rule = f"CAP_{fields['capname'].upper()}", f"capability {fields['capname']},"
+        target, rule = f"CAP_{fields['capname'].upper()}", f"capability {fields['capname']},"
     elif "family" in fields:
-        thing, rule = f"{fields['family']} sockets", f"network {fields['family']} {fields.get('sock_type', '')},"
+        target, rule = f"{fields['family']} sockets", f"network {fields['family']} {fields.get('sock_type', '')},"
     else:
         letters = "".join(dict.fromkeys(fields.get("denied_mask", "r"))).translate(_RULE_LETTERS)
         quoted = f'"{name}"' if name and " " in name else name
-        thing, rule = thing or name or fields.get("operation", "?"), f"{quoted} {''.join(dict.fromkeys(letters))},"
-    words = {"profile": profile, "thing": thing, "node": inquiry.node, "rule": rule}
+        target, rule = target or name or fields.get("operation", "?"), f"{quoted} {''.join(dict.fromkeys(letters))},"
+    words = {"profile": profile, "thing": target, "node": inquiry.node, "rule": rule}
     title = Phrase("AppArmor denies it access to {thing}", **words)
     fact = Phrase("On {node}, the profile {profile} does not allow this, whatever the owner and mode.", **words)
     file = f"/etc/apparmor.d/{profile[1:].partition('//')[0].replace('/', '.')}" if profile.startswith("/") else None
@@ -116,51 +116,51 @@ def _of_apparmor(inquiry: Inquiry, refusal: DeniedAccess, thing: str | None) -> 
         Phrase("Then load that file again:"),
         units.RELOAD_PROFILE.given(file=file),
     )
-    return Fault(CERTAIN, thing, title, (inquiry.fact(fact, refusal.source),), inquiry.here(*fix), kind="denied")
+    return Fault(CERTAIN, target, title, (inquiry.fact(fact, denial.source),), inquiry.on_node(*fix), kind="denied")
 
 
-def _of_selinux(inquiry: Inquiry, refusal: DeniedAccess, thing: str | None) -> Fault:
-    domain, label, port = refusal.type_of("scontext"), refusal.type_of("tcontext"), refusal.port
-    thing = (
-        port or thing or refusal.fields.get("path") or refusal.fields.get("name") or refusal.fields.get("tclass", "?")
+def _selinux_fault(inquiry: Inquiry, denial: DeniedAccess, target: str | None) -> Fault:
+    domain, label, port = denial.type_of("scontext"), denial.type_of("tcontext"), denial.port
+    target = (
+        port or target or denial.fields.get("path") or denial.fields.get("name") or denial.fields.get("tclass", "?")
     )
-    words = {"domain": domain, "label": label, "thing": thing, "node": inquiry.node, "access": refusal.access}
+    words = {"domain": domain, "label": label, "thing": target, "node": inquiry.node, "access": denial.access}
     title = Phrase("it cannot use port {thing} because SELinux denies that", **words)
     if not port:
         title = Phrase("it cannot use {thing} because SELinux denies that", **words)
     fact = Phrase("On {node}, the policy does not allow {domain} this access ({access}) to the type {label}.", **words)
     fix = (
-        *_selinux_repair(refusal, thing, inquiry.node),
+        *_selinux_repair(denial, target, inquiry.node),
         Phrase("This names the boolean that allows the access, if there is one:"),
-        units.WHY_DENIED.given(program=refusal.fields.get("comm")),
+        units.WHY_DENIED.given(program=denial.fields.get("comm")),
     )
-    return Fault(CERTAIN, thing, title, (inquiry.fact(fact, refusal.source),), inquiry.here(*fix), kind="denied")
+    return Fault(CERTAIN, target, title, (inquiry.fact(fact, denial.source),), inquiry.on_node(*fix), kind="denied")
 
 
-def _selinux_repair(refusal: DeniedAccess, thing: str, node: str) -> Iterator[str]:
+def _selinux_repair(denial: DeniedAccess, target: str, node: str) -> Iterator[str]:
     """Yield the step that labels the port or the path, or sets the boolean."""
-    domain, label = refusal.type_of("scontext"), refusal.type_of("tcontext")
-    if "src" in refusal.fields and domain in _PORT_TYPES:
+    domain, label = denial.type_of("scontext"), denial.type_of("tcontext")
+    if "src" in denial.fields and domain in _PORT_TYPES:
         action, protocol = (
-            "-a" if label in _OF_NO_SERVICE else "-m",
-            re.sub("_.*", "", refusal.fields.get("tclass", "tcp")),
+            "-a" if label in _GENERIC_PORT_TYPES else "-m",
+            re.sub("_.*", "", denial.fields.get("tclass", "tcp")),
         )
         yield Phrase(
             "Label port {port} for the service on {node}, and on each other node that can run it:",
-            port=thing,
+            port=target,
             node=node,
         )
-        yield units.LABEL_PORT.given(action=action, type=_PORT_TYPES[domain], protocol=protocol, port=thing)
-    elif "dest" in refusal.fields and domain in _MAY_CONNECT:
+        yield units.LABEL_PORT.given(action=action, type=_PORT_TYPES[domain], protocol=protocol, port=target)
+    elif "dest" in denial.fields and domain in _CONNECT_BOOLEANS:
         yield Phrase(
             "Allow the service to open connections on {node}, and on each other node that can run it:", node=node
         )
-        yield units.SET_BOOLEAN.given(name=_MAY_CONNECT[domain])
-    elif thing.startswith("/"):
+        yield units.SET_BOOLEAN.given(name=_CONNECT_BOOLEANS[domain])
+    elif target.startswith("/"):
         yield Phrase(
             "Restore the labels of {path} on {node}, while its file system is mounted there. Outside the service's usual"
             " directories, first assign it the type of those with semanage fcontext:",
-            path=thing,
+            path=target,
             node=node,
         )
-        yield units.RESTORE_LABELS.given(path=thing)
+        yield units.RESTORE_LABELS.given(path=target)

@@ -4,7 +4,7 @@ import posixpath
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs
-from ha_report.diagnosis.investigation.error_classes import OF_NETWORK, subjects_of
+from ha_report.diagnosis.investigation.error_classes import NETWORK_ERRORS, subjects_of
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
@@ -25,13 +25,13 @@ from ha_report.incident.wording.phrases import format_time, shortened
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
-# An error in one of these is most often about what the program was given.
-_OF_PROGRAMS = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")
+# An error located in program code is usually caused by the program's input.
+_PROGRAM_DIRECTORIES = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")
 _SCRIPTS = (".py", ".sh", ".pl", ".rb", ".js", ".go", ".c", ".php")
 SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}  # hold the files of many services
-_MOST_LINES = 3  # that are quoted
+_MAX_LINES = 3  # that are quoted
 _WORD = lazy_compile(r"[\w/][\w./-]*\w")
-_DISTINCTIVE = lazy_compile(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # no word of ordinary prose
+_DISTINCTIVE = lazy_compile(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # not an ordinary word
 _QUOTED = lazy_compile(r"[\"'`]([\w./-]{3,80})[\"'`]")
 _LEFT_OVER = lazy_compile(r"\.(?:bak|orig|old|save|rpmsave|rpmnew|dpkg-\w+)$")
 _LINE_NUMBER = lazy_compile(r"(?i)\bline:? (\d{1,6})\b")
@@ -43,37 +43,47 @@ _OLD_VALUE = lazy_compile(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]
 
 
 def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
-    """Yield what is wrong with the lines of the service's configuration."""
+    """Report what is wrong with the lines of the service's configuration."""
     lines = service_lines(inquiry)
     yield from _differences(inquiry, {line.path for line in lines})
     for message in inquiry.messages if inquiry.node == inquiry.trouble.node else ():
         if Error.DENIED not in message.errors and not message.programs:
-            yield from (_rejected(inquiry, message, *place) for place in _places(message, lines))
+            yield from (_rejected(inquiry, message, *position) for position in _positions(message, lines))
     yield _mentioned(inquiry, lines)
 
 
 @per_inquiry
 def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
-    """Return the lines of the resource's configuration; where several resources failed, a file's name must show whose it is."""
+    """Return the lines of the resource's configuration files.
+
+    If several resources failed, a file's path must identify it.
+    """
     files = config_files(inquiry.incident, inquiry.node)
     if not files or not inquiry.resource:
         return []
-    is_alone = len(failures_of_resource(inquiry.incident, inquiry.resource)) == len(failures(inquiry.incident))
+    is_only_failed_resource = len(failures_of_resource(inquiry.incident, inquiry.resource)) == len(
+        failures(inquiry.incident)
+    )
     named = {path for text in (*inquiry.messages, *inquiry.context) for path in text.paths}
     folders = {posixpath.dirname(path) for path in named if path in files} - SHARED_FOLDERS
-    own = {
+    service_files = {
         path
         for path in files
         if is_below(path, *folders)
         or path in named
         or any(matches_program_name(part, inquiry.service_names) for part in path.split("/"))
     }
-    own -= _of_other_instances(inquiry, own) - named
-    return [line for path, file in files.items() if path in own or (is_alone and not own) for line in file.lines]
+    service_files -= _other_instances_files(inquiry, service_files) - named
+    return [
+        line
+        for path, file in files.items()
+        if path in service_files or (is_only_failed_resource and not service_files)
+        for line in file.lines
+    ]
 
 
 def where_set(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
-    """Yield a line, or how it differs from that of a node on which the resource has not failed."""
+    """Yield a part that quotes a line, or shows how it differs on a node where the resource has not failed."""
     for peer in inquiry.peers:
         for difference in differing_lines(inquiry.incident, inquiry.node, peer):
             if difference.own == line:
@@ -92,10 +102,10 @@ def _words(line: ConfigLine) -> dict[str, object]:
 
 
 def old_values(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the lines that still have what a parameter of any resource was until the resource last worked."""
+    """Report the lines that still contain the old value of a resource parameter that changed since the last good start."""
     incident, failed_us, lines = inquiry.incident, inquiry.trouble.time_us, service_lines(inquiry)
-    stay = last_good_run(incident, inquiry.resource, None, None) if lines else None
-    if stay is None or failed_us is None:
+    run = last_good_run(incident, inquiry.resource, None, None) if lines else None
+    if run is None or failed_us is None:
         return
     configured = next(configurations(incident), None)
     current = {
@@ -104,10 +114,10 @@ def old_values(inquiry: Inquiry) -> Iterator[Fault]:
     for change in changes_of(incident):
         kind, _, name = (change.name or "").partition(" ")
         old = change.before or ""
-        is_since = stay.begin_us < change.time_us and (change.since_us or change.time_us) <= failed_us
-        if kind != "params" or not is_since or not change.after or old in current or not _OLD_VALUE.fullmatch(old):
+        is_in_period = run.begin_us < change.time_us and (change.since_us or change.time_us) <= failed_us
+        if kind != "params" or not is_in_period or not change.after or old in current or not _OLD_VALUE.fullmatch(old):
             continue
-        if stale := [line for line in lines if has_name(line.text, old)][:_MOST_LINES]:
+        if stale := [line for line in lines if has_name(line.text, old)][:_MAX_LINES]:
             words = {"old": old, "new": change.after, "name": name, "other": change.subject, "node": inquiry.node}
             title = Phrase(
                 "{path} still names {old}, but {name} of {other} was changed to {new}", path=stale[0].path, **words
@@ -122,91 +132,98 @@ def old_values(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _differences(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
-    """Yield the files with other lines than on a node where the resource has run, first the lines that a message names."""
-    ran = {stay.node for stay in run_intervals_of(inquiry.incident, inquiry.resource)} if paths else set()
+    """Report the files with other lines than on a node where the resource has run, first the lines that a message names."""
+    ran = {run.node for run in run_intervals_of(inquiry.incident, inquiry.resource)} if paths else set()
     peer = next((peer for peer in inquiry.peers if peer in ran), None)
     if peer is None:
         return
-    differences = grouped(differing_lines(inquiry.incident, inquiry.node, peer), lambda each: each.path)
+    differences = grouped(differing_lines(inquiry.incident, inquiry.node, peer), lambda difference: difference.path)
     for path in sorted(paths):
         status = status_of(inquiry.incident, inquiry.node, path)
         found = differences.get(path, [])
-        if found and not (status and inquiry.is_as_before(status)):
-            named = [each for each in found if _is_named(inquiry, each)]
-            told = (named or found)[:_MOST_LINES]
-            parts = tuple(line_difference(inquiry, peer, each) for each in told)
+        if found and not (status and inquiry.is_unchanged(status)):
+            named = [difference for difference in found if _is_named(inquiry, difference)]
+            reported = (named or found)[:_MAX_LINES]
+            parts = tuple(line_difference(inquiry, peer, difference) for difference in reported)
             title = (
-                _title(told[0], peer)
+                _title(reported[0], peer)
                 if named or len(found) == 1
                 else Phrase("{path} differs from that of {peer}", path=path, peer=peer)
             )
-            fix = tuple(_as_on_peer(inquiry, peer, each) for each in told)
+            fix = tuple(_match_peer_step(inquiry, peer, difference) for difference in reported)
             yield Fault(LIKELY if named else POSSIBLE, path, title, parts, fix, only_locates=not named)
 
 
 def _is_named(inquiry: Inquiry, difference: LineDifference) -> bool:
-    """Say whether a message has the place of a line, its setting, or a word that only one of the nodes has in it."""
-    own, other = (set(_WORD.findall(line.text)) if line else set() for line in (difference.own, difference.other))
+    """Say whether a message mentions a differing line: its position, its key, or a word that differs between the nodes."""
+    local, other = (set(_WORD.findall(line.text)) if line else set() for line in (difference.own, difference.other))
     line = difference.own or difference.other
-    words = {*(own ^ other), *([key_of(line)] if line else ())}
-    place = difference.own and (difference.path, difference.own.number)
-    return any(place in message.lines or any(_names(message, word) for word in words) for message in inquiry.messages)
+    words = {*(local ^ other), *([key_of(line)] if line else ())}
+    position = difference.own and (difference.path, difference.own.number)
+    return any(
+        position in message.lines or any(_mentions(message, word) for word in words) for message in inquiry.messages
+    )
 
 
-def _names(message: Message, word: str) -> bool:
+def _mentions(message: Message, word: str) -> bool:
     if _DISTINCTIVE.match(word):
         ending = "" if "/" in word or "." in word else " ".join(_PART.findall(word)[-2:]).lower()
         return any(
-            has_name(message.words, each) for each in (word, word.replace("_", " "), ending if " " in ending else word)
+            has_name(message.words, variant)
+            for variant in (word, word.replace("_", " "), ending if " " in ending else word)
         )
     return word in (*_QUOTED.findall(message.words), *map(str, message.ports))
 
 
 def _title(difference: LineDifference, peer: str) -> Phrase:
-    own, other = (line and shortened(line.text) for line in (difference.own, difference.other))
-    words = {"path": difference.path, "own": own, "other": other, "peer": peer}
-    if own and other:
+    local, other = (line and shortened(line.text) for line in (difference.own, difference.other))
+    words = {"path": difference.path, "own": local, "other": other, "peer": peer}
+    if local and other:
         return Phrase('{path} has "{own}" instead of "{other}"', **words)
-    return Phrase('{path} has "{own}", unlike on {peer}', **words) if own else Phrase('{path} lacks "{other}"', **words)
+    return (
+        Phrase('{path} has "{own}", unlike on {peer}', **words) if local else Phrase('{path} lacks "{other}"', **words)
+    )
 
 
 def line_difference(inquiry: Inquiry, peer: str, difference: LineDifference) -> Part:
-    """Return the sentence on a line that two nodes have with other values, or that one of them lacks."""
-    path, own, other = difference
+    """Return the sentence about a line that two nodes have with other values, or that one of them lacks."""
+    path, local, other = difference
     words = {"path": path, "node": inquiry.node, "peer": peer}
-    sources = [line.source for line in (own, other) if line]
-    if own and other:
+    sources = [line.source for line in (local, other) if line]
+    if local and other:
         sentence = Phrase(
             '{path} has "{own}" on {node}, and "{other}" on {peer}.',
-            own=shortened(own.text),
+            own=shortened(local.text),
             other=shortened(other.text),
             **words,
         )
     else:
-        text, has, lacks = (own.text, inquiry.node, peer) if own else (other.text if other else "", peer, inquiry.node)
+        text, has, lacks = (
+            (local.text, inquiry.node, peer) if local else (other.text if other else "", peer, inquiry.node)
+        )
         sentence = Phrase(
             '{path} has "{text}" on {node}, but not on {peer}.', path=path, text=shortened(text), node=has, peer=lacks
         )
     return inquiry.difference(sentence, *sources)
 
 
-def _as_on_peer(inquiry: Inquiry, peer: str, difference: LineDifference) -> Phrase:
-    path, own, other = difference
+def _match_peer_step(inquiry: Inquiry, peer: str, difference: LineDifference) -> Phrase:
+    path, local, other = difference
     words = {
         "path": path,
         "node": inquiry.node,
         "peer": peer,
-        "line": own and number_of(own),
+        "line": local and number_of(local),
         "text": other and shortened(other.text),
     }
-    if own and other:
+    if local and other:
         return Phrase('Change line {line} of {path} on {node} to "{text}", as on {peer}.', **words)
-    if own:
+    if local:
         return Phrase("Remove line {line} of {path} on {node}, unless that node needs it.", **words)
     return Phrase('Add "{text}" to {path} on {node}, as on {peer}.', **words)
 
 
-def _places(message: Message, lines: Sequence[ConfigLine]) -> list[tuple[str, int]]:
+def _positions(message: Message, lines: Sequence[ConfigLine]) -> list[tuple[str, int]]:
     """Return the files and lines to which a message points; a file may be named apart from the line, or without its folder."""
     if message.lines or not (number := _LINE_NUMBER.search(message.words)):
         return message.lines
@@ -216,8 +233,8 @@ def _places(message: Message, lines: Sequence[ConfigLine]) -> list[tuple[str, in
 
 
 def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fault | None:
-    """Return the line of a configuration file that a message names."""
-    if not has_fixed_content(path) or is_below(path, *_OF_PROGRAMS) or path.endswith(_SCRIPTS):
+    """Report the line of a configuration file that a message names."""
+    if not has_fixed_content(path) or is_below(path, *_PROGRAM_DIRECTORIES) or path.endswith(_SCRIPTS):
         return None
     if _LEFT_OVER.search(path):
         step = Phrase("Move {path} out of its directory on {node}.", path=path, node=inquiry.node)
@@ -229,7 +246,7 @@ def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fau
         step = Phrase(
             "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
         )
-        fix = inquiry.here(step, repairs.SHOW_LINE.given(line=str(number), path=path))
+        fix = inquiry.on_node(step, repairs.SHOW_LINE.given(line=str(number), path=path))
         if message.errors <= {Error.SYNTAX} and unit_name(inquiry.trouble.agent):
             title = Phrase("it rejects line {line} of {path}", line=number, path=path)
             return Fault(LIKELY, path, title, (), fix, only_locates=True)
@@ -250,7 +267,7 @@ def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fau
 
 
 def _new_siblings(inquiry: Inquiry, path: str) -> Iterator[Part]:
-    """Yield the files that are read with one, and were written since the resource last started well."""
+    """Yield the configuration files in the same directory that were written since the last successful start."""
     for other in config_files(inquiry.incident, inquiry.node) if inquiry.worked_us else ():
         status = status_of(inquiry.incident, inquiry.node, other)
         is_sibling = other != path and posixpath.dirname(other) == posixpath.dirname(path) != "/etc"
@@ -264,17 +281,17 @@ def _new_siblings(inquiry: Inquiry, path: str) -> Iterator[Part]:
 
 
 def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
-    """Return the few lines that have what a message complains of."""
+    """Return a fault for the few configuration lines that contain the subject of an error."""
     named = [
         line
         for line in lines
         if any(
-            word != line.path and _is_complained_of(message, word) and not _only_includes(line, word, message)
+            word != line.path and _is_error_subject(message, word) and not _only_includes(line, word, message)
             for message in inquiry.messages
             for word in _WORD.findall(line.text)
         )
     ]
-    if not 0 < len(named) <= _MOST_LINES:
+    if not 0 < len(named) <= _MAX_LINES:
         return None
     fix = (
         Phrase(
@@ -294,15 +311,20 @@ def _only_includes(line: ConfigLine, folder: str, message: Message) -> bool:
     return pattern in line.text and pattern not in message.words and f"{folder}/" in message.words
 
 
-def _is_complained_of(message: Message, word: str) -> bool:
-    """Say whether a word is what an error is about; if its class does not tell that, any distinctive word can be."""
-    return word in subjects_of(message) if message.errors & {*OF_NETWORK, Error.LOGIN} else _names(message, word)
+def _is_error_subject(message: Message, word: str) -> bool:
+    """Say whether a word is the subject of an error.
+
+    Except for network and login errors, any distinctive word counts.
+    """
+    return word in subjects_of(message) if message.errors & {*NETWORK_ERRORS, Error.LOGIN} else _mentions(message, word)
 
 
-def _of_other_instances(inquiry: Inquiry, paths: set[str]) -> set[str]:
+def _other_instances_files(inquiry: Inquiry, paths: set[str]) -> set[str]:
     """Return the files of the same software that belong to another instance than the resource runs."""
     given = [value for value in inquiry.parameters.values() if value.startswith("/")]
     instance = (inquiry.trouble.agent_type or "").partition("@")[2].removesuffix(".service")
-    own = {path for path in paths if is_below(path, *given) or (instance and instance.replace("-", "/") in path)}
-    names = set(map(posixpath.basename, own))
-    return {path for path in paths - own if posixpath.basename(path) in names}
+    instance_files = {
+        path for path in paths if is_below(path, *given) or (instance and instance.replace("-", "/") in path)
+    }
+    names = set(map(posixpath.basename, instance_files))
+    return {path for path in paths - instance_files if posixpath.basename(path) in names}

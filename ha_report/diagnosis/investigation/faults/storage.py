@@ -1,4 +1,4 @@
-"""Follows an error of a disk up its stack, over LVM and DRBD, to the file system that a resource uses.
+"""Traces a disk error up the storage stack, through LVM and DRBD, to the file system that a resource uses.
 
 Sources: block/blk-core.c, fs/ext4/super.c, fs/xfs/xfs_fsops.c and drivers/block/drbd of Linux; lsblk(8), pvs(8).
 """
@@ -25,14 +25,14 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_OF_FILE_SYSTEM = lazy_compile(r"(?:EXT[234]-fs|XFS) \(([^)]+)\)")
-_OF_DEVICE = lazy_compile(r"(?i)input/output error|\bI/O error|\bEIO\b|structure needs cleaning")
+_FILE_SYSTEM_MESSAGE = lazy_compile(r"(?:EXT[234]-fs|XFS) \(([^)]+)\)")
+_IO_ERROR = lazy_compile(r"(?i)input/output error|\bI/O error|\bEIO\b|structure needs cleaning")
 _LSBLK = lazy_compile(r"([ |`│├└─-]*)(\w[\w.+-]*) +\d+:(\d+) +[01] +\S+ +[01] +(\w+)")
 _PVS = lazy_compile(r" +/dev/(?:mapper/)?(\S+) +(\S+) +lvm2 ")
 _DRBD = lazy_compile(r'\b(device|disk)\s+"?(?:/dev/(?:mapper/)?|minor\s+)([\w/.+-]+)"?[^;]*;')
 _RESOURCE = lazy_compile(r'\s*resource\s+"?([\w.-]+)')
 _THREAD = lazy_compile(r"jbd2/(.+)-\d+|xfs[a-z-]+/(.+)")
-_MOST_LINES = 2000
+_MAX_LINES = 2000
 _DEVICE_MAPPER = ("lvm", "mpath", "crypt", "dm")
 
 
@@ -45,36 +45,38 @@ class Layer(NamedTuple):
 
 
 def storage_faults(inquiry: Inquiry, reported: list[Event]) -> Iterator[Fault]:
-    """Yield the file system of the resource, if the kernel had reported trouble with it or with a device below it."""
+    """Report the file system of the resource, if the kernel had reported trouble with it or with a device below it."""
     trouble = inquiry.trouble
     if trouble.period is None:
         return
     begin_us = min(inquiry.worked_us or trouble.period.begin_us - STORAGE_ERROR_NOTICED, trouble.period.begin_us)
     events = between(reported, begin_us, trouble.period.end_us + SECOND)
-    own = [event for event in events if event.writer == inquiry.node]
-    errors = [event for event in own if event.kind == "disk-error"]
-    for resource in _file_systems(inquiry) if own else ():
+    node_events = [event for event in events if event.writer == inquiry.node]
+    errors = [event for event in node_events if event.kind == "disk-error"]
+    for resource in _file_systems(inquiry) if node_events else ():
         stack = _stack(inquiry.incident, inquiry.node, resource.parameters.get("device", ""))
-        ended = next((event for event in errors if _file_system_of(event) in stack), None)
-        failed = next((event for event in errors if _disk_of(event, stack)), None)
-        if ended or failed:
-            yield _fault(inquiry, resource, stack, failed, ended)
+        file_system_error = next((event for event in errors if _file_system_of(event) in stack), None)
+        disk_error = next((event for event in errors if _disk_of(event, stack)), None)
+        if file_system_error or disk_error:
+            yield _fault(inquiry, resource, stack, disk_error, file_system_error)
         if trouble.timed_out:
-            yield from _hanging(inquiry, resource, stack, own)
+            yield from _hanging(inquiry, resource, stack, node_events)
 
 
 def _hanging(
     inquiry: Inquiry, resource: ConfiguredResource, stack: dict[str, Source | None], events: list[Event]
 ) -> Iterator[Fault]:
-    """Yield that DRBD had suspended the I/O of a file system, or that the kernel's threads for it were blocked."""
+    """Report that DRBD had suspended the I/O of a file system, or that the kernel's threads for it were blocked."""
     states = [
-        each for each in events if each.kind == "drbd-suspended" and {each.reason, f"drbd {each.reason}"} & stack.keys()
+        event
+        for event in events
+        if event.kind == "drbd-suspended" and {event.reason, f"drbd {event.reason}"} & stack.keys()
     ]
-    suspended = [each for each in states[-1:] if each.value not in ("0", "no")]
+    suspended = [event for event in states[-1:] if event.value not in ("0", "no")]
     recent = between(events, (inquiry.trouble.time_us or 0) - STORAGE_ERROR_NOTICED, END_OF_TIME)
-    tasks = (each for each in recent if each.kind == "task-blocked")
+    tasks = (event for event in recent if event.kind == "task-blocked")
     blocked = [
-        each for each in tasks if (match := _THREAD.fullmatch(each.reason or "")) and (match[1] or match[2]) in stack
+        event for event in tasks if (match := _THREAD.fullmatch(event.reason or "")) and (match[1] or match[2]) in stack
     ]
     if not (suspended or blocked):
         return
@@ -85,11 +87,11 @@ def _hanging(
             "DRBD does that on request (drbdadm suspend-io), or until it has quorum or its peer is fenced. Check its state on {node}:",
             **words,
         )
-        fix = inquiry.here(step, storage.DRBD_STATE)
+        fix = inquiry.on_node(step, storage.DRBD_STATE)
     else:
         title = Phrase("the I/O to {device} was hanging", **words)
         step = Phrase("On {node}, look at the disk and the paths to it:", **words)
-        fix = inquiry.here(step, system.DISKS, system.DISK_PATHS)
+        fix = inquiry.on_node(step, system.DISKS, system.DISK_PATHS)
     parts = [_logged(inquiry, event) for event in (*suspended, *blocked[:1])]
     parts.append(
         inquiry.fact(Phrase("A process that waits for I/O cannot be killed, so a longer timeout does not help."))
@@ -112,16 +114,20 @@ def _logged(inquiry: Inquiry, event: Event) -> Part:
 
 
 def _file_systems(inquiry: Inquiry) -> list[ConfiguredResource]:
-    """Return the Filesystem resources that the trouble is of, whose paths it names, or after which its resource starts."""
+    """Return the relevant Filesystem resources: the failed one, those with a mentioned path, and those ordered before it."""
     incident = inquiry.incident
     paths = (path for message in (*inquiry.messages, *inquiry.context) for path in message.paths)
     found = [resource_of(incident, inquiry.resource), *(provider_of(incident, path, None) for path in paths)]
     found += [resource_of(incident, name) for name in linked_resources(incident, "order", inquiry.resource)]
-    return list({each.id: each for each in found if each and agent_type(each.agent) == "Filesystem"}.values())
+    return list(
+        {
+            resource.id: resource for resource in found if resource and agent_type(resource.agent) == "Filesystem"
+        }.values()
+    )
 
 
 def _file_system_of(event: Event) -> str | None:
-    match = _OF_FILE_SYSTEM.search(event.text)
+    match = _FILE_SYSTEM_MESSAGE.search(event.text)
     return match[1] if match else None
 
 
@@ -157,12 +163,12 @@ def _layers(incident: Incident, node: str) -> list[Layer]:
     above: list[tuple[int, str]] = []
     drbd: dict[str, str] = {}
     resource = "drbd"
-    files = (each.path for each in incident.inputs if each.node == node)
+    files = (entry.path for entry in incident.inputs if entry.node == node)
     for file in (path for path in files if path.endswith(("/disks.txt", "/drbd.conf", "/lsblk"))):
-        for line in incident.quotes.around(Source(file, 1), 0, _MOST_LINES):
+        for line in incident.quotes.around(Source(file, 1), 0, _MAX_LINES):
             source = Source(line.file, line.line)
             if row := _LSBLK.match(line.text):
-                above = [*(each for each in above if each[0] < len(row[1])), (len(row[1]), row[2])]
+                above = [*(entry for entry in above if entry[0] < len(row[1])), (len(row[1]), row[2])]
                 found += [Layer(row[2], lower, source) for _, lower in above[-2:-1]]
                 found += [Layer(row[2], f"dm-{row[3]}", source)] if row[4] in _DEVICE_MAPPER else []
             elif row := _PVS.match(line.text):
@@ -181,33 +187,40 @@ def _fault(
     inquiry: Inquiry,
     resource: ConfiguredResource,
     stack: dict[str, Source | None],
-    failed: Event | None,
-    ended: Event | None,
+    disk_error: Event | None,
+    file_system_error: Event | None,
 ) -> Fault:
     device, folder = resource.parameters.get("device", ""), resource.parameters.get("directory", "")
-    disk = failed.value if failed else None
+    disk = disk_error.value if disk_error else None
     words = {"disk": disk, "folder": folder, "node": inquiry.node, "device": device, "provider": resource.id}
-    is_read_only = ended is not None and "read-only" in ended.text
+    is_read_only = file_system_error is not None and "read-only" in file_system_error.text
     state = Phrase("{folder} went read-only", **words) if is_read_only else Phrase("{folder} was shut down", **words)
-    if ended and failed:
+    if file_system_error and disk_error:
         title = Phrase("the file system {state} after I/O errors on {disk}", state=state, **words)
     else:
         title = (
             Phrase("the file system {state}", state=state)
-            if ended
+            if file_system_error
             else Phrase("the disk {disk} below {folder} had I/O errors", **words)
         )
-    parts = [_logged(inquiry, event) for event in (failed, ended) if event]
+    parts = [_logged(inquiry, event) for event in (disk_error, file_system_error) if event]
     mounts = Phrase("{provider} mounts {device} on {folder}.", **words)
     if disk and disk != device.removeprefix("/dev/"):
         mounts = Phrase("{provider} mounts {device} on {folder}, and {device} lies on {disk}.", **words)
     parts.append(inquiry.fact(mounts, resource.source, *stack.values()))
     check = Phrase("Repair or replace {disk} on {node}, or the paths to it, first. Check their state:", **words)
-    fix = inquiry.here(check, system.DISKS, system.DISK_PATHS) if disk else ()
-    if ended and inquiry.trouble.lasts is not False and inquiry.trouble.operation != "stop":
+    fix = inquiry.on_node(check, system.DISKS, system.DISK_PATHS) if disk else ()
+    if file_system_error and inquiry.trouble.lasts is not False and inquiry.trouble.operation != "stop":
         fix += tuple(repair_file_system(inquiry.incident, resource.id, inquiry.node, device))
-    is_reported = inquiry.reports(Error.READ_ONLY) or any(_OF_DEVICE.search(each.words) for each in inquiry.messages)
-    is_sure = is_reported or (ended is not None and resource.id == inquiry.resource)
+    is_reported = inquiry.reports(Error.READ_ONLY) or any(
+        _IO_ERROR.search(message.words) for message in inquiry.messages
+    )
+    is_sure = is_reported or (file_system_error is not None and resource.id == inquiry.resource)
     # multipath and DRBD hide the errors of one path or disk.
-    confidence = CERTAIN if is_sure else LIKELY if ended else POSSIBLE
+    if is_sure:
+        confidence = CERTAIN
+    elif file_system_error:
+        confidence = LIKELY
+    else:
+        confidence = POSSIBLE
     return Fault(confidence, disk or device, title, tuple(parts), fix, kind="storage")

@@ -9,12 +9,12 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.nodes.unit_setup import unit_name
 
-_OF_STORAGE = ("disk-error", "task-blocked", "drbd-suspended")
+_STORAGE_EVENT_KINDS = ("disk-error", "task-blocked", "drbd-suspended")
 
 
 def reported_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield the faults that lines of that time show, so also for a trouble that is over."""
-    if inquiry.node == inquiry.trouble.node and (reported := events_of(inquiry.incident, *_OF_STORAGE)):
+    """Yield the faults that the logs show, which also works for a trouble that is over."""
+    if inquiry.node == inquiry.trouble.node and (reported := events_of(inquiry.incident, *_STORAGE_EVENT_KINDS)):
         from ha_report.diagnosis.investigation.faults.storage import storage_faults
 
         yield from storage_faults(inquiry, reported)
@@ -29,7 +29,7 @@ def reported_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def unusual_settings(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield what differs about a unit on its node, although no message points to it."""
+    """Report what differs about a unit on its node, although no message points to it."""
     if unit_name(inquiry.trouble.agent):
         from ha_report.diagnosis.investigation.faults.units.unit_faults import unit_differences
 
@@ -37,7 +37,7 @@ def unusual_settings(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def obstacles_of_unit(inquiry: Inquiry) -> Iterator[Fault]:
-    """Yield what is certain to make the start of a unit fail."""
+    """Report what is certain to make the start of a unit fail."""
     if unit_name(inquiry.trouble.agent):
         from ha_report.diagnosis.investigation.faults.units.unit_faults import unit_obstacles
 

@@ -1,4 +1,4 @@
-"""The tests that a symptom's candidates name: each asks the configuration and the facts of the nodes one question."""
+"""The named tests that confirm or rule out a symptom's candidate causes, using the configuration and the nodes' data."""
 
 import re
 from collections.abc import Callable
@@ -25,7 +25,7 @@ _DENIAL = r'(?:avc: +denied(?!.*permissive=1)|apparmor="DENIED").*[/"]{name}"'
 
 
 class NamedTest(NamedTuple):
-    """A test, and the names that it can fill."""
+    """A test, and the placeholders that it can fill."""
 
     run: Callable[[Inquiry], TestResult]
     names: tuple[str, ...] = ()
@@ -39,33 +39,33 @@ def _provider_not_first(inquiry: Inquiry) -> TestResult:
     if (provider := provider_of(inquiry.incident, path, name)) is None:
         return TestResult(holds=False)
     words = {"resource": name, "provider": provider.id, "path": path}
-    stays = (
+    runs = (
         run_intervals_of(inquiry.incident, provider.id) if inquiry.trouble.time_us is not None and inquiry.node else []
     )
-    at = inquiry.trouble.time_us or 0
-    there = [
-        stay
-        for stay in stays
-        if stay.node == inquiry.node and stay.begin_us < at - PARALLEL_STARTS < (stay.end_us or at)
+    time_us = inquiry.trouble.time_us or 0
+    local_runs = [
+        run
+        for run in runs
+        if run.node == inquiry.node and run.begin_us < time_us - PARALLEL_STARTS < (run.end_us or time_us)
     ]
-    if there:
+    if local_runs:
         fact = Phrase("{provider} was running on {node} at that time.", provider=provider.id, node=inquiry.node)
-        return TestResult(holds=False, fact=fact, sources=(there[0].source,))
+        return TestResult(holds=False, fact=fact, sources=(local_runs[0].source,))
     if inquiry.named.get("operation") != "start":
         return TestResult(None)  # a probe runs on every node, and before anything starts
     is_ordered = is_linked(inquiry.incident, "order", name, provider.id)
     if is_ordered and is_linked(inquiry.incident, "colocation", name, provider.id):
         fact = Phrase("{resource} is configured to start after {provider}, on the same node.", **words)
         return TestResult(holds=False, fact=fact, sources=(provider.source,))
-    if is_ordered and not stays:
+    if is_ordered and not runs:
         return TestResult(None)
     fact = Phrase("{provider} provides {path}, but nothing makes {resource} wait for it on the same node.", **words)
-    names = {"provider": provider.id, **_how_to_tie(inquiry.incident, name, provider.id)}
-    return TestResult(holds=True, fact=fact, sources=(provider.source,), names=names, is_sure=bool(stays))
+    names = {"provider": provider.id, **_missing_constraints(inquiry.incident, name, provider.id)}
+    return TestResult(holds=True, fact=fact, sources=(provider.source,), names=names, is_sure=bool(runs))
 
 
-def _how_to_tie(incident: Incident, name: str, provider: str) -> dict[str, str]:
-    """Return between which resources constraints are missing; where they would form a loop, what has to be reordered."""
+def _missing_constraints(incident: Incident, name: str, provider: str) -> dict[str, str]:
+    """Return the placeholders for the missing constraints, or for what to reorder if they would form a loop."""
     first, then = outermost(incident, provider), outermost(incident, name)
     if first == then or is_linked(incident, "order", provider, name):
         return {"misordered": name}
@@ -95,19 +95,19 @@ def not_mounted(inquiry: Inquiry) -> TestResult:
 
 def _fails_everywhere(inquiry: Inquiry) -> TestResult:
     """Rule out a cause in the resource's parameters if it runs on another node."""
-    places = resource_location(inquiry.incident, inquiry.resource) if inquiry.resource and inquiry.node else None
-    if places is None or not places.running or inquiry.node in places.running:
+    location = resource_location(inquiry.incident, inquiry.resource) if inquiry.resource and inquiry.node else None
+    if location is None or not location.running or inquiry.node in location.running:
         return TestResult(None)
-    fact = Phrase("The same configuration works on {nodes}.", nodes=listed(places.running))
-    return TestResult(holds=False, fact=fact, sources=places.sources[:1])
+    fact = Phrase("The same configuration works on {nodes}.", nodes=listed(location.running))
+    return TestResult(holds=False, fact=fact, sources=location.sources[:1])
 
 
 def _mounted_at_boot(inquiry: Inquiry) -> TestResult:
     """Test whether /etc/fstab mounts the device or the directory of a Filesystem resource."""
     fstab = system_of(inquiry.incident, inquiry.node).fstab
-    own = {inquiry.named.get("device"), inquiry.named.get("directory", "").rstrip("/")}
+    configured = {inquiry.named.get("device"), inquiry.named.get("directory", "").rstrip("/")}
     for mount in fstab:
-        if own & {mount.device, mount.directory} and "noauto" not in mount.options:
+        if configured & {mount.device, mount.directory} and "noauto" not in mount.options:
             fact = Phrase("/etc/fstab of {node} mounts {mount} at boot.", node=inquiry.node, mount=mount.directory)
             return TestResult(holds=True, fact=fact, sources=(mount.source,), names={"mount": mount.directory})
     return TestResult(holds=False if fstab else None)

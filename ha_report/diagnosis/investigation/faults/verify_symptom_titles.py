@@ -1,14 +1,14 @@
-"""The tests of what a row's title claims: a path, an account or a unit is missing, memory or space has run out.
+"""Tests whether a symptom's title is true: a path, account or unit is missing, or memory or space has run out.
 
-The facts are of the time of the gathering.  One rules a claim out only if it shows that nothing has changed since the
-trouble; else the fault may have been repaired in between, and its result is not sure.
+The data dates from the collection. It disproves a title only if nothing has changed since the trouble. Otherwise the
+fault may have been repaired in between, and the result is marked as unsure.
 """
 
 import posixpath
 
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.faults.service_config import service_lines
-from ha_report.diagnosis.investigation.program_messages import statements_of
+from ha_report.diagnosis.investigation.program_messages import messages_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import machine_facts, resource_of
 from ha_report.incident.model.core import Source
@@ -38,18 +38,18 @@ def path_missing(inquiry: Inquiry) -> TestResult:
     incident, node, path = inquiry.incident, inquiry.node, inquiry.subject or ""
     if not _has_facts(inquiry) or not path.startswith("/") or provider_of(incident, path, inquiry.resource):
         return _UNKNOWN
-    if gap := first_missing(incident, node, path):
-        return TestResult(holds=True, sources=(gap.source,))
+    if missing := first_missing(incident, node, path):
+        return TestResult(holds=True, sources=(missing.source,))
     status = status_of(incident, node, path)
     if status is None:
         return _UNKNOWN
-    if not _was_there(inquiry, status):
+    if not _existed_before(inquiry, status):
         return _present(inquiry, path, status.source)
     fact = Phrase("{path} exists on {node}, and has not changed since before the failure.", path=path, node=node)
     return TestResult(holds=False, fact=fact, sources=(status.source,))
 
 
-def _was_there(inquiry: Inquiry, status: PathStatus) -> bool:
+def _existed_before(inquiry: Inquiry, status: PathStatus) -> bool:
     """Say whether a path cannot have been created, moved or mounted after the trouble."""
     incident, node = inquiry.incident, inquiry.node
     mount = mount_of(incident, node, status.path)
@@ -145,12 +145,12 @@ def no_huge_pages(inquiry: Inquiry) -> TestResult:
     fact = Phrase("{node} has no huge pages reserved (vm.nr_hugepages is 0).", node=inquiry.node)
     if line := next((line for line in service_lines(inquiry) if _NEEDS_HUGE_PAGES.fullmatch(line.text)), None):
         return TestResult(True, fact, (line.source, reserved.source), {"setting": line.text, "file": line.path})
-    is_named = any("huge page" in line.words + line.hint for line in statements_of(inquiry.incident, inquiry.trouble))
+    is_named = any("huge page" in line.words + line.hint for line in messages_of(inquiry.incident, inquiry.trouble))
     return TestResult(None, fact, (reserved.source,)) if is_named else TestResult(holds=False)
 
 
 def _has_facts(inquiry: Inquiry) -> bool:
-    """Say whether the facts of the node bear on the trouble: they say nothing of one that is over."""
+    """Say whether the node's data is relevant. It says nothing about a trouble that is over."""
     return bool(inquiry.node) and inquiry.trouble.lasts is not False
 
 

@@ -13,7 +13,7 @@ from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_fr
 from ha_report.diagnosis.investigation.address_attempts import (
     FINDIF,
     NO_ROUTE,
-    OF_ROUTE,
+    ROUTE_FAULT_KINDS,
     Attempt,
     attempt_of,
     lacks_nic,
@@ -22,7 +22,11 @@ from ha_report.diagnosis.investigation.address_attempts import (
 )
 from ha_report.diagnosis.investigation.faults.can_start import start_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
-from ha_report.diagnosis.investigation.faults.interfaces import connected_route, give_interface, same_name_or_none
+from ha_report.diagnosis.investigation.faults.interfaces import (
+    connected_route,
+    give_interface,
+    rename_or_unset_nic_steps,
+)
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import (
     addresses,
@@ -88,7 +92,7 @@ def _no_route_confidence(attempt: Attempt) -> str | None:
     if attempt.is_misconfigured or attempt.missing_nic or attempt.kind == "no-interface":
         return None
     is_shown, depends_on_route = (
-        attempt.kind in OF_ROUTE,
+        attempt.kind in ROUTE_FAULT_KINDS,
         attempt.parameters is not None and needs_route(attempt.parameters),
     )
     if NO_ROUTE.search(attempt.messages):
@@ -229,7 +233,7 @@ def _predicted_failures(incident: Incident) -> Iterator[Finding]:
         groups: dict[str, dict[str, Fault]] = {}  # by title and node
         for node in known_nodes(incident) if needs_route(resource.parameters) else ():
             for fault in start_faults(incident, resource.id, node) if (resource.id, node) not in tried else ():
-                if fault.kind in OF_ROUTE and interfaces_in_segment(incident, address).keys() - {node}:
+                if fault.kind in ROUTE_FAULT_KINDS and interfaces_in_segment(incident, address).keys() - {node}:
                     groups.setdefault(fault.title, {})[node] = fault
         for problem, by_node in groups.items():
             nodes, faults = listed(by_node), list(by_node.values())
@@ -278,7 +282,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
     nic = first.missing_nic or first.nic or "nic"
     shown = [attempt for attempt in attempts if attempt.kind == "no-interface"]
     parts, sources = _evidence(incident, shown or [first._replace(fault=None)], "nic")
-    fix = _fixes([attempt.fault for attempt in shown if attempt.fault]) or same_name_or_none(
+    fix = _fixes([attempt.fault for attempt in shown if attempt.fault]) or rename_or_unset_nic_steps(
         incident, first.failure.resource, nic
     )
     if lost:

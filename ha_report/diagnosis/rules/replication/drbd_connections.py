@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import storage, turn_on_fencing, watch
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
-from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connections, failures_by_split
+from ha_report.diagnosis.investigation.drbd_devices import STANDALONE, drbd_connections, failures_by_split
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import agent_type, configurations
 from ha_report.incident.event_lookups import events_of, quotes
@@ -38,7 +38,7 @@ def drbd_disconnected(incident: Incident) -> Iterator[Finding]:
     for node, connection in drbd_connections(incident):
         sides.setdefault(connection.device, []).append((node, connection))
     for device, device_sides in sides.items():
-        if any(connection.state == GIVEN_UP for _, connection in device_sides):
+        if any(connection.state == STANDALONE for _, connection in device_sides):
             yield _finding(incident, device, device_sides)
 
 
@@ -147,7 +147,7 @@ def _reconnect(resource: str | None, show_state: Command, current: list[_Side], 
         yield Phrase(
             "Decide which node has the data to keep. On the other node, which must be Secondary, discard its changes. They are lost for good:"
         )
-    if not (current and behind) or any(connection.state != GIVEN_UP for _, connection in behind):
+    if not (current and behind) or any(connection.state != STANDALONE for _, connection in behind):
         yield storage.DISCONNECT_DRBD.given(drbd_resource=resource)
     yield storage.DISCARD_DRBD_CHANGES.given(drbd_resource=resource)
     yield Phrase("On the node whose data you keep, reconnect if it is also StandAlone:")

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import storage
-from ha_report.diagnosis.investigation.drbd_devices import GIVEN_UP, drbd_connections
+from ha_report.diagnosis.investigation.drbd_devices import STANDALONE, drbd_connections
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.grouping import grouped
@@ -38,7 +38,7 @@ class DrbdCopy(NamedTuple):
 @rule("drbd-out-of-sync")
 def drbd_out_of_sync(incident: Incident) -> Iterator[Finding]:
     """Say that a node's copy of a DRBD resource is not up to date, so that it cannot replace the current one."""
-    standalone = {row.device for _, row in drbd_connections(incident) if row.state == GIVEN_UP}
+    standalone = {row.device for _, row in drbd_connections(incident) if row.state == STANDALONE}
     copies = (copy for copy in _stale_copies(incident) if copy.device not in standalone)
     for reports in grouped(copies, lambda copy: copy.device).values():
         named = [copy for copy in reports if copy.node] or reports  # DRBD 8 does not name its peer

@@ -2,7 +2,12 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.diagnosis.investigation.faults.can_start import inquiry_into, runs_elsewhere, start_faults, with_doubts
+from ha_report.diagnosis.investigation.faults.can_start import (
+    inquiry_into,
+    runs_elsewhere,
+    start_faults,
+    uncertain_if_provided,
+)
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
 from ha_report.diagnosis.investigation.faults.spares.endpoints import endpoint_faults
@@ -30,7 +35,7 @@ def spare_faults(incident: Incident, resource: str, node: str) -> tuple[Fault, .
     if are_needs_tested(incident, resource, inquiry.peers[0], node):
         declared = tuple(fault for fault in declared if fault.rc or fault.kind not in _DECIDED_BY_TESTS)
         faults = [*_unmet_needs(inquiry), *faults]
-    absent = with_doubts(inquiry, [fault for fault in faults if fault and fault.kind == "no-path"])
+    absent = uncertain_if_provided(inquiry, [fault for fault in faults if fault and fault.kind == "no-path"])
     return _distinct((*absent, *(fault for fault in faults if fault and fault.kind != "no-path"), *declared))
 
 

@@ -129,4 +129,4 @@ class SpareComparison:
         Its sentence omits the service, so that all affected services can share it.
         """
         part, rc = self.inquiry.difference(sentence, *sources), OcfRc.UNKNOWN_ERROR if is_certain else None
-        return Fault(POSSIBLE, thing, "", (part,), self.inquiry.here(*fix), kind=kind, rc=rc)
+        return Fault(POSSIBLE, thing, "", (part,), self.inquiry.on_node(*fix), kind=kind, rc=rc)

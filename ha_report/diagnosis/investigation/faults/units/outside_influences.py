@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault, closest
+from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault, best_faults
 from ha_report.diagnosis.investigation.faults.paths import correction, path_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     JournalLine,
@@ -75,7 +75,7 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
         text = clause_of(reason.words)
         title = Phrase("{title}: {why}", title=title, why=text)
         fix = correction(case.node, text)
-        deeper = closest(path_faults(case.inquiry._replace(messages=(classified(text),), context=())))
+        deeper = best_faults(path_faults(case.inquiry._replace(messages=(classified(text),), context=())))
         if deeper and deeper[0].confidence == CERTAIN and case.inquiry.trouble.lasts is not False:
             parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix
     if setting and case.differs(setting.name):
@@ -272,5 +272,5 @@ def peer_differences(case: UnitInquiry) -> Iterator[Fault]:
     ]
     if parts:
         step = Phrase("Compare the unit on {node} with the one on {peer}:", node=case.node, peer=peer[0])
-        fix = case.inquiry.here(step, system.UNIT_FILE.given(unit=case.unit.name))
+        fix = case.inquiry.on_node(step, system.UNIT_FILE.given(unit=case.unit.name))
         yield Fault(LIKELY, f"{case.unit.name}.d", "", tuple(parts), fix, kind=OF_RUN)

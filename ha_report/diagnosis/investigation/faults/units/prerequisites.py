@@ -12,8 +12,8 @@ from ha_report.diagnosis.advice import repairs, system, units
 from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import create_group, masked_unit, missing_account
-from ha_report.diagnosis.investigation.faults.paths import missing_path, no_exec, other_content, path_on_peer
-from ha_report.diagnosis.investigation.faults.permissions import closed_program, wrong_rights
+from ha_report.diagnosis.investigation.faults.paths import content_difference, missing_path, no_exec, path_on_peer
+from ha_report.diagnosis.investigation.faults.permissions import not_executable, wrong_permissions
 from ha_report.diagnosis.investigation.faults.units.sandbox import hidden_path
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import JournalLine, UnitInquiry
 from ha_report.incident.lines.named_things import Error
@@ -263,7 +263,7 @@ def _path_fault(case: UnitInquiry, setting: UnitSetting, path: str, error: str) 
         return fault
     if fault := hidden_path(case, path, CERTAIN) if errors & {Error.MISSING, Error.DENIED} else None:
         return fault
-    fault = wrong_rights(case.inquiry, path, CERTAIN) if Error.DENIED in errors else None
+    fault = wrong_permissions(case.inquiry, path, CERTAIN) if Error.DENIED in errors else None
     return _with_setting(case, fault, setting) if fault else None
 
 
@@ -304,12 +304,12 @@ def _missing(case: UnitInquiry, setting: UnitSetting, path: str) -> Fault | None
     words = {"path": path, "name": setting.name, "node": case.node}
     fault = fault._replace(title=Phrase("{path} is missing, which its unit names in {name}=", **words))
     if setting.name in _OUTPUT_SETTINGS and not is_on_peer:
-        fault = fault._replace(fix=inquiry.here(*_create_steps(case, path)))
+        fault = fault._replace(fix=inquiry.on_node(*_create_steps(case, path)))
     elif not is_on_peer and case.suspect(setting.name):
         step = Phrase(
             "If {thing} is meant to exist, create it on {node} and skip the next step.", thing=path, node=case.node
         )
-        fault = fault._replace(fix=inquiry.here(step, *case.undo(setting)))
+        fault = fault._replace(fix=inquiry.on_node(step, *case.undo(setting)))
     return _with_setting(case, fault, setting)
 
 
@@ -322,7 +322,7 @@ def _create_steps(case: UnitInquiry, path: str) -> tuple[str, ...]:
 def _no_account(case: UnitInquiry, user: UnitSetting) -> Fault | None:
     fault = missing_account(case.inquiry, user.value, CERTAIN)
     if fault and case.differs("User"):
-        fault = fault._replace(fix=case.inquiry.here(*case.undo(user)))
+        fault = fault._replace(fix=case.inquiry.on_node(*case.undo(user)))
     return _with_setting(case, fault._replace(confidence=CERTAIN), user) if fault else None
 
 
@@ -345,7 +345,7 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
     if fault := hidden_path(case, program, CERTAIN):
         return fault
     if Error.DENIED in errors:
-        rights = no_exec(inquiry, program) or closed_program(inquiry, program)
+        rights = no_exec(inquiry, program) or not_executable(inquiry, program)
         return _with_setting(case, rights, command) if rights else None
     status = status_of(inquiry.incident, case.node, program)
     if status is None or not status.exists or case.written_us(program) > line.time_us + SECOND:
@@ -362,8 +362,8 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
     else:
         return None
     step = Phrase("On {node}, correct the first line of {path}, or install what it names:", **words)
-    fix = inquiry.here(step, units.FIRST_LINE.given(path=program))
+    fix = inquiry.on_node(step, units.FIRST_LINE.given(path=program))
     fact = inquiry.fact(why, line.source, status.source)
-    if other := other_content(inquiry, program, CERTAIN):
+    if other := content_difference(inquiry, program, CERTAIN):
         return other._replace(title=title, parts=(fact, *other.parts), kind=OF_RUN)
     return Fault(CERTAIN, program, title, (fact,), fix, kind=OF_RUN)

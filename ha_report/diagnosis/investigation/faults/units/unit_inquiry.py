@@ -167,7 +167,9 @@ class UnitInquiry(NamedTuple):
         thing = (setting.path or setting.name) if setting else self.unit.name
         verify = Phrase("It should be active on one node:"), system.UNIT.given(unit=self.unit.name)
         all_parts = tuple(dict.fromkeys((*parts, *self.origin(setting))))
-        return Fault(confidence, thing, title, all_parts, self.inquiry.here(*fix), verify, kind if setting else OF_RUN)
+        return Fault(
+            confidence, thing, title, all_parts, self.inquiry.on_node(*fix), verify, kind if setting else OF_RUN
+        )
 
     def override(self, text: str) -> tuple[str, ...]:
         """Return the step that adds a setting to the section [Service]."""
