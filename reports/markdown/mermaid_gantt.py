@@ -155,6 +155,8 @@ def bar_rows(bar: Bar, window: Window, say: Language) -> Iterator[GanttRow]:
         text = say(STATES[bar.state], node=name_of(bar.node or ""))
         if bar.state == "down" and bar.number:  # other members of the group ran for a part of the time
             text = say("interrupted")
+        elif bar.state == "clone" and bar.number == 1:
+            text = say("on one node")
         yield GanttRow(text, tags_of(bar.state, lasts=end == window[1]), begin, end, bar.outage)
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.all_facts import facts_of, facts_of_node
 from ha_report.incident.facts.at_the_end import (
     facts_of_services,
     ids_of,
@@ -97,8 +97,13 @@ def _facts_of(incident: Incident, outage: Outage) -> list[Fact]:
 
 def node_parts(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
     """Yield the nodes that are known to be down, then those that the other nodes lost contact with."""
+    members = {row.name for row in incident.nodes if "(online)" in (row.state or "")}  # UNCLEAN, as after a failed stop
+    if unclean := [node.name for node in nodes if node.name in members and not node.is_known]:
+        kinds = FactKind.MEMBER, FactKind.FAILED, FactKind.FENCING_REQUESTED
+        reasons = (fact for name in unclean for fact in facts_of_node(incident, name, *kinds)[-1:])
+        yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(reasons))
     for label, is_known in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
-        names = (node.name for node in nodes if node.is_known is is_known)
+        names = (node.name for node in nodes if node.is_known is is_known and node.name not in unclean)
         if facts := {name: lasting_of_nodes(incident, [name], FactKind.ABSENT) for name in names}:
             yield _with_times(incident, "bad", label, facts)
 

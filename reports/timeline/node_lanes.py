@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_of, written_by
-from ha_report.incident.history.absences import absences_of
+from ha_report.incident.history.absences import Onset, absences_of
 from ha_report.incident.history.dc_and_modes import dc_times
 from ha_report.incident.history.model import Membership, NodePeriod, Span
 from ha_report.incident.history.periods import history_of
@@ -30,11 +30,14 @@ def node_spans(incident: Incident, name: str) -> list[Span]:
 
 def dated_periods(incident: Incident, name: str) -> list[NodePeriod]:
     """Return the states of a node.  An absence begins when its fact does, which can be before the cluster noticed."""
-    begins = {absence.periods[0]: absence.begin.latest_us for absence in absences_of(incident, name)}
+    by_first_period = {absence.periods[0]: absence for absence in absences_of(incident, name)}
     periods = list(history_of(incident).nodes.get(name, ()))
     for index, period in enumerate(periods[1:], 1):
-        before, begin_us = periods[index - 1], begins.get(period)
-        if begin_us and (before.begin_us or END_OF_TIME) < begin_us < (period.begin_us or 0):
+        before, absence = periods[index - 1], by_first_period.get(period)
+        begin_us = absence.begin.latest_us if absence else None
+        if absence and absence.onset is Onset.LEFT:  # not fenced, if it only heard of an earlier fencing
+            periods[index] = period._replace(state=Membership.LEFT)
+        elif begin_us and (before.begin_us or END_OF_TIME) < begin_us < (period.begin_us or 0):
             periods[index - 1 : index + 1] = before._replace(end_us=begin_us), period._replace(begin_us=begin_us)
     return periods
 

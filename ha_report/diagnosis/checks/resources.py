@@ -339,6 +339,7 @@ def _failures_expire(incident: Incident) -> Verdicts:
     levels = (level for resource in never_expiring for level in (resource, *parents_of(incident, resource.id)))
     with_threshold = list({level.id: level for level in levels if "migration-threshold" in level.meta}.values())
     value, source = meta_of(incident, (with_threshold or never_expiring)[0], "migration-threshold")
+    value = "/".join(dict.fromkeys(level.meta["migration-threshold"] for level in with_threshold)) or value
     first = with_threshold[0].id if with_threshold else None
     names = listed(resource.id for resource in with_threshold)
     owners: list[str | None] = [row.id for row in with_threshold]

@@ -241,7 +241,8 @@ def inherit_depth(cause: Finding, effect: Finding) -> Finding:
 
 
 def _absent_nodes(incident: Incident, finding: Finding) -> set[str]:
-    return {node for node in affected_nodes(incident, finding) if is_node_up(incident, node) is not True}
+    sides = finding.claim.nodes if finding.claim.topic == Topic.NETWORK else ()  # a node that had left is on neither
+    return {node for node in sides or affected_nodes(incident, finding) if is_node_up(incident, node) is not True}
 
 
 def _is_error_on_absent_node(incident: Incident, cause: Finding, effect: Finding) -> bool:

@@ -57,7 +57,7 @@ def _effects_of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
     for outage in _outages_of(incident, failure.resource or "").touching(*failure.span):
         if outage.how not in ON_PURPOSE and (failure.time_us is not None or outage.lasts):
             yield outage
-    if failure.time_us and (failure.detail == "stop" or failure.id in _blamed_for_fencing(incident)):
+    if failure.time_us and (_is_unblocked_stop(incident, failure) or failure.id in _blamed_for_fencing(incident)):
         span = failure.time_us, failure.span[1] + FENCING_DEVICE
         fencings = facts_during(incident, span, FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
         yield from [fact for fact in fencings if fact.node == failure.node][:1]
@@ -151,6 +151,11 @@ def _begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> Iterator
 def _begun_within(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
     """Return the outages that began between two times."""
     return _outages_by_begin(incident).touching(first_us, last_us)
+
+
+def _is_unblocked_stop(incident: Incident, failure: Fact) -> bool:
+    """Say whether a stop failed without on-fail=block, so that the cluster fences its node."""
+    return failure.detail == "stop" and not facts_following(incident, failure, FactKind.HELD)
 
 
 @per_incident

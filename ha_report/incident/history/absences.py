@@ -25,6 +25,8 @@ from ha_report.incident.nodes.signs_of_life import in_ring_until, last_line, las
 from ha_report.incident.tolerances import (
     CLOCK_SKEW,
     FENCING_PENDING,
+    LINK_PINGS,
+    LONGEST_STOP,
     LONGEST_TOKEN,
     LOSS_REPORTED,
     NEW_MEMBERSHIP,
@@ -211,6 +213,8 @@ def _onset(incident: Incident, absence: Absence, run: AwayPeriods) -> Onset:
     ending = absence.boots[0].how if absence.boots else ShutdownKind.UNKNOWN
     if _exited_on_late_fencing_notice(incident, absence, run) or _has_lost_corosync(incident, absence):
         return Onset.LEFT
+    if _was_disconnected_without_quorum(incident, absence):
+        return Onset.UNKNOWN
     if first.state == Membership.FENCED and absence.node in remote_nodes(incident):
         decision = absence.request and absence.request.decision
         was_healthy = decision and decision.reason and "remote connection" not in decision.reason
@@ -233,6 +237,15 @@ def _onset(incident: Incident, absence: Absence, run: AwayPeriods) -> Onset:
     if panic_of(incident, absence.node, departure.time_us, departure.time_us):
         return Onset.PANIC
     return Onset.ABRUPT if _has_fallen_silent(incident, absence, departure) else Onset.LOST
+
+
+def _was_disconnected_without_quorum(incident: Incident, absence: Absence) -> bool:
+    """Say whether a node without quorum stopped its connection to a remote node, which nobody had shut down."""
+    if absence.periods[0].state != Membership.SHUT_DOWN or absence.node not in remote_nodes(incident):
+        return False
+    time_us = absence.noticed_us or 0
+    reports = (logged_by(incident, node, time_us - LONGEST_STOP, time_us, "quorum") for node in absence.observers)
+    return any(quorum and quorum[-1].value in ("lost", "non-primary") for quorum in reports)
 
 
 def _has_lost_corosync(incident: Incident, absence: Absence) -> bool:
@@ -288,7 +301,8 @@ def _begin(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
         if absence.onset in _WENT_DOWN:
             alive_us = last_of(_alive_us(absence), in_ring_until(incident, departure))
             dead_us = silent_us if (alive_us or 0) <= silent_us else None  # its network may have gone first
-            return within(alive_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
+            member_us = _in_contact_until(incident, absence, alive_us)
+            return within(member_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
         seen = last_line(incident, absence.node, silent_us) if absence.onset is Onset.LOST else None
         has_own_log = history_of(incident).times.has_log(absence.node)  # which may go on after it was cut off
         seen_us = None if has_own_log or seen is None else seen.time_us
@@ -302,12 +316,25 @@ def _begin(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
     quorum = logged_by(incident, absence.node, run.before.begin_us or 0, seen_us or 0, "quorum")
     if absence.onset is Onset.UNKNOWN and quorum and quorum[-1].value in ("lost", "non-primary"):  # perhaps cut off
         seen_us = last_of(run.before.begin_us, (quorum[-1].time_us or 0) - LONGEST_TOKEN)
-    return within(seen_us or run.before.begin_us, first.begin_us)
+    return within(_in_contact_until(incident, absence, seen_us) or run.before.begin_us, first.begin_us)
+
+
+def _in_contact_until(incident: Incident, absence: Absence, alive_us: int | None) -> int | None:
+    """Return until when a node surely was a member.  If its last line reports silence, its network may have gone first."""
+    last = absence.last_sign
+    if (
+        last is None
+        or alive_us is None
+        or not (last.kind == "token-lost" or (last.kind, last.value) == ("link-state", "down"))
+    ):
+        return alive_us
+    in_ring_us = absence.departure and in_ring_until(incident, absence.departure)
+    return min(alive_us, in_ring_us or (last.time_us or alive_us) - LINK_PINGS)
 
 
 def _halt(absence: Absence, begin: Bounds) -> Bounds:
     if absence.onset in (*_WENT_DOWN, Onset.FENCED):
-        return begin
+        return within(last_of(begin.earliest_us, _alive_us(absence)), begin.latest_us)
     booted_us = absence.boots[0].boot.time_us if absence.boots else None
     fenced = absence.fenced
     asked_us = None

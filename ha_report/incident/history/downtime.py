@@ -141,7 +141,8 @@ def _gaps_between_runs(incident: Incident, name: str) -> Iterator[Downtime]:
 
 def _is_later(interval: RunInterval, after: ResourcePeriod) -> bool:
     """Say whether a run began after another had ended; a log in whole seconds gives a quick move one time."""
-    is_stop_and_start = (after.operation, interval.first.operation) == ("stop", "start")
+    has_stopped = after.operation == "stop" or after.cause == PeriodCause.LOST_NODE
+    is_stop_and_start = has_stopped and interval.first.operation == "start"
     return interval.begin_us > (after.begin_us or 0) or (interval.begin_us == after.begin_us and is_stop_and_start)
 
 

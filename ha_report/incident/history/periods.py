@@ -265,12 +265,22 @@ class _Recorder:
             return  # it does not yet show the fencing
         if before is not None and observation.cause == PeriodCause.FAILURE and self._is_found_stopped(before, status):
             observation = observation._replace(state=State.STOPPED)
+        if before is not None and observation.state == State.STOPPED and self._awaits_probe(before, status):
+            observation = observation._replace(state=State.POSSIBLY_RUNNING)
         if before is not None and before.state == observation.state:
             is_lost = before.state == State.POSSIBLY_RUNNING and before.cause == PeriodCause.LOST_NODE
             self._observe(observation._replace(role=before.role) if is_lost else observation)
         elif before is None or not self._is_outdated(status, before, observation):
             after_us = (before.confirmed_us or 0) if before else 0
             self._observe(with_recorded_begin(status, observation, after_us))
+
+    def _awaits_probe(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
+        """Say whether a resource ran on a remote node that has just reconnected: it is shown as stopped until its probe."""
+        connections = (periods[-1] for periods in self.periods.get(last.node, {}).values())
+        since_us = max(last.begin_us or 0, status.order_us - ONE_GATHERING)
+        return last.state in RUNS and any(
+            each.operation == "start" and (each.begin_us or 0) > since_us for each in connections
+        )
 
     def _is_found_stopped(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
         """Say whether the failure that a status shows is a monitor that found nothing running, by the node's own log."""

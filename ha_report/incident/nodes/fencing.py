@@ -44,6 +44,7 @@ _TIMED_OUT = lazy_compile(r"[Tt]imed? ?out|TIMEOUT|Timer expired|did not complet
 _CLIENT = lazy_compile(r"(?:\bfor (?:client )?|on behalf of |client=|by client )(?P<program>[\w-]+)\.\d+")
 # "stonith-api" is the name under which the lock manager asks: stonith_api_kick() in lib/fencing/st_client.c.
 _CLUSTER_CLIENTS = ("stonith-api", "crmd", "pacemaker-controld", "tengine")
+_FENCERS = ("stonith-ng", "pacemaker-fenced")  # named as the client of a request that they only relay
 
 
 class FenceRequest(NamedTuple):
@@ -172,6 +173,7 @@ def _requests(incident: Incident, node: str, lines: list[Event]) -> Iterator[Fen
         clients = {
             listed.reason.partition(".")[0] for listed in run if listed.reason and "wants to fence" in listed.text
         }
+        clients.difference_update(_FENCERS)
         client = min(clients) if clients and clients.isdisjoint(_CLUSTER_CLIENTS) else None
         yield FenceRequest(node, time_us, run[-1].time_us or 0, run[0], decision, client)
 
@@ -241,7 +243,7 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
     failed = [event for event in run if not fencing_succeeded(event)]
     impossible = logged_about(incident, node, begin - FENCING_RESULT, end, "fencing-impossible")
     abandoned = logged_about(incident, node, since_us, end, "fencing-abandoned")
-    clients = [found for event in run if (found := _CLIENT.search(event.text))]
+    clients = [found for event in run if (found := _CLIENT.search(event.text)) and found["program"] not in _FENCERS]
     is_external_client = bool(clients) and not any(match["program"] in _CLUSTER_CLIENTS for match in clients)
     done_us = _reset_us(incident, node, devices, since_us, end) or end if successes else end
     by_hand = any(_BY_HAND in f"{event.value} {event.reason}" for event in successes)

@@ -5,7 +5,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.incident.cluster_config.lookups import properties_of
-from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_by
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, distinct_events, events_of, logged_by
 from ha_report.incident.grouping import in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import StackFacts
@@ -13,7 +13,16 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.membership_changes import node_names
-from ha_report.incident.tolerances import LINKS_FIRST, LOSS_REPORTED, ONE_MOMENT, QUORUM_REGAINED, ROUNDING
+from ha_report.incident.nodes.remote_nodes import remote_nodes
+from ha_report.incident.tolerances import (
+    CLOCK_SKEW,
+    LINKS_FIRST,
+    LOSS_REPORTED,
+    NEW_MEMBERSHIP,
+    ONE_MOMENT,
+    QUORUM_REGAINED,
+    ROUNDING,
+)
 from ha_report.numerals import natural_sort_key
 
 
@@ -26,6 +35,7 @@ class Partition(NamedTuple):
     end_us: int | None
     without_quorum: tuple[str, ...]  # nodes that lost quorum
     active_twice_events: tuple[Event, ...]  # the scheduler's reports that a resource is active twice
+    lacks_nodes: bool = False  # others had left before, so all sides may have lost quorum
 
     @property
     def cut_off(self) -> tuple[str, ...]:
@@ -34,7 +44,7 @@ class Partition(NamedTuple):
             if len(side) < len(self.sides[0]):
                 return side
         losers = [side for side in self.sides if set(side) & set(self.without_quorum)]
-        return losers[0] if len(losers) == 1 else ()
+        return losers[0] if len(losers) == 1 and not self.lacks_nodes else ()
 
 
 def seen_only_by_cut_off(incident: Incident, departure: Departure) -> bool:
@@ -89,8 +99,13 @@ def _fenced_side(incident: Incident, partition: Partition) -> tuple[str, ...]:
 def partitions(incident: Incident) -> tuple[Partition, ...]:
     """Return the partitions in order of time."""
     cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
-    groups = in_runs(cut_off, lambda group, departure: departure.time_us - group[0].time_us <= LOSS_REPORTED)
+    groups = in_runs(cut_off, _is_same_partition)
     return tuple(_partition(incident, tuple(group)) for group in groups)
+
+
+def _is_same_partition(group: list[Departure], departure: Departure) -> bool:
+    has_ended = all(earlier.back_us and earlier.back_us + CLOCK_SKEW < departure.time_us for earlier in group)
+    return not has_ended and departure.time_us - group[0].time_us <= LOSS_REPORTED
 
 
 def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
@@ -109,7 +124,15 @@ def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
         end_us=end,
         without_quorum=tuple(name for name in lost if not _regained_at_once(incident, name, begin)),
         active_twice_events=tuple(distinct_events(between(events_of(incident, "active-twice"), begin, until))),
+        lacks_nodes=_away_times(incident).touches(begin, begin),
     )
+
+
+@per_incident
+def _away_times(incident: Incident) -> TimeIndex[Departure]:
+    """Return the departures of voting nodes, other than by a partition, each until the node was back."""
+    away = (each for each in departures(incident) if each.kind != "cut off" and each.node not in remote_nodes(incident))
+    return TimeIndex(away, lambda each: (each.time_us + NEW_MEMBERSHIP, each.back_us or END_OF_TIME))
 
 
 def _regained_at_once(incident: Incident, node: str, begin_us: int) -> bool:

@@ -10,7 +10,7 @@ from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import CANCELLED, PENDING, Event, OcfRc
 from ha_report.incident.nodes.membership_changes import LOST_STATES
-from ha_report.incident.tolerances import LOSS_REPORTED, ROUNDING
+from ha_report.incident.tolerances import LOSS_REPORTED, ONE_MOMENT
 from ha_report.times import MILLISECOND
 
 _CONTROLLERS = ("crmd", "pacemaker-controld", None)
@@ -68,7 +68,7 @@ def _is_real_loss(incident: Incident, report: Event, reports: list[Event]) -> bo
     joins = [
         listed.time_us or 0 for listed in recent if listed.writer == report.writer and listed.value not in LOST_STATES
     ]
-    if joins and time_us - joins[-1] <= ROUNDING:
+    if joins and time_us - joins[-1] <= ONE_MOMENT:
         return False
     starts = between(written_by(incident, report.writer or "", ("stack-started",)), time_us - LOSS_REPORTED, time_us)
     return not starts or any(join_us >= (starts[-1].time_us or 0) for join_us in joins)

@@ -67,7 +67,7 @@ def _standby(slots: Slots) -> Phrase:
 
 def _is_in_standby(slots: Slots) -> Phrase:
     if slots.fact.how == "on-fail":
-        return Phrase("on-fail=standby keeps {node} in standby until a clean-up", **slots.words)
+        return Phrase("on-fail=standby keeps {node} in standby until the failure is cleared", **slots.words)
     if slots.since:
         return Phrase.counted(
             "{node} has been in standby {since}", "{node} have been in standby {since}", len(slots.nodes), **slots.words

@@ -253,7 +253,7 @@ def _is_held(slots: Slots) -> Phrase:
             number,
             **words,
         ),
-        "stopped by on-fail": Phrase("on-fail=stop keeps {resources} stopped until a clean-up", **words),
+        "stopped by on-fail": Phrase("on-fail=stop keeps {resources} stopped until the failure is cleared", **words),
         "no quorum": Phrase("{resources} cannot be started without quorum", **words),
     }[slots.fact.how or ""]
 

@@ -100,7 +100,9 @@ class World:
             other = next(each for each in self.recording.nodes if each != node)
             doubts |= (self.cut(other) & self.up("corosync", other)).doubted(after_s=self.join_s)
         else:
-            noticed = tuple(each for each in cut.surely if each.latest - each.earliest > self.loss_s)
+            majority = all_of(self.up("corosync", other) for other in self.recording.nodes if other != node)
+            long = (each for each in cut.surely if each.latest - each.earliest > self.loss_s)
+            noticed = tuple(filter(majority.may_hold, long))  # without the third node, the sides are equal
             doubts |= Timeline(noticed, noticed)
         return self.up("corosync", node) & ~doubts
 

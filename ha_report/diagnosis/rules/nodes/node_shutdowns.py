@@ -14,6 +14,7 @@ from ha_report.incident.history.absences import Onset
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.daemon_deaths import corosync_stops_under_pacemaker
+from ha_report.incident.nodes.remote_nodes import remote_nodes
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
@@ -27,6 +28,8 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
     unclean = corosync_stops_under_pacemaker(incident)
     yield from (_corosync_stopped_first(incident, stop, losses) for stop, losses in unclean.items())
     for departure, episode in episodes(incident).items():
+        if episode.onset is Onset.UNKNOWN and episode.node in remote_nodes(incident):
+            continue  # only its connection was stopped
         # Pacemaker also logs a shutdown when it exits after being notified of its own fencing.
         if (
             departure.kind == "shutdown"
