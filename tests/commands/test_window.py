@@ -59,11 +59,19 @@ def test_a_time_of_day_is_today_if_the_logs_include_today():
     assert asked.for_logs(period, timezone.utc) == asked.today()
 
 
-def test_an_empty_window_is_named_with_the_period_of_the_logs_and_the_status_stays(tmp_path):
+@pytest.mark.parametrize(
+    ("options", "window"),
+    [
+        ("-f 2020-03-05T00:00Z", "after 2020-03-05 00:00:00"),
+        ("--to 2020-02-05T00:00Z", "before 2020-02-05 00:00:00"),
+        ("-f 2020-03-05T00:00Z --to 2020-03-06T00:00Z", "from 2020-03-05 00:00:00 to 2020-03-06 00:00:00"),
+    ],
+)
+def test_an_empty_window_is_named_with_the_period_of_the_logs_and_the_status_stays(tmp_path, options, window):
     (tmp_path / "ha-log").write_text(log_of(TIMES))
-    done = CliRunner().invoke(main, ["show", "--check", "-f", "2020-03-05T00:00Z", str(tmp_path / "ha-log")])
+    done = CliRunner().invoke(main, ["show", "--check", *options.split(), str(tmp_path / "ha-log")])
     assert (done.exit_code, done.stderr) == (0, "")
-    said = "no events after 2020-03-05 00:00:00; the logs cover 2020-03-01 22:00:00 to 2020-03-02 00:20:00"
+    said = f"no events {window}; the logs cover 2020-03-01 22:00:00 to 2020-03-02 00:20:00"
     assert said in " ".join(done.stdout.split())
 
 

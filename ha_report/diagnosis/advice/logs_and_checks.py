@@ -4,7 +4,6 @@ Sources: tools/crm_resource_runtime.c, lib/common/logging.c and mcp/corosync.c o
 systemd.time(7).
 """
 
-import re
 from collections.abc import Iterator
 from shlex import quote
 
@@ -15,12 +14,12 @@ from ha_report.incident.cluster_config.lookups import agent_of, agent_type, para
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.configuration import StackFacts
+from ha_report.incident.model.core import looks_like_fence_device
 from ha_report.incident.tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
 from ha_report.incident.wording.phrases import format_time
 from ha_report.times import instant
 from ha_report.translation import Phrase
 
-_LIKE_FENCING = lazy_compile(r"fence|fencing|stonith|ipmi|^st_", re.IGNORECASE)  # names of fence devices
 _KERNEL_LINE = lazy_compile(r" kernel: ")
 _RUN_BY_CRM_RESOURCE = ("ocf", "lsb")  # classes of agents that it can run
 DETAIL_LOG = "/var/log/pacemaker/pacemaker.log"
@@ -88,7 +87,7 @@ def look_closer(incident: Incident, resource: str, node: str | None, time_us: in
     kind, _, unit = (agent_of(incident, resource) or "").partition(":")
     if kind == "systemd" and not has_log(incident, node, time_us, *SYSTEM_LOGS):
         if is_log_available:
-            yield Phrase("Read the journal of its unit on {node}:", node=node)
+            yield Phrase("Read the service's own log on {node}.", node=node)
         yield journal(incident, time_us, "--unit", unit).on(node)
     elif is_log_available and not checks:
         yield Phrase(
@@ -181,6 +180,6 @@ def nfs_exports(_incident: Incident, _resource: str, device: str) -> Command | N
 def crm_resource_can_run(incident: Incident, resource: str) -> bool:
     """Say whether crm_resource can run a resource's agent. It supports only OCF and LSB agents."""
     agent = agent_of(incident, resource)
-    if agent is None and _LIKE_FENCING.search(resource):
+    if agent is None and looks_like_fence_device(resource):
         return False
     return agent is None or agent.partition(":")[0] in _RUN_BY_CRM_RESOURCE or ":" not in agent

@@ -75,7 +75,7 @@ def copy_corosync_files(_incident: Incident, source: str, target: str, *, only_k
     yield Phrase("On {target}, copy {files} from {source}:", source=source, target=target, files=listed(names))
     files = " ".join(f"{quote(source)}:/etc/corosync/{name}" for name in names)
     yield Command(f"scp -p {files} /etc/corosync/", "changes", target)
-    yield Phrase("Start the cluster again on {target}:", target=target)
+    yield Phrase("Start the cluster on {nodes}:", nodes=target)
     yield Command("systemctl start corosync pacemaker", "changes", target)
 
 

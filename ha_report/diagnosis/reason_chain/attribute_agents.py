@@ -3,11 +3,9 @@
 Sources: the agents ping, ifspeed, attribute, SysInfo and Health* of Pacemaker, and ethmonitor of resource-agents.
 """
 
-from collections.abc import Iterator
-
 from ha_report.diagnosis.advice import networking, system, watch_attributes
 from ha_report.diagnosis.reason_chain.blocked_connections import blocked_pings
-from ha_report.incident.cluster_config.lookups import agent_type, configured_resources, machine_facts
+from ha_report.incident.cluster_config.lookups import agent_type, configured_resources
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.wording.phrases import alternatives
@@ -53,7 +51,7 @@ def measurement(incident: Incident, setter: ConfiguredResource, attribute: Reaso
     if agent in CONNECTIVITY_AGENTS and attribute.value == "0":
         return _interface_reason(setter, reason)
     if agent == "SysInfo" and "min_disk_free" in setter.parameters:
-        return _disk_reason(incident, setter, reason)
+        return _disk_reason(setter, reason)
     return reason
 
 
@@ -87,19 +85,10 @@ def _interface_reason(setter: ConfiguredResource, reason: Reason) -> Reason:
     return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=steps)
 
 
-def _disk_reason(incident: Incident, setter: ConfiguredResource, reason: Reason) -> Reason:
+def _disk_reason(setter: ConfiguredResource, reason: Reason) -> Reason:
     """Interpret SysInfo's disk health. It watches / in addition to its `disks`."""
     watched = list(dict.fromkeys([*setter.parameters.get("disks", "").split(), "/"]))
     words = {"resource": setter.id, "least": setter.parameters["min_disk_free"], "node": reason.node}
     clause = Phrase("{disks} has less than {least} free on {node}", disks=alternatives(watched), **words)
     steps = Phrase("Free some space. {resource} then reports the node as healthy again:", **words), system.FREE_SPACE
-    fullest = tuple(_fullest(incident, reason.node, watched))
-    return reason._replace(kind="disk-space", text=clause, clause=clause, steps=steps, because=fullest)
-
-
-def _fullest(incident: Incident, node: str | None, mounts: list[str]) -> Iterator[Reason]:
-    file_systems = (disk for name, facts in machine_facts(incident) if name == node for disk in facts.file_systems)
-    watched = [disk for disk in file_systems if disk.mount in mounts and not disk.of_inodes]
-    for disk in sorted(watched, key=lambda disk: disk.used_percent)[-1:]:
-        text = Phrase("{mount} is {percent}% full on {node}", mount=disk.mount, percent=disk.used_percent, node=node)
-        yield Reason("disk-use", text, disk.source.line, node=node, file=disk.source.file)
+    return reason._replace(kind="disk-space", text=clause, clause=clause, steps=steps)

@@ -103,7 +103,7 @@ def _unfenced_node(incident: Incident, reason: Reason) -> Iterable[str]:
 
 
 def _start_node(incident: Incident, reason: Reason) -> Iterable[str]:
-    return Phrase("Start the cluster on {node}:", node=_node(reason)), start_cluster(incident).on(reason.node)
+    return Phrase("Start the cluster on {nodes}:", nodes=_node(reason)), start_cluster(incident).on(reason.node)
 
 
 def _end_standby(incident: Incident, reason: Reason) -> Iterable[str]:

@@ -3,7 +3,6 @@
 Source: heartbeat/IPaddr2 and heartbeat/findif.sh of resource-agents.
 """
 
-import re
 from collections.abc import Mapping
 
 from ha_report.files.safe_regex import lazy_compile
@@ -26,15 +25,20 @@ from ha_report.incident.tolerances import DEFAULT_TIMEOUT
 
 ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
 
-_NAMED_SO = lazy_compile(r"ipaddr|vip|(?:^|[_.-])ip(?:\d|[_.-]|$)", re.IGNORECASE)
+_OF_ADDRESS_AGENT = lazy_compile(
+    r"findif|Unable to find nic|Invalid interface name|address collision|available, but device has status"
+)
 _LINK_DOWN = lazy_compile(r"available, but device has status")
 
 
 def is_address(failure: Failure) -> bool:
-    """Say whether the resource is an IP address: by its agent, or if that is not known, by its name."""
+    """Say whether the resource is an IP address: by its agent, or if that is not known, by its exit reason.
+
+    An id that spells out the agent, as in res_IPaddr2_web, counts too.
+    """
     if failure.agent_type is not None:
         return failure.agent_type in ADDRESS_AGENTS
-    return "findif" in (failure.reason or "") or _NAMED_SO.search(failure.resource) is not None
+    return "IPaddr" in failure.resource or _OF_ADDRESS_AGENT.search(failure.reason or "") is not None
 
 
 def is_link_down(failure: Failure) -> bool:
@@ -104,14 +108,9 @@ def preceding_address_stop(incident: Incident, failure: Failure) -> Event | None
         for event in between(events_of(incident, "operation-result"), since_us, failed_us - 1)
         if event.operation == "stop" and event.rc == OcfRc.OK and event.node == failure.node
         and event.resource is not None and base_name(event.resource) != failure.resource
-        and _is_address_resource(incident, event.resource)
+        and agent_type(agent_of(incident, event.resource)) in ADDRESS_AGENTS
     ]  # fmt: skip
     return stops[-1] if stops else None
-
-
-def _is_address_resource(incident: Incident, resource: str) -> bool:
-    agent = agent_type(agent_of(incident, resource))
-    return agent in ADDRESS_AGENTS if agent else _NAMED_SO.search(resource) is not None
 
 
 def segment_of(incident: Incident, address: str | None, parameters: Mapping[str, str] | None) -> str | None:

@@ -54,10 +54,9 @@ _JOB = lazy_compile(
 )
 _ANNOUNCES = lazy_compile(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
 _SYSTEM_PROGRAMS = ("systemd", "kernel", "shutdown", "sudo", "pacemaker", "crmd", "stonith", "fence_", "sbd")
-_LOGIN = lazy_compile(r"sshd[\w-]*\[\d+\]: Accepted \S+ for (?P<user>\S+) from (?P<address>\S+)")
 _REQUESTERS = {
     "key pressed": Phrase("its power key was pressed, or its hypervisor sent that signal"),
-    "guest-shutdown": Phrase("its hypervisor requested it through the guest agent"),
+    "guest-shutdown": Phrase("its hypervisor requested it"),
     "request received": Phrase("its hypervisor requested it"),
     "reboot-required": Phrase("unattended-upgrades requested it after an upgrade"),
 }
@@ -96,7 +95,7 @@ class ShutdownRequest(NamedTuple):
     is_reboot: bool
     sources: tuple[Source | Event, ...]
     reason: str | None = None  # a clause on who asked for it
-    login: str | None = None  # a sentence on the latest login or job, if no line shows who asked
+    running_job: str | None = None  # a sentence on the job that was running, if no line shows who asked
     job: str | None = None  # the unit that asked, or was running
     of_machine: bool = True
 
@@ -284,7 +283,7 @@ def with_requester(incident: Incident, node: str, request: ShutdownRequest) -> S
 def _with_likely_requester(
     incident: Incident, request: ShutdownRequest, lines: list[tuple[int, Evidence]]
 ) -> ShutdownRequest:
-    """Return a shutdown with the program that announced it; else with the job that was running, or the last login."""
+    """Return a shutdown with the program that announced it; else with the job that was running."""
     for index, (time_us, line) in reversed([*enumerate(lines)]):
         fields, source = incident.fields_of(line.text), Source(line.file, line.line)
         program, is_near = fields.program or "systemd", time_us >= request.time_us - SHUTDOWN_ANNOUNCED
@@ -305,10 +304,7 @@ def _with_likely_requester(
             for _, line in lines[index:]
         ):
             sentence = Phrase("The job {unit} was running at that time.", unit=job[1])
-            return request._replace(login=sentence, sources=(*request.sources, source), job=job[1])
-        if login := _LOGIN.search(line.text):
-            sentence = Phrase("{user} had logged in from {address} within the last minute.", **login.groupdict())
-            return request._replace(login=sentence, sources=(*request.sources, source))
+            return request._replace(running_job=sentence, sources=(*request.sources, source), job=job[1])
     return request
 
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 
-_FENCE_DEVICE = lazy_compile(r"fence|fencing|stonith|ipmi|(?:^|[_-])st[_-]", re.IGNORECASE)
+_FENCE_DEVICE = lazy_compile(r"fence|fencing|stonith|(?:^|[_-])st[_-]", re.IGNORECASE)
 
 
 class OcfRc(IntEnum):

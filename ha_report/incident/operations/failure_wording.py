@@ -18,7 +18,6 @@ _ATTEMPTED = {
     "demote": Phrase("could not be demoted"),
     "migrate_to": Phrase("could not migrate away"),
     "migrate_from": Phrase("could not be migrated to its target"),
-    "reload": Phrase("could not reload"),
 }
 _REPORTED = {
     "start": Phrase("reported an error while starting"),

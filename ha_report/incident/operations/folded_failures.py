@@ -3,7 +3,6 @@
 A promote that failed 334 times in a row is one failure with its count.
 """
 
-import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator
 from itertools import filterfalse
@@ -253,7 +252,7 @@ def _may_belong_to(event: Event, failure: Failure) -> bool:
     if event.kind == "fence-agent-output":
         plugin = "fence_legacy" if "/" in (failure.agent_type or "") else None  # which runs the plugins of cluster-glue
         return event.value in (failure.agent_type, failure.resource, plugin)
-    if event.resource is None and not _is_agent_of(event.program, failure):
+    if event.resource is None and (failure.agent_type is None or event.program != failure.agent_type):
         return False
     if event.resource is not None and base_name(event.resource) != failure.resource:
         return False
@@ -261,14 +260,6 @@ def _may_belong_to(event: Event, failure: Failure) -> bool:
         return False
     intervals = {event.interval_ms, failure.first.interval_ms} - {None}  # a result in syslog has none
     return len(intervals) <= 1 or failure.operation != "monitor"
-
-
-def _is_agent_of(program: str | None, failure: Failure) -> bool:
-    """Say whether a program is the agent of the failed resource: if no file names it, by a name such as "health-azure-events"."""
-    if failure.agent_type is None:
-        words = re.findall(r"[a-z]{5,}", (program or "").lower())
-        return any(word in failure.resource.lower() for word in words)
-    return program == failure.agent_type
 
 
 def _is_noise(event: Event) -> bool:

@@ -91,7 +91,7 @@ def _fence_agent(incident: Incident, device: str | None, lines: Iterable[Event])
     program = (agent_type(agent_of(incident, device)) if device else None) or next(names, "")
     if program.startswith(("fence_", "external/")):
         return f"stonith:{program}"
-    return "stonith:fence_ipmilan" if "ipmi" in (device or "").lower() else UNKNOWN_FENCE_AGENT
+    return UNKNOWN_FENCE_AGENT
 
 
 def trouble_of_reports(

@@ -8,6 +8,7 @@ import pytest
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice import networking, services, storage, system, virtual_machines
+from ha_report.diagnosis.advice.command_type import Command
 from reports.findings.remedy_steps import remedy_steps
 from tests.diagnosis.advice.all_commands import commands_for, fixed_commands
 from tests.diagnosis.advice.clusters import RESOURCES, incident_with
@@ -84,6 +85,7 @@ def test_a_monitor_is_run_by_hand_only_if_it_is_known_not_to_act(agent, paramete
         (storage.DRBD_STATUS, "usage.drbd.org"),
         (storage.DRBD_CONNECTIONS, "usage.drbd.org"),
         (services.NGINX_CONFIGURATION.filled({"httpd": "/opt/web server"}), "create logs"),
+        (Command("corosync -t"), "create its log"),
         (networking.NFTABLES_RULES, "kernel module"),
         (networking.LISTENERS, "kernel module"),
         (system.DISK_PATHS, "tests each path"),

@@ -61,7 +61,7 @@ def test_one_side_of_a_split_brain_is_stopped_while_it_lasts():
             path.unlink()
         lasting = diagnosed(folder)[0]
     assert "Split brain: node01 and node02 lost contact at 02:04:32" in lasting.title
-    stop = ("systemctl stop pacemaker corosync", "interrupts", "the node that you take down")
+    stop = ("systemctl stop pacemaker corosync", "interrupts", "each node that you take down")
     assert stop in commands(lasting)[:2]  # the search in the network can take long, and comes later
     assert "interrupts" not in [effect for _, effect, _ in commands(diagnosed_copy(case)[0])]
 

@@ -72,3 +72,14 @@ def test_a_cluster_that_waits_for_all_nodes_is_started_on_those_that_are_not_onl
     with incident_of(tmp_path) as incident:
         sentence, _ = remedies(incident, Reason("no-quorum", ""))
     assert sentence.endswith("(wait_for_all). Start the cluster on blue:")
+
+
+def test_the_ban_that_drbd_set_to_protect_data_is_not_to_be_removed():
+    reason = Reason("promotion-ban", "", resource="ms_drbd", node="red", element="drbd-fence-by-handler-r0-ms_drbd")
+    [step] = remedies(incident_with("2.1.5", "pcs"), reason)
+    assert step.startswith("Do not remove this constraint: the data on red")
+
+
+def test_a_loop_of_orders_is_looked_up_in_the_whole_configuration():
+    """The list of a resource's constraints leaves out its orders."""
+    assert last_step(incident_with("2.1.5", "crm"), "order-loop") == "$ crm configure show"

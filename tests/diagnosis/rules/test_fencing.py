@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.incidents import diagnosed, errors
+from tests.support.incidents import DATA, changed, copied, diagnosed, errors
 
 AT = "Nov 23 02:05:03 beta"
 STATUS = """Cluster Summary:
@@ -71,7 +71,7 @@ def test_a_device_that_pcs_does_not_see_is_one(first):
          "fence_virsh reports an error on beta: the fence device reports no power state"),
         ("fence_ipmilan: Failed: Unable to obtain correct plug status or plug is not available",
          "fence_ipmilan reports an error on beta: the management board does not report the power state"),
-        ("stonith-ng[95]: warning: stderr: [ Failed: Timed out waiting to power OFF ]", "A fence agent reports an error on beta: the machine did not power OFF"),
+        ("stonith-ng[95]: warning: stderr: [ Failed: Timed out waiting to power OFF ]", "The fence agent reports an error on beta: the machine did not power OFF"),
         ("pacemaker-fenced[95]:  warning: fence_house[266] stderr: [ Failed: the outlet is on fire ]", "fence_house reports an error on beta: the outlet is on fire"),
     ],
 )  # fmt: skip
@@ -245,3 +245,20 @@ def test_a_failed_fencing_is_not_put_down_to_a_loss_that_was_over_long_before(tm
     )
     [finding] = [each for each in diagnosed(tmp_path) if each.rule == "fencing-failed"]
     assert "beta lost contact with alpha between 01:05:00 and 02:05:00" in finding.cause
+
+
+@pytest.mark.parametrize(
+    ("code", "meaning"),
+    [
+        (1, "configuration"),
+        (2, "login"),
+        (3, "parameter"),
+        (4, "not know the node"),
+        (6, "in time"),
+        (7, "switched off"),
+    ],
+)
+def test_the_return_code_of_a_plugin_of_cluster_glue_is_explained(code, meaning):
+    with copied(DATA / "fencing-failed/positive-glue") as folder:
+        changed(folder, lambda line: line.replace("failed: node01 5", f"failed: node01 {code}"))
+        assert meaning in diagnosed(folder)[0].title

@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice import networking, reprobe_command, set_paramete
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.ip_addresses import addresses, segment_of
+from ha_report.incident.cluster_config.ip_addresses import addresses
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.incident import Incident
@@ -76,7 +76,6 @@ def _only_address_finding(
     incident: Incident, resource: ConfiguredResource, address: str, alone: list[tuple[str, str, Source]]
 ) -> Finding:
     places = listed(Phrase("{device} of {node}", device=device, node=node) for node, device, _ in alone)
-    segment = segment_of(incident, address, resource.parameters)
     return Finding(
         severity="warning",
         confidence=CERTAIN,
@@ -97,8 +96,7 @@ def _only_address_finding(
         evidence=quotes(incident, [*(source for _, _, source in alone), resource.parameter_sources["ip"]]),
         remedy=(
             Phrase(
-                "Give the interface a static address in {segment} on each node. Otherwise, keep secondary addresses:",
-                segment=segment or Phrase("the same segment"),
+                "Give the interface a static address in the same segment on each node. Otherwise, keep secondary addresses:"
             ),
             networking.KEEP_SECONDARIES,
         ),
@@ -158,12 +156,11 @@ def _unreachable(
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
-            "crm_mon shows {resource} started on {node}, but its interface {name} there {state}: {address} cannot be"
+            "crm_mon shows {resource} started on {node}, but its interface {name} there is down: {address} cannot be"
             " reached",
             resource=resource.id,
             node=node,
             name=name,
-            state=Phrase("is administratively down") if interface.up is False else Phrase("has no carrier"),
             address=assigned.address,
         ),
         cause=Phrase(
@@ -249,7 +246,7 @@ def not_announced(incident: Incident) -> Iterator[Finding]:
 
 
 def _unannounced(incident: Incident, event: Event, rc: str) -> Finding:
-    resource = base_name(event.resource) if event.resource else Phrase("an address")
+    resource = base_name(event.resource) if event.resource else Phrase("A service")
     names = {name: value for name, value in (parameters_of(incident, resource) or {}).items() if value}
     switch_steps = (
         Phrase("Switch to a program that works:"),

@@ -65,8 +65,8 @@ def _adjust_for_membership(incident: Incident, problem: DaemonProblem, finding: 
         return finding
     has_stayed = down == DAEMON_DOWN and (member.begin_us or END_OF_TIME) < (first.time_us or 0)
     if has_stayed or finding.severity != "error":
-        words = {"program": first.program or Phrase("a daemon"), "node": problem.node}
-        title = Phrase("{program} on {node} reported a problem, but {node} is online", **words)
+        words = {"program": first.program, "node": problem.node}
+        title = Phrase("{program|A daemon} on {node} reported a problem, but {node} is online", **words)
         return finding._replace(severity="notice", title=title, cause="", remedy=(), verify=())
     is_back = (member.begin_us or 0) > (problem.last_us or 0)
     return finding._replace(claim=finding.claim._replace(over_us=member.begin_us if is_back else None))
@@ -104,7 +104,21 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         severity=problem.severity,
         confidence=found.proof,
         parts=(
-            *([Part(Aspect.CAUSE, Phrase("At that time, {why}.", why=card.fault), card.lines)] if card else ()),
+            *(
+                [
+                    Part(
+                        Aspect.CAUSE,
+                        Phrase(
+                            "The kernel on {node|the node} reports a likely cause: {fault}.",
+                            node=problem.node,
+                            fault=card.fault,
+                        ),
+                        card.lines,
+                    )
+                ]
+                if card
+                else ()
+            ),
             *concurrent_errors,
             *_history_parts(incident, problem),
         ),
@@ -155,13 +169,6 @@ def _watchdog_verdict(incident: Incident, problem: DaemonProblem) -> tuple[Phras
             continue
         for line in incident.quotes.matching(Source(file.path, 1), _MAX_SEARCHED_LINES, _TIMEOUT):
             timeout = int(_TIMEOUT.search(line.text)[1])  # type: ignore[index]  # the line matches
-            return _verdict(longest, timeout), line
+            words = {"seconds": longest, "timeout": timeout}
+            return Phrase("{seconds} s; its watchdog resets the machine after {timeout} s", **words), line
     return None
-
-
-def _verdict(seconds: int, timeout: int) -> Phrase:
-    if seconds > timeout:
-        return Phrase(
-            "{seconds} s, and its watchdog resets the machine after {timeout} s", seconds=seconds, timeout=timeout
-        )
-    return Phrase("{seconds} s; its watchdog resets the machine after {timeout} s", seconds=seconds, timeout=timeout)

@@ -6,7 +6,6 @@ With fencing levels, the cluster tries several devices in turn.
 from typing import NamedTuple
 
 from ha_report.diagnosis.rules.fencing.fence_device_failures import device_error, has_device_error, test_only_agent_type
-from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import END_OF_TIME, logged_during, time_or_end
@@ -126,8 +125,6 @@ def give_up_events(incident: Incident, fencing: Fencing) -> list[Event]:
 def stated_reason(incident: Incident, attempt: DeviceAttempt) -> str | None:
     """Return the reason that the cluster and the device give; None if there is none."""
     device, fencing, reason = attempt.device, attempt.fencing, device_error(attempt.trouble)
-    if device == CMAN_RELAY_AGENT:
-        return Phrase("cman passed the request to Pacemaker, which reported an error")
     if reason is not None:
         return _quote_device(device, reason)
     test_agent = test_only_agent_type(incident, device)

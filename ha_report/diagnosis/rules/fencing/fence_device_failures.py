@@ -25,13 +25,11 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message
 from ha_report.incident.model.core import Event, OcfRc, Source
 from ha_report.incident.nodes.fence_devices import (
-    BMC_AGENTS,
     TEST_ONLY_AGENTS,
     fence_agent_messages,
     fence_agent_messages_before,
     fence_agent_text,
     fence_devices,
-    has_worked,
     program_of,
     results_after,
 )
@@ -51,8 +49,6 @@ _AGENT = lazy_compile(r"\bfence_[a-z]\w+")
 _MESSAGE_PREFIX = lazy_compile(
     r"^(?:\d{4}/\d\d/\d\d_[\d:]+\s+|Failed: |ERROR:? |\w+: (?=cannot|could)|external_\w+: )+"
 )
-# Symptoms of a device that does not answer.
-_UNREACHABLE = ("fence-login", "fence-timed-out", "fence-board-no-state", "fence-ipmi-login")
 _MAX_MESSAGE_LENGTH = 240  # characters of an agent's words in a title
 # Return codes of cluster-glue's plugins (include/stonith/stonith.h); fence_legacy prints nothing else.
 _PLUGIN_ANSWERS = {
@@ -105,7 +101,7 @@ def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Findi
         else Phrase("its agent returned {answer}", answer=return_code_text(first))
     )
     words = first.reason or device_error(trouble)
-    slow_disk = first.timed_out and "sbd" in (first.agent or first.resource).lower()
+    slow_disk = first.timed_out and "sbd" in (first.agent or "")
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
     return Finding(
         confidence=CAUSE_UNKNOWN if words else LIKELY,
@@ -115,6 +111,7 @@ def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Findi
         evidence=quotes(incident, trouble.reports[:3]),
         remedy=(
             *(_sbd_disk_steps(incident, first) if slow_disk else repair(incident, first.resource)),
+            *(_sbd_disk_steps(incident, first) if first.timed_out and not first.agent else ()),
             *cleanup_steps(incident, failures),
         ),
     )
@@ -137,10 +134,12 @@ _SBD_DISK_UNRESPONSIVE = Phrase(
 
 def _sbd_disk_steps(incident: Incident, failure: Failure) -> Iterator[str]:
     """Yield the steps to find the disk of SBD that does not answer."""
-    yield Phrase("Check on {node} whether each SBD disk responds immediately:", node=failure.node or Phrase("the node"))
+    yield Phrase(
+        "With SBD, check on {node} that each disk responds immediately, and check the paths to it:",
+        node=failure.node or Phrase("the node"),
+    )
     parameters = parameters_of(incident, failure.resource) or {}
     yield from of_devices.SBD_SLOTS.for_each_disk({"devices": "DEVICES", **parameters})
-    yield Phrase("Check the paths to the disks:")
     yield system.ISCSI_SESSIONS
     yield system.DISK_PATHS
 
@@ -215,13 +214,9 @@ def _agent_error_findings(
 
 def _reporter(incident: Incident, device: str | None, program: str | None) -> str:
     if device:
-        agent = agent_type(agent_of(incident, device)) or program or Phrase("a fence agent")
-        return Phrase("The fence device {device} ({agent}) reports an error", device=device, agent=agent)
-    return (
-        Phrase("The fence agent {agent} reports an error", agent=program)
-        if program
-        else Phrase("A fence agent reports an error")
-    )
+        agent = agent_type(agent_of(incident, device)) or program
+        return Phrase("The fence device {device} ({agent|a fence agent}) reports an error", device=device, agent=agent)
+    return Phrase("The fence agent {agent|} reports an error", agent=program)
 
 
 def _without_result(incident: Incident, target: str | None) -> Iterator[Part]:
@@ -326,17 +321,3 @@ def test_only_agent_type(incident: Incident, device: str | None) -> str | None:
     """Return the type of the device, or of all devices, if it is only for tests and cannot fence a node that is down."""
     types = {agent_type(agent_of(incident, name)) for name in ([device] if device else fence_devices(incident))}
     return next(iter(types), None) if types and types <= TEST_ONLY_AGENTS else None
-
-
-def lost_power(incident: Incident, trouble: Trouble, target: str) -> Iterator[str]:
-    """Yield a sentence if a BMC worked earlier, but has not responded since its machine was lost."""
-    device, found = trouble.resource, row_for(incident, trouble)
-    if device is None or found is None or found.symptom.id not in _UNREACHABLE or not has_worked(incident, device):
-        return
-    if agent_type(agent_of(incident, device)) in BMC_AGENTS:
-        yield Phrase(
-            "{device} worked before, but has not answered since {node} was lost. It is a BMC inside that machine, and"
-            " most likely lost power along with it. Add a second way to fence {node}.",
-            device=device,
-            node=target,
-        )

@@ -68,7 +68,7 @@ def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
 
 def _restart_steps(incident: Incident, node: str | None) -> Iterator[str]:
     if not (node and incident.snapshots and is_node_up(incident, node)):
-        yield Phrase("Start the cluster again on {node}:", node=node or Phrase("a node"))
+        yield Phrase("Start the cluster on {nodes}:", nodes=node or Phrase("a node"))
         yield start_cluster(incident).on(node)
 
 
@@ -99,7 +99,7 @@ def _delay_corosync(incident: Incident) -> Iterator[str]:
 
 
 def _storage_device(incident: Incident, event: Event, activity: Event) -> str | None:
-    """Return the device if it only cuts a node off from the disks, by its agent or else by its name."""
+    """Return the device if it only cuts a node off from the disks and does not control its power."""
     device = (
         activity.value
         if activity.kind in ("fence-eligible", "fencing-device-result")
@@ -108,8 +108,7 @@ def _storage_device(incident: Incident, event: Event, activity: Event) -> str | 
     if device is None:
         return None
     agent = agent_type(agent_of(incident, device))
-    by_name = agent is None and any(word in device.lower() for word in ("scsi", "mpath"))
-    return device if agent in STORAGE_AGENTS or by_name else None
+    return device if agent in STORAGE_AGENTS else None
 
 
 def _finding(incident: Incident, notice: FencingNotice) -> Finding:
@@ -154,25 +153,29 @@ def _parts(fencing: Fencing | None, storage: str | None, *, kept_running: bool) 
         )
         yield Part(Aspect.CAUSE, sentence)
     else:
-        yield Part(Aspect.OPEN, Phrase("Most often the configured plug belongs to another machine."))
+        yield Part(
+            Aspect.OPEN,
+            Phrase(
+                "Either its plug belongs to another machine, or it only cuts a node off from the disks, as fence_scsi does."
+            ),
+        )
     if fencing is not None and fencing.client:
         yield Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=fencing.client))
 
 
 def _remedy(incident: Incident, node: str, storage: str | None) -> Iterator[str]:
-    if storage:
+    device = device_for(incident, node)
+    if not storage:
+        yield Phrase("Check which device fenced it, and whether the device's plug belongs to {node}:", node=node)
+        yield fencing_history(incident)
+        yield from try_fence_device(incident, device, node) if device else ()
+    if storage or not (device and agent_of(incident, device)):
         yield Phrase(
             "If a node should reboot when it is fenced, use a device that controls its power, or let the watchdog"
             " daemon run fence_scsi_check_hardreboot (fence_mpath_check_hardreboot) on each node. Check what is"
             " installed:"
         )
         yield system.WATCHDOG_SCRIPTS
-        return
-    yield Phrase("Check which device fenced it, and whether the device's plug belongs to {node}:", node=node)
-    yield fencing_history(incident)
-    device = device_for(incident, node)
-    if device:
-        yield from try_fence_device(incident, device, node)
 
 
 def _prevention_steps(incident: Incident) -> Iterator[str]:

@@ -26,7 +26,6 @@ from ha_report.diagnosis.rules.fencing.fence_device_failures import (
     broken_devices,
     errors_without_failure,
     has_device_error,
-    lost_power,
     not_unfenced,
     repair,
     test_only_agent_type,
@@ -263,9 +262,6 @@ def _is_state_known(incident: Incident, name: str) -> bool:
 
 
 def _history_of_device(incident: Incident, attempt: DeviceAttempt) -> Iterator[Part]:
-    yield from (
-        Part(Aspect.CAUSE, sentence) for sentence in lost_power(incident, attempt.trouble, attempt.fencing.node)
-    )
     if attempt.failed_before is not None and not has_worked(incident, attempt.device or ""):
         yield from fact_parts(incident, [failed_facts(incident)[attempt.failed_before]])
 
@@ -283,10 +279,6 @@ def _circumstances(incident: Incident, attempts: list[DeviceAttempt], failed: Fa
         yield from fact_parts(incident, [failed], Aspect.IMPACT)
     if failed.kind is FactKind.DEVICE_TRIED:
         yield from fact_parts(incident, [fact_of_fencing(incident, fencing)], Aspect.IMPACT)
-    elif failed.lasts and attempts[0].device == CMAN_RELAY_AGENT:
-        yield Part(
-            Aspect.MEANING, Phrase("Until it succeeds, everything that needs DLM locks hangs, such as GFS2 and clvmd.")
-        )
     elif failed.lasts and not is_online(incident, fencing.node):
         is_needed = lasting_absence(incident, fencing.node) or not (fencing.client or fencing.only_listed)
         yield from [until_fenced(incident, fencing.node)] if is_needed else []

@@ -336,7 +336,7 @@ def _excludes_node(incident: Incident, name: str, node: str) -> UnusableDevice |
 
 
 def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] | None) -> Iterator[Finding]:
-    """Yield a finding if the lock manager failed because fencing is off or has no device (proved by `no_devices`)."""
+    """Yield a finding if the lock manager failed because fencing is off."""
     failed = [
         failure
         for failure in failures(incident)
@@ -347,7 +347,7 @@ def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] 
     # Its agent has no other reason to refuse a start, if no configuration says otherwise.
     is_implied = refused and not (no_devices or properties_of(incident))
     is_off = fencing_is_off(incident) or is_implied
-    if not (failed or waiting) or not (is_off or no_devices):
+    if not failed or not is_off:
         return
     client_failures = [
         failure
@@ -355,19 +355,14 @@ def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] 
         if failure.agent_type in _DLM_CLIENTS and _has_no_other_reason(incident, failure)
     ]
     names = list(dict.fromkeys(failure.resource for failure in failed))
-    why = (
-        Phrase("fencing is turned off, and the lock manager (DLM) needs it")
-        if is_off
-        else Phrase("no fence device is configured, and the lock manager (DLM) needs one")
-    )
-    title = (
-        Phrase("{resources} cannot run{where}: {why}", resources=listed(names), where=where(failed), why=why)
-        if failed
-        else Phrase("GFS2, OCFS2 and shared volume groups hang: {why}", why=why)
+    title = Phrase(
+        "{resources} cannot run{where}: fencing is turned off, and the lock manager (DLM) needs it",
+        resources=listed(names),
+        where=where(failed),
     )
     if is_implied:
         confidence = CAUSE_UNKNOWN
-    elif refused and is_off:
+    elif refused:
         confidence = CERTAIN
     else:
         confidence = LIKELY
@@ -382,18 +377,16 @@ def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] 
             fact_parts(incident, (failed_facts(incident)[failure] for failure in client_failures), Aspect.IMPACT)
         ),
         claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in (*failed, *client_failures)))),
-        resource=names[0] if names else None,
-        time=utc(failed[0].time_us if failed else waiting[0].first_us),
+        resource=names[0],
+        time=utc(failed[0].time_us),
         evidence=merge_evidence(
-            quotes(incident, [property_source(incident, "fencing-enabled", "stonith-enabled")])
-            if is_off
-            else no_devices or (),
+            quotes(incident, [property_source(incident, "fencing-enabled", "stonith-enabled")]),
             (line for failure in (*failed, *client_failures) for line in result_lines(incident, failure)),
             quotes(incident, [problem.events[0] for problem in waiting]),
         ),
         remedy=(
-            *(turn_on_fencing(incident) if is_off else add_fence_devices(incident)),
-            *(cleanup_steps(incident, (*failed, *client_failures)) if failed else ()),
+            *turn_on_fencing(incident),
+            *cleanup_steps(incident, (*failed, *client_failures)),
         ),
         verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(incident)),
         references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),

@@ -61,7 +61,7 @@ def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
         confidence=LIKELY,
         title=title,
         claim=Claim(stated=ids_of(lasting_absence(incident, node))),
-        cause=Phrase.joined([Phrase("{sender} fenced it.", sender=slots[0].sender or Phrase("Another node")), mode]),
+        cause=Phrase.joined([Phrase("{sender|Another node} fenced it.", sender=slots[0].sender), mode]),
         node=node,
         evidence=quotes(incident, [*(slot.source for slot in slots), *modes]),
         remedy=tuple(_remedy(incident, node, slots[0].sender, refuses=refuses)),

@@ -39,7 +39,6 @@ from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
     ManualSetting,
     stopped_by_hand,
-    unmanaged_by_configuration,
     unmanaged_running,
 )
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import ticket_and_promotion_findings
@@ -98,7 +97,7 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
             disabled.append(_disabled_finding(incident, root, setting, dependents))
         else:
             others += [root, *(tie.dependent for tie in dependents)]
-    findings += [*_merge_notices(disabled), *unmanaged_by_configuration(incident)]
+    findings += _merge_notices(disabled)
     yield from _as_configured(incident)
     yield from unmanaged_running(incident)
     yield from missing_replicas(incident)

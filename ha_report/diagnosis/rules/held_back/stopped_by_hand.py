@@ -12,7 +12,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import manage, start, watch
 from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import FALSE, configurations, parents_of, resource_of, states_of
+from ha_report.incident.cluster_config.lookups import FALSE, parents_of, resource_of, states_of
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.pasted_text import pasted_text
@@ -21,7 +21,7 @@ from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import RUNNING, Evidence, ResourceState, base_name
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed
-from ha_report.knowledge.confidence import CERTAIN, LIKELY
+from ha_report.knowledge.confidence import LIKELY
 from ha_report.translation import Phrase
 
 _DISABLED = lazy_compile(r"\([^()]*\bdisabled\b|target_role=\"Stopped\"")
@@ -49,29 +49,6 @@ def stopped_by_hand(incident: Incident, name: str) -> ManualSetting | None:
         if holder.meta.get("is-managed", "true").lower() in FALSE:
             return _unmanaged(incident, holder.id, _line_of_meta(incident, holder))
     return _by_status(incident, name)
-
-
-def unmanaged_by_configuration(incident: Incident) -> Iterator[Finding]:
-    """Report the resources that a configuration leaves unmanaged, if no status shows what runs."""
-    if incident.resources or in_maintenance(incident):
-        return
-    configured = next(configurations(incident), None)
-    for resource in configured.resources if configured is not None else ():
-        if resource.meta.get("is-managed", "true").lower() in FALSE:
-            setting = _unmanaged(incident, resource.id, _line_of_meta(incident, resource))
-            yield Finding(
-                severity="warning",
-                confidence=CERTAIN,
-                title=Phrase(
-                    "{resource} is not managed: the cluster neither starts nor recovers it", resource=resource.id
-                ),
-                cause=Phrase(
-                    "The configuration sets is-managed=false for it. This also applies to everything it contains."
-                ),
-                resource=resource.id,
-                evidence=setting.evidence,
-                remedy=setting.remedy,
-            )
 
 
 def _by_status(incident: Incident, name: str) -> ManualSetting | None:

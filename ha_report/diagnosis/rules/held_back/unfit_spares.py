@@ -48,7 +48,9 @@ def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
         if replicas and len(scores) == len(replicas):
             finding = _finding(incident, Phrase("No replica of {resource} can take over", resource=name), scores)
             steps = (
-                Phrase("Repair the replication, and the agent raises the scores. Check them:"),
+                Phrase(
+                    "Repair the replication, and the agent raises the scores. Do not raise one by hand: that instance may lack data. Check them:"
+                ),
                 watch_attributes(incident),
             )
             yield finding._replace(resource=name, remedy=steps)
@@ -57,7 +59,7 @@ def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
 def _finding(incident: Incident, subject: str, reasons: list[Reason]) -> Finding:
     state, chains = latest_evaluation(incident), tuple(with_origins(incident, reason) for reason in reasons)
     found = Obstacles(state.file if state else "", chains, is_after_failure=False)
-    title = Phrase("{subject}: {why}", subject=subject, why=root_clauses(chains)[0])
+    title = Phrase("{title}: {why}", title=subject, why=root_clauses(chains)[0])
     return Finding(
         severity="warning",
         confidence=LIKELY,

@@ -275,12 +275,13 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
 
 def _how_often(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
     is_dated = any(group.first.event and group.first.event.time_us for group in error_groups)
-    if is_dated and (count := sum(group.times for group in error_groups)) > 1:
+    programs = listed(filter(None, (group.first.writer for group in error_groups)))
+    if is_dated and programs and (count := sum(group.times for group in error_groups)) > 1:
         sentence = Phrase.counted(
             "{count} line with an error from {programs}.",
             "{count} lines with errors from {programs}.",
             count,
-            programs=listed(filter(None, (group.first.writer for group in error_groups))) or Phrase("unknown programs"),
+            programs=programs,
         )
         yield Part(Aspect.CAUSE, sentence)
 

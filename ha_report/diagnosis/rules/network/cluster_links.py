@@ -14,7 +14,6 @@ from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import deciding_timeout
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     distinct_events,
@@ -248,18 +247,12 @@ def watched_interfaces(incident: Incident) -> Iterator[Finding]:
 
 def _dead_interface(incident: Incident, error: Event) -> Finding:
     node, monitor, time_us = error.writer, error.resource or "", error.time_us or 0
-    nic = (parameters_of(incident, monitor) or {}).get("interface")
     card, links = card_fault(incident, node, time_us), links_of_node(incident, node, time_us)
-    network = (
-        Phrase("its network link {nic}", nic=nic)
-        if nic
-        else Phrase("the network link that {monitor} watches", monitor=monitor)
-    )
     return Finding(
         severity="warning",
         confidence=CERTAIN,
-        title=Phrase("{node} lost {network}", node=node, network=network),
-        cause=Phrase("The kernel reports: {fault}.", fault=card.fault) if card else "",
+        title=Phrase("{node} lost the network link that {monitor} watches", node=node, monitor=monitor),
+        cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault) if card else "",
         parts=(
             *fact_parts(incident, links[:1]),
             *_ring_address(incident, links[:1]),

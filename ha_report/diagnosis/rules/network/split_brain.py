@@ -9,7 +9,6 @@ from ha_report.diagnosis.advice import (
     COROSYNC_FILES,
     LINKS,
     copy_corosync_files,
-    has_pacemaker,
     networking,
     require_quorum,
     show_links,
@@ -117,9 +116,7 @@ def _split(incident: Incident, partition: Partition) -> Finding:
             *second_link(incident),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
             *(() if stops_without_quorum(incident) else require_quorum(incident)),
-            Phrase("Then check the data of {names} for writes made on both sides.", names=listed(names))
-            if names
-            else Phrase("Check the data for writes on both sides."),
+            Phrase("Then check the data of {names|the resources} for writes made on both sides.", names=listed(names)),
         ),
         verify=(
             Phrase("Check on each node that all links are connected:"),
@@ -157,11 +154,7 @@ def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source 
 
 def _join_sides(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
     """Yield the steps to end a split brain. Stopping one side is urgent, since the data keeps diverging."""
-    stopped_side = (
-        Phrase("the node that you take down")
-        if all(len(side) == 1 for side in partition.sides)
-        else Phrase("each node on the side that you take down")
-    )
+    stopped_side = Phrase("each node that you take down")
     yield from _choose_side(incident, partition, names)
     yield Phrase("Stop the cluster on the other side. This interrupts what runs there:")
     yield stop_cluster(incident, stopped_side)
@@ -169,20 +162,16 @@ def _join_sides(incident: Incident, partition: Partition, names: list[str]) -> I
     yield Phrase(
         "Once the network is working again, save or merge what the stopped side has written since the split, if you need it. DRBD and replicated databases there need a resync from the side that you kept, which overwrites it.",
     )
-    yield (
-        Phrase("Then start the cluster there, which also starts corosync:")
-        if _starts_corosync(incident)
-        else Phrase("Then start the cluster there:")
-    )
+    yield Phrase("Then start the cluster there:")
     yield start_cluster(incident).on(stopped_side)
 
 
 def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
     """Yield advice on which side to keep, and which side the clients probably reach."""
     yield Phrase(
-        "Decide quickly which side to keep: both are running {names}, and their data is diverging. Keep the side that"
+        "Decide quickly which side to keep: both are running {names|the same resources}, and their data is diverging. Keep the side that"
         " clients use, unless the other has newer data.",
-        names=listed(names) if names else Phrase("the same resources"),
+        names=listed(names),
     )
     for _, later in concurrent_runs_during(incident, partition):
         if _is_address(incident, later.resource):
@@ -207,11 +196,6 @@ def _find_fault(incident: Incident) -> Iterator[str]:
             "On each node, check which links are down, and whether a firewall drops corosync traffic (UDP 5404 to 5412):"
         )
         yield from (show_links(incident), networking.NFTABLES_RULES, networking.IPTABLES_RULES)
-
-
-def _starts_corosync(incident: Incident) -> bool:
-    """Say whether pacemaker.service requires corosync.service, as it does from Pacemaker 1.1.10 on."""
-    return not is_heartbeat(incident) and has_pacemaker(incident, 1, 1, 10)
 
 
 def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:

@@ -95,22 +95,23 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
             yield Finding(
                 severity="warning",
                 confidence=LIKELY,
-                title=Phrase("The clock on {node} is {seconds} s behind the one on {dc}", **clocks)
-                if median < 0
-                else Phrase("The clock on {node} is {seconds} s ahead of the one on {dc}", **clocks),
+                title=Phrase(
+                    "The clock on {node} is {seconds} s {direction} the one on {dc}",
+                    direction=Phrase("behind") if median < 0 else Phrase("ahead of"),
+                    **clocks,
+                ),
                 cause=Phrase(
-                    "{dc} requested {operations} on {node}, which began that much {sooner} by the clock on {node}.",
+                    "{dc} requested {operations} on {node}, and their times in the two logs differ by that much.",
                     operations=plural(len(offsets), "operation"),
                     dc=dc,
                     node=node,
-                    sooner=Phrase("earlier") if median < 0 else Phrase("later"),
                 ),
                 parts=(Part(Aspect.MEANING, Phrase("Log lines of the two nodes are therefore in the wrong order.")),),
                 node=node,
                 time=utc(lines[dc, node][0].time_us),
                 evidence=quotes(incident, lines[dc, node]),
                 remedy=(Phrase("Synchronize the clocks of all nodes:"), system.CLOCK_SOURCE),
-                verify=(Phrase("Run this on all nodes at the same time:"), system.CLOCK),
+                verify=(Phrase("All nodes must show the same time:"), system.CLOCK),
             )
 
 

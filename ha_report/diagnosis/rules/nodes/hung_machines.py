@@ -168,7 +168,10 @@ def _bug(incident: Incident, event: Event) -> Finding:
     processes = [(line, match["name"]) for line in lines if (match := _PROCESS.search(line.text))][:1]
     frame = _frame(lines)
     node = event.writer or Phrase("the node")
-    part = Phrase("its module {module}", module=frame.module) if frame else Phrase("its own code")
+    if frame:
+        title = Phrase("The kernel on {node} hit a bug in its module {module}", node=node, module=frame.module)
+    else:
+        title = Phrase("The kernel on {node} hit a bug", node=node)
     earlier = facts_during(incident, (0, event.time_us or 0), FactKind.FENCED)[
         -1:
     ]  # a shared file system then replays a journal
@@ -188,8 +191,7 @@ def _bug(incident: Incident, event: Event) -> Finding:
     ]
     return Finding(
         confidence=CERTAIN,
-        title=Phrase("The kernel on {node} hit a bug in {part}", node=node, part=part)
-        + (Phrase(", in the process {process}", process=processes[0][1]) if processes else ""),
+        title=title + (Phrase(", in the process {process}", process=processes[0][1]) if processes else ""),
         cause=Phrase.joined(cause),
         parts=(*fact_parts(incident, fenced), Part(Aspect.MEANING, impact)),
         node=event.writer,

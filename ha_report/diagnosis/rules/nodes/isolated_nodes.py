@@ -71,5 +71,5 @@ def _cut_off(incident: Incident, node: str, lost: list[Episode], quorum: Fact) -
             networking.INTERFACES.on(node),
             LINKS.on(node),
         ),
-        verify=(Phrase("All nodes must be listed as members:"), QUORUM),
+        verify=(Phrase("Check that each node sees all the others:"), QUORUM),
     )

@@ -26,7 +26,7 @@ def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTroubl
             incident, draft, trouble, FindingFrame(partial(headline, incident, fact), after=draft.remedy)
         )
     if request and (request.of_machine or request.job):
-        sentence = Phrase.joined([Phrase("These files do not show who asked for it."), request.login or ""])
+        sentence = Phrase.joined([Phrase("These files do not show who asked for it."), request.running_job or ""])
         return draft._replace(parts=(Part(Aspect.OPEN, sentence),))
     return draft
 

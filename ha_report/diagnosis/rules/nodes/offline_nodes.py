@@ -107,6 +107,7 @@ def _not_formed(incident: Incident) -> Finding:
 def _offline(incident: Incident, node: NodeState) -> Finding:
     name = node.name
     stopped = [event for event in events_of(incident, "stack-stopped") if event.writer == name][-1:]
+    stopped = [event for event in stopped if not event.reason]  # an exit with an error is a daemon's symptom
     lost = [event for event in events_of(incident, "node-state") if event.node == name and event.value in _GONE][:1]
     unclean_leaves = events_of(incident, "node-left-unclean")[:1] if lost else []
     snapshots = [snapshot for snapshot in incident.snapshots if any(state.name == name for state in snapshot.nodes)]
@@ -144,30 +145,29 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
             fencing_history(incident),
         ),
     )
-    if stopped and stopped[0].reason:
-        title = Phrase("corosync exited on {name} with status {status}", name=name, status=stopped[0].reason)
-        cause = Phrase("It exited because of an error, which the preceding log lines show.")
-    elif stopped:
+    if stopped:
         title = Phrase("The cluster was stopped on {name}", name=name)
         cause = Phrase("Its own log shows the cluster daemons shutting down.")
         return finding._replace(
             severity="error" if unclean_leaves else "notice", confidence=CERTAIN, title=title, cause=cause
         )
-    elif unclean_leaves:
-        title = headline(incident, loss, Phrase("it crashed, froze, or lost power or its network"))
-        cause = Phrase("It did not send the leave message that a node sends when it shuts down.")
-    else:
+    if not unclean_leaves:
         return finding
+    title = headline(incident, loss, Phrase("it crashed, froze, or lost power or its network"))
+    cause = Phrase("It did not send the leave message that a node sends when it shuts down.")
     return finding._replace(severity="error", confidence=CAUSE_UNKNOWN, title=title, cause=cause)
 
 
 def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding:
     """Return the finding that a status shows a node that must be fenced, and was not."""
     devices = failed_devices(incident)
-    if len(devices) > 1:
-        fault = Phrase("the fence devices {devices} failed", devices=listed(devices))
-    elif devices:
-        fault = Phrase("the fence device {device} failed", device=devices[0])
+    if devices:
+        fault = Phrase.counted(
+            "the fence device {devices} failed",
+            "the fence devices {devices} failed",
+            len(devices),
+            devices=listed(devices),
+        )
     else:
         fault = Phrase("the cluster does not know whether it is still running resources")
     is_member = "online" in (node.state or "")

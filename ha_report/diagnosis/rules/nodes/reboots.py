@@ -88,9 +88,7 @@ def _requested(incident: Incident, end: BootEnd) -> Finding:
     draft = Finding(
         severity="notice",
         confidence=CERTAIN,
-        title=headline(incident, fact)
-        if fact.kind is FactKind.ABSENT
-        else _title(incident, fact, Phrase("a clean shutdown")),
+        title=headline(incident, fact),
         node=end.boot.node,
         time=utc(end.time_us),
         evidence=quotes(incident, end.sources),

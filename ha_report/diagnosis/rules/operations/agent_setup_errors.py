@@ -34,7 +34,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import ip_of
-from ha_report.incident.operations.failure_wording import failure_title, reported_reason
+from ha_report.incident.operations.failure_wording import failure_title, reported_reason, return_code_text
 from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent, runs_elsewhere
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
@@ -116,12 +116,6 @@ def _not_executable(incident: Incident, failures: list[Failure]) -> Finding:
             failures, Phrase("the agent {agent} cannot be executed", agent=first.agent or Phrase("of this resource"))
         ),
         cause=Phrase(
-            "The agent's file exists on {nodes}, but the interpreter in its first line does not. A file with Windows"
-            " line endings has the same effect.",
-            nodes=nodes,
-        )
-        if first.rc == OcfRc.NOT_INSTALLED
-        else Phrase(
             "The agent's file exists on {nodes}, but cannot be executed. Its permissions are wrong, its file"
             " system is mounted noexec, or the interpreter in its first line is missing. The resource may still"
             " be running.",
@@ -175,7 +169,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
         clause = Phrase("the agent {agent} is not installed", agent=agent)
         cause = Phrase("The agent {agent} is not installed on {nodes}.", agent=agent, nodes=nodes)
     elif has_other_reason:
-        clause = Phrase("its agent returned 5 (not installed)")
+        clause = Phrase("its agent returned {answer}", answer=return_code_text(first))
         cause = Phrase(
             "The agent returned 5 (not installed) on {nodes}. Agents also return this when something else is"
             " missing on a node.",
@@ -186,7 +180,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
         cause = Phrase("{agent} needs {programs}, but does not say what is missing.", agent=agent, programs=programs)
     elif not is_unspecified:
         clause = Phrase("something that the agent needs is not installed")
-        cause = Phrase("Something that the agent needs is not installed on {nodes}.", nodes=nodes)
+        cause = Phrase.joined([])
     else:
         clause = Phrase("its agent returned 5 (not installed), and does not say what is missing")
         cause = Phrase.joined([])
@@ -347,7 +341,7 @@ def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
         title=failure_title(failures, fault),
         cause=""
         if reason and not parameter
-        else Phrase("{agent} rejects its parameters.", agent=first.agent or Phrase("The agent")),
+        else Phrase("{agent|The agent} rejects its parameters.", agent=first.agent),
         evidence=quotes(incident, [source]),
         remedy=(
             *_correction_steps(incident, first.resource, parameter[0] if parameter else None, reason or ""),

@@ -244,12 +244,12 @@ def _confidence(failure: Failure, reason: str | None) -> str:
 
 def _result(failure: Failure) -> str:
     if failure.timed_out:
-        return Phrase("it did not finish in time")
+        return Phrase("it did not answer in time")
     if failure.operation == "start" and failure.rc == OcfRc.NOT_RUNNING:
         return Phrase("it was not running right after its start")
     if failure.has_result:
         return Phrase("its agent returned {answer}", answer=return_code_text(failure))
-    return Phrase("its result is not known")
+    return Phrase("the reason is not known")
 
 
 def _no_evidence_sentence(incident: Incident, failure: Failure) -> str:

@@ -144,8 +144,6 @@ def _path(failed: FailedScript) -> str:
 
 
 def _missing_program(resource: str, node: str, program: str) -> Finding:
-    package = _PACKAGES.get(program)
-    named = Phrase("the package {package}", package=package) if package else Phrase("the package that provides it")
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
@@ -158,7 +156,7 @@ def _missing_program(resource: str, node: str, program: str) -> Finding:
         remedy=(
             Phrase("Look for the program on {node}:", node=node),
             system.PROGRAM.given(program=program),
-            Phrase("Install {package} on all nodes.", package=named),
+            Phrase("Install the package {package|that provides it} on all nodes.", package=_PACKAGES.get(program)),
         ),
     )
 
@@ -166,9 +164,9 @@ def _missing_program(resource: str, node: str, program: str) -> Finding:
 def _generic_finding(incident: Incident, failed: FailedScript, node: str) -> Finding:
     words = clearest_message([*(event.text for event in failed.complaints), *_script_output(incident, failed)])
     code = next((event.rc for event in failed.results if event.rc is not None), None)
-    reason = words or (
-        Phrase("its script returned code {code}", code=code) if code is not None else Phrase("its script failed")
-    )
+    reason = words or Phrase("its script returned code {code}", code=code)
+    if not words and code is None:
+        reason = Phrase("the reason is not known")
     if failed.operation in ("start", "stop"):
         reason = Phrase("{reason} during its {operation}", reason=reason, operation=failed.operation)
     named = {"what": _describe_resource(failed), "node": node, "reason": reason}

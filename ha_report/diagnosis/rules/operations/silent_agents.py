@@ -11,7 +11,7 @@ from collections.abc import Hashable, Iterator
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.diagnosis.advice import Command, kernel_log, look_closer, services, storage, system
+from ha_report.diagnosis.advice import Command, kernel_log, look_closer, services, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
@@ -182,7 +182,7 @@ class SilentResultMeaning(NamedTuple):
 
 
 _PAGE = Phrase("Request the page as the agent does, on the node where the resource runs:")
-_AGENT_MEANINGS = {
+_AGENT_MEANINGS: dict[tuple[str | None, str, int], SilentResultMeaning] = {
     ("apache", "monitor", OcfRc.UNKNOWN_ERROR): SilentResultMeaning(
         Phrase("its status page did not answer as expected"),
         Phrase(
@@ -191,21 +191,6 @@ _AGENT_MEANINGS = {
         ),
         _PAGE,
         services.HTTP_STATUS,
-    ),
-    ("tomcat", "monitor", OcfRc.UNKNOWN_ERROR): SilentResultMeaning(
-        Phrase("Tomcat is running, but did not answer at its statusurl"),
-        Phrase("It is still starting, is hung, or listens on a different port from the one in statusurl."),
-        Phrase("Read its log on the node:"),
-        services.TOMCAT_LOG,
-    ),
-    ("clvm", "start", OcfRc.NOT_RUNNING): SilentResultMeaning(
-        Phrase("clvmd exited right after starting"),
-        Phrase(
-            "It exits immediately if dlm is not running on the node, or if lvm.conf does not have locking_type = 3."
-            " LVM 2.03 and later have no clvmd: the agents lvmlockd and LVM-activate replace it."
-        ),
-        Phrase("Check what it wrote to the system log:"),
-        storage.CLVMD_LOG,
     ),
 }
 _AGENT_FILES = Phrase("Compare the agent's file with the one on a node where it works:")
@@ -233,17 +218,11 @@ _GENERIC_MEANINGS: dict[int, SilentResultMeaning] = {
 
 
 def meaning_of(failure: Failure) -> SilentResultMeaning | None:
-    """Return the meaning of a failure without a reason; None if the agent can have several reasons for it.
-
-    If no file names the agent, a resource that is called like it, as clones of "clvmd" are, is taken for one of its kind.
-    """
+    """Return the meaning of a failure without a reason; None if the agent can have several reasons for it."""
     if failure.timed_out or failure.rc is None:
         return None
-    for (agent, operation, rc), answer in _AGENT_MEANINGS.items():
-        is_agent = failure.agent_type == agent or (failure.agent_type is None and agent in failure.resource.lower())
-        if is_agent and (operation, rc) == (failure.operation, failure.rc):
-            return answer
-    return _GENERIC_MEANINGS.get(failure.rc)
+    of_agent = _AGENT_MEANINGS.get((failure.agent_type, failure.operation, failure.rc))
+    return of_agent or _GENERIC_MEANINGS.get(failure.rc)
 
 
 def steps_of(incident: Incident, failure: Failure, answer: SilentResultMeaning) -> tuple[str, ...]:

@@ -46,8 +46,6 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
             address=address or found.resource,
             nodes=nodes,
         )
-    elif units:
-        cause = Phrase("Its unit is enabled on {nodes}, so systemd starts it at boot.", nodes=listed(units))
     else:
         cause = Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes)
     finding = Finding(
@@ -137,14 +135,14 @@ def _service_remedy(incident: Incident, found: FoundRunning, agent: str | None, 
         )
         yield from commands
     kind, _, unit = (agent or "").partition(":")
+    disable = Phrase(
+        "On {nodes}, disable it at boot, so that only the cluster starts it. This does not stop it now:", nodes=nodes
+    )
     if kind in ("systemd", "lsb", "service"):
-        yield Phrase(
-            "On {nodes}, disable it at boot, so that only the cluster starts it. This does not stop it now:",
-            nodes=nodes,
-        )
+        yield disable
         yield system.NOT_AT_BOOT.given(unit=unit)
     else:
         yield Phrase("Find what starts it at boot on {nodes}:", nodes=nodes)
         yield system.UNITS_AT_BOOT
-        yield Phrase("Disable it at boot, so that only the cluster starts it. This does not stop it now:")
+        yield disable
         yield system.NOT_AT_BOOT.given(unit=None)

@@ -28,12 +28,12 @@ from ha_report.incident.cluster_config.ip_addresses import (
 )
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_clarity import Clarity, clarity
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines, without_header
 from ha_report.incident.model.core import Event, Evidence, OcfRc
 from ha_report.incident.nodes.node_network import canonical_form
-from ha_report.incident.operations.failure_wording import reported_reason, where
+from ha_report.incident.operations.failure_wording import where
+from ha_report.incident.operations.folded_failures import failures_at
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import results_before
 from ha_report.incident.results.finding import Finding
@@ -55,8 +55,7 @@ _NETWORK = lazy_compile(
 )
 
 _STOP_COMMAND = lazy_compile(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|quit|shutdown)(?!\S)")
-_PROCESS_WORDS = lazy_compile(r"(?i)\bpid|\bprocess|\bdaemon|\bservice")
-_REPLICATION_SERVER = lazy_compile(r"ERS(?:_|-)?\d\d(?!\d)|(?:^|[_-])ERS(?:[_-]|$)")
+_ADDRESS_AGENT_TAG = lazy_compile(r"IP(?:addr2?|v6addr)\(([\w.-]+)\)")
 
 
 @rule("address-removed-outside")
@@ -84,27 +83,17 @@ def service_died(incident: Incident) -> Iterator[Finding]:
 
 
 def _is_address(incident: Incident, failure: Failure) -> bool:
-    """Say whether a resource is an IP address.
-
-    Its name is not trusted if the agent mentions a process or another error.
-    """
-    if not is_address(failure):
-        return False
-    reason = reported_reason(incident, failure) or ""
-    has_other_reason = failure.agent_type is None and clarity(reason) >= Clarity.TROUBLE and "findif" not in reason
-    return not (_PROCESS_WORDS.search(reason) or has_other_reason)
+    """Say whether a resource is an IP address; without a configuration, its agent's informational lines show that."""
+    return is_address(failure) or (
+        failure.agent is None and _has_address_agent_logged(incident, failure.resource, failure.node)
+    )
 
 
-def _ended_by_itself(failure: Failure) -> Iterator[Phrase]:
-    """Report that an enqueue replication server of SAP may have ended as it should: with ENSA1 it does so after each failover.
-
-    Source: heartbeat/SAPInstance of resource-agents, and SAP's standalone enqueue server 1; instances are named ERS and a number.
-    """
-    if _REPLICATION_SERVER.search(failure.resource):
-        yield Phrase(
-            "With SAP's old enqueue server (ENSA1) this is normal after a failover: the replication server exits once"
-            " the ASCS has moved to its node and taken over the locks. Then a clean-up is all that is needed."
-        )
+@per_incident
+def _has_address_agent_logged(incident: Incident, resource: str, node: str | None) -> bool:
+    first = failures_at(incident, resource, node)[:1]
+    lines = (line for failure in first for line in system_lines(incident, node, failure.time_us, _ADDRESS_AGENT_TAG))
+    return any(resource in _ADDRESS_AGENT_TAG.findall(line.text) for line in lines)
 
 
 def _was_stopped(incident: Incident, failure: Failure) -> bool:
@@ -173,7 +162,7 @@ def _other_reasons(incident: Incident, failure: Failure, address: str | None, no
             address=address,
             canonical=canonical,
         )
-    if failure.agent_type == "IPv6addr" or (failure.agent_type is None and "v6" in failure.resource.lower()):
+    if failure.agent_type == "IPv6addr":
         yield Phrase(  # monitor_addr6() in heartbeat/IPv6addr.c
             "Or the address is still there: the IPv6addr agent pings it, and gives up if there is no immediate reply."
         )
@@ -231,7 +220,6 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
             [
                 Phrase("The cluster had started it and did not stop it."),
                 log_note,
-                *(_ended_by_itself(first) if not lines else ()),
             ]
         ),
         parts=(quotation(incident, trouble, request),) if request else (),

@@ -56,7 +56,7 @@ def _is_timeout(failure: Failure) -> bool:
 def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     limit, source = _timeout_ms(incident, first)
-    after_limit = Phrase(" after {seconds}", seconds=_seconds(limit)) if limit else ""
+    after_limit = Phrase(" after {seconds} s", seconds=f"{limit / 1000:.10g}") if limit else ""
     reason = reported_reason(incident, first)
     trouble = from_failures.trouble_of_failure(incident, first)
     is_hung = is_stuck(incident, trouble)
@@ -163,11 +163,3 @@ def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
 def _writers_by_line(incident: Incident, resource: str) -> dict[Source, str | None]:
     results = (event for event in results_of(incident, resource) if event.text.lstrip().startswith("Result of"))
     return {Source(event.file, event.line): event.writer for event in results}
-
-
-def _seconds(milliseconds: int) -> str:
-    return (
-        Phrase("{count} s", count=milliseconds // 1000)
-        if milliseconds % 1000 == 0
-        else Phrase("{milliseconds} ms", milliseconds=milliseconds)
-    )
