@@ -54,7 +54,7 @@ def apply_explanation(
     cause, known = explanation.cause, explanation.known
     is_rule_cause = cause.basis is Basis.RULE
     row = known.row if known else None
-    sources = (*cause.sources, *(other.known.said.source for other in alike if other.known and other.known.said))
+    sources = (*cause.sources, *(other.known.message.source for other in alike if other.known and other.known.message))
     tested = (
         Tested(
             hypothesis.basis.value,
@@ -181,13 +181,13 @@ def _caveat(explanation: Explanation) -> str:
 def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[Part]:
     """Yield quotations of the programs' messages, the decisive one first, without repeats."""
     trouble, known, fault = explanation.trouble, explanation.known, explanation.fault
-    message = known.said if known and known.row and not (known.row.restates or known.row.event) else None
+    message = known.message if known and known.row and not (known.row.restates or known.row.event) else None
     reason = explanation.reason if known is None or (fault and message is None) else None
     sentences = {
         message: Phrase("The message: {words}.", words=message and message.words),
         reason: Phrase("The agent's message: {said}.", said=reason and reason.words),
     }
-    lines = [(trouble, line) for line in (fault and fault.said, explanation.headline, message, reason) if line]
+    lines = [(trouble, line) for line in (fault and fault.message, explanation.headline, message, reason) if line]
     lines = [(trouble, line) for _, line in lines if line.source or line in sentences]
     lines += [*((trouble, line) for line in explanation.leads), *_messages_from_other_nodes(explanation, alike)]
     if reason and reason.clarity is Clarity.NOTHING:  # it gives no reason, so put more specific lines first

@@ -50,7 +50,7 @@ def remedy_for(
         if known
         else rule_steps
     )
-    message = headline or (known.said if known and known.row and not known.row.restates else None)
+    message = headline or (known.message if known and known.row and not known.row.restates else None)
     is_log_available = has_log(incident, trouble.node, trouble.time_us) or (
         message
         and (message.origin is MessageOrigin.SERVICE or (message.source and message.source.file in incident.gathered))

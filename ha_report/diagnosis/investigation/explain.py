@@ -108,7 +108,7 @@ def _earlier_failure_cause(incident: Incident, trouble: Trouble, confidence: Con
         basis=Basis.EARLIER,
         confidence=CAUSE_UNKNOWN if confidence == CAUSE_UNKNOWN else LIKELY,
         clause=Phrase("it had just failed its monitor, as {why}", why=cause.clause),
-        said=cause.said or found.headline,
+        message=cause.message or found.headline,
         row=None,
         longer_timeout_may_help=False,
     )
@@ -195,9 +195,9 @@ def _other_errors(
 
 def _has_new_information(trouble: Trouble, known: Hypothesis, lead: ProgramMessage) -> bool:
     """Say whether a lead adds information to a symptom. If the cause is proved, only the service's own error does."""
-    if (known.said and is_mentioned(lead.words, known.said.words)) or lead.origin > MessageOrigin.AGENT:
+    if (known.message and is_mentioned(lead.words, known.message.words)) or lead.origin > MessageOrigin.AGENT:
         return False
-    if known.row and known.row.error_class and known.said and known.said.origin is MessageOrigin.SERVICE:
+    if known.row and known.row.error_class and known.message and known.message.origin is MessageOrigin.SERVICE:
         return False  # that is the deciding line, and the others follow from it
     is_vague = lead.clarity < Clarity.REASON and clarity(lead.words) < Clarity.EVENT
     if is_vague and symptom_in_messages(trouble.agent, [lead.words]):
@@ -284,7 +284,7 @@ def _lines_to_explain(
 
     A service error of a known class excludes other classes.
     """
-    first = baseline.said if baseline.row and not _restates(baseline) else reason
+    first = baseline.message if baseline.row and not _restates(baseline) else reason
     lines = [
         line for line in (first, *leads[:1], *(line for line in leads if line.origin <= MessageOrigin.AGENT)) if line
     ]
@@ -306,7 +306,7 @@ def _with_exit_status(incident: Incident, trouble: Trouble, known: Hypothesis) -
 def _with_naming_line(fault: Hypothesis, lines: Sequence[ProgramMessage]) -> Hypothesis:
     """Attach to a fault the first line that names the faulty object."""
     names = fault.thing or "", (fault.thing or "").rpartition("/")[2]
-    return fault._replace(said=next((line for name in names for line in lines if name in line.words), None))
+    return fault._replace(message=next((line for name in names for line in lines if name in line.words), None))
 
 
 def _is_worth_reporting(other: Hypothesis, fault: Hypothesis | None, baseline: Hypothesis) -> bool:

@@ -10,7 +10,13 @@ from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
 from ha_report.diagnosis.investigation.faults.connections import connection_faults
 from ha_report.diagnosis.investigation.faults.full_file_systems import space_faults
-from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, OF_SETTING, Fault, Inquiry, best_faults
+from ha_report.diagnosis.investigation.faults.inquiry import (
+    UNIT_RUN_FAULT,
+    UNIT_SETTING_FAULT,
+    Fault,
+    Inquiry,
+    best_faults,
+)
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import software_faults
 from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, lowered_timeout, misspelt_parameters
 from ha_report.diagnosis.investigation.faults.paths import path_faults
@@ -145,7 +151,7 @@ def _same_fault_on_other_nodes(first: Inquiry, cause: Fault) -> Iterator[tuple[s
         if node != first.node and node not in resource_location(incident, first.resource).running:
             inquiry = first._replace(node=node, peers=tuple(peer for peer in first.peers if peer != node))
             node_trouble = _unresolved_failures(incident, first.resource).get(node)
-            is_unit_fault = cause.kind in (OF_SETTING, OF_RUN, "unit-masked")  # its own journal decides
+            is_unit_fault = cause.kind in (UNIT_SETTING_FAULT, UNIT_RUN_FAULT, "unit-masked")  # its own journal decides
             is_similar = node_trouble and (
                 is_unit_fault or any(cause.thing in line.words for line in leads_of(incident, node_trouble))
             )

@@ -95,7 +95,7 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
             _changing_its_files,
         ]
     for find in finders if search.activities else ():
-        found = {each.activity.name: each for each in find(search)}
+        found = {trigger.activity.name: trigger for trigger in find(search)}
         if len(found) == 1:
             return _with_parent(search, found.popitem()[1])
     return None
@@ -111,15 +111,17 @@ def _since_it_worked(incident: Incident, trouble: Trouble) -> list[Activity]:
         runs[0].begin_us if runs[0].first.is_exact else 0
     )
     found = activities_before(incident, node, trouble.time_us)
-    return [each for each in found if since_us - since_us % SECOND <= each.begin_us <= onset_us]
+    return [activity for activity in found if since_us - since_us % SECOND <= activity.begin_us <= onset_us]
 
 
 def _texts(search: _Search) -> Iterator[Trigger]:
     """Yield the commands and log lines of the activities. Errors are skipped, since they suggest another victim."""
-    for each in search.activities:
-        if not is_file_change(each):
+    for activity in search.activities:
+        if not is_file_change(activity):
             yield from (
-                Trigger(each, *text) for text in each.texts if text is each.texts[0] or not is_complaint(text[0])
+                Trigger(activity, *text)
+                for text in activity.texts
+                if text is activity.texts[0] or not is_complaint(text[0])
             )
 
 
@@ -129,30 +131,33 @@ def _names_service(search: _Search, text: str) -> bool:
 
 def _ending_the_service(search: _Search) -> Iterator[Trigger]:
     end, period = service_end(search.incident, search.trouble), search.trouble.period
-    for each in _texts(search) if period else ():
+    for trigger in _texts(search) if period else ():
         is_near = (
-            was_running(each.activity, end.time_us) if end else period and each.activity.begin_us >= period.begin_us
+            was_running(trigger.activity, end.time_us)
+            if end
+            else period and trigger.activity.begin_us >= period.begin_us
         )
-        if is_near and _STOP_WORDS.search(each.words) and _names_service(search, each.words):
-            yield each
+        if is_near and _STOP_WORDS.search(trigger.words) and _names_service(search, trigger.words):
+            yield trigger
 
 
 def _just_before_the_end(search: _Search) -> Iterator[Trigger]:
     end = service_end(search.incident, search.trouble)
-    for each in search.activities:
+    for activity in search.activities:
         if (
             end
-            and end.time_us - each.begin_us <= TRIGGER_ACTS
-            and was_running(each, end.time_us)
-            and _is_rare(search, each)
+            and end.time_us - activity.begin_us <= TRIGGER_ACTS
+            and was_running(activity, end.time_us)
+            and _is_rare(search, activity)
         ):
-            yield Trigger(each)
+            yield Trigger(activity)
 
 
 def _is_rare(search: _Search, activity: Activity) -> bool:
     """Say whether a command or job ran rarely enough to be suspected."""
     return (
-        not is_file_change(activity) and sum(each.name == activity.name for each in search.activities) <= _HARMLESS_RUNS
+        not is_file_change(activity)
+        and sum(other.name == activity.name for other in search.activities) <= _HARMLESS_RUNS
     )
 
 
@@ -161,11 +166,11 @@ def _holding_the_port(search: _Search) -> Iterator[Trigger]:
         int(subject) for subject in search.subjects if subject.isdecimal() and Error.IN_USE in search.message.errors
     )
     for holder in filter(None, (listener_on(search.incident, search.node, port) for port in ports)):
-        for each in search.activities:
-            lines = " ".join(search.incident.quotes.evidence(source).text for _, source in each.texts[:2])
+        for activity in search.activities:
+            lines = " ".join(search.incident.quotes.evidence(source).text for _, source in activity.texts[:2])
             is_named = has_name(lines, str(holder.port)) and (holder.process or "") in lines
-            if not each.is_stop and (f"[{holder.pid}]: " in lines or is_named):
-                yield Trigger(each)
+            if not activity.is_stop and (f"[{holder.pid}]: " in lines or is_named):
+                yield Trigger(activity)
 
 
 def _is_about(text: str, subject: str) -> bool:
@@ -185,11 +190,11 @@ def _mentioning_the_subject(search: _Search) -> Iterator[Trigger]:
         subject for subject in search.subjects if subject.removesuffix(".service") not in search.trouble.speakers
     ):
         edited_us = _edited_us(search, subject)
-        for each in _texts(search):
-            if _is_about(each.words, subject) and (
-                was_running(each.activity, edited_us) if edited_us else _may_write(search, each)
+        for trigger in _texts(search):
+            if _is_about(trigger.words, subject) and (
+                was_running(trigger.activity, edited_us) if edited_us else _may_write(search, trigger)
             ):
-                yield each
+                yield trigger
 
 
 def _edited_us(search: _Search, subject: str) -> int | None:
@@ -220,29 +225,29 @@ def _running_at_the_edit(search: _Search) -> Iterator[Trigger]:
 
 
 def _editing_the_subject(search: _Search) -> Iterator[Trigger]:
-    for each in filter(is_file_change, search.activities):
+    for activity in filter(is_file_change, search.activities):
         if (
-            each.change
-            and each.change.subject in search.subjects
-            and (each.change.user or has_fixed_content(each.change.subject))
+            activity.change
+            and activity.change.subject in search.subjects
+            and (activity.change.user or has_fixed_content(activity.change.subject))
         ):
-            yield Trigger(each)
+            yield Trigger(activity)
 
 
 def _typical_of_the_class(search: _Search) -> Iterator[Trigger]:
     row = class_row(search.message.words)
     folders = {posixpath.dirname(subject) for subject in search.subjects if Error.KEY in search.message.errors}
-    for each in search.activities if row and row.changed_by else ():
-        for text, source in each.texts:
+    for activity in search.activities if row and row.changed_by else ():
+        for text, source in activity.texts:
             is_near = not folders or any(folder in text for folder in folders) or _names_service(search, text)
             if row and is_near and re.search(row.changed_by, text):
-                yield Trigger(each, text, source)
+                yield Trigger(activity, text, source)
 
 
 def _changing_the_account(search: _Search) -> Iterator[Trigger]:
-    for each in _texts(search) if Error.DENIED in search.message.errors else ():
-        if edits_accounts(each.activity) and _names_service(search, each.words):
-            yield each
+    for trigger in _texts(search) if Error.DENIED in search.message.errors else ():
+        if edits_accounts(trigger.activity) and _names_service(search, trigger.words):
+            yield trigger
 
 
 def _replacing_the_release(search: _Search) -> Iterator[Trigger]:
@@ -252,18 +257,20 @@ def _replacing_the_release(search: _Search) -> Iterator[Trigger]:
         return
     settings = unit_on(search.incident, search.node, unit).all("WorkingDirectory", "ExecStart", "EnvironmentFile")
     paths = [path for setting in settings for path in paths_in(setting, also_optional=True)]
-    for each in search.activities:
-        change = each.change
+    for activity in search.activities:
+        change = activity.change
         if change is None or change.user or change.kind == COMMAND:
-            yield from (Trigger(each, *text) for text in each.texts if any(_is_about(text[0], path) for path in paths))
+            yield from (
+                Trigger(activity, *text) for text in activity.texts if any(_is_about(text[0], path) for path in paths)
+            )
 
 
 def _still_running(search: _Search) -> Iterator[Trigger]:
     """Yield the jobs that mention the service and were still running when an operation timed out or hit a lock."""
     is_waiting = Error.LOCKED in search.message.errors or (search.trouble.timed_out and not search.message.errors)
-    for each in _texts(search) if is_waiting else ():
-        if each.activity.is_job and each.activity.end_us is None and _names_service(search, each.words):
-            yield each
+    for trigger in _texts(search) if is_waiting else ():
+        if trigger.activity.is_job and trigger.activity.end_us is None and _names_service(search, trigger.words):
+            yield trigger
 
 
 def _may_write(search: _Search, trigger: Trigger) -> bool:
@@ -275,9 +282,15 @@ def _may_write(search: _Search, trigger: Trigger) -> bool:
 
 def _only_one_running(search: _Search, time_us: int, excluded: Activity | None = None) -> Activity | None:
     """Return the one command, package or finished job that was under way at a time."""
-    running = (each for each in search.activities if was_running(each, time_us) and (each.end_us or not each.is_job))
+    running = (
+        activity
+        for activity in search.activities
+        if was_running(activity, time_us) and (activity.end_us or not activity.is_job)
+    )
     found = {
-        each.name: each for each in running if _is_rare(search, each) and each.name != (excluded and excluded.name)
+        activity.name: activity
+        for activity in running
+        if _is_rare(search, activity) and activity.name != (excluded and excluded.name)
     }
     return found.popitem()[1] if len(found) == 1 else None
 
@@ -313,14 +326,16 @@ def _changing_its_files(search: _Search) -> Iterator[Trigger]:
     """Yield the files of the service that a job or a package changed, if the message leaves open what is wrong."""
     if search.subjects or not search.message.errors <= {*CONTENT_ERRORS}:
         return
-    for each in filter(is_file_change, search.activities):
-        is_service_file = each.change and not each.change.user and _names_service(search, each.change.subject)
-        if is_service_file and _only_one_running(search, each.begin_us):
-            yield Trigger(each, is_named=bool(search.message.errors))
+    for activity in filter(is_file_change, search.activities):
+        is_service_file = (
+            activity.change and not activity.change.user and _names_service(search, activity.change.subject)
+        )
+        if is_service_file and _only_one_running(search, activity.begin_us):
+            yield Trigger(activity, is_named=bool(search.message.errors))
 
 
 def _stopping_a_server(search: _Search) -> Iterator[Trigger]:
     """Yield the units that were stopped for good, if nothing listened at the other end of a local connection."""
     if _NO_LOCAL_SERVER.search(search.message.words):
-        latest = {each.name: each for each in search.activities}
-        yield from (Trigger(each) for each in latest.values() if each.is_stop)
+        latest = {activity.name: activity for activity in search.activities}
+        yield from (Trigger(activity) for activity in latest.values() if activity.is_stop)

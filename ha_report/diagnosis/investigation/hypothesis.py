@@ -31,7 +31,7 @@ class Hypothesis(NamedTuple):
     confidence: Confidence
     clause: str  # what is wrong, for a title; empty if the program's own words are the better title
     cause: str = ""  # sentences
-    said: ProgramMessage | None = None  # the message that it is based on
+    message: ProgramMessage | None = None  # the message that it is based on
     parts: tuple[Part, ...] = ()  # the supporting facts
     sources: tuple[Source, ...] = ()  # further proof
     fix: tuple[str, ...] = ()

@@ -173,7 +173,7 @@ def _candidate_hypothesis(
         confidence=candidate.confidence if result.is_sure and found.agent_known else LIKELY,
         clause=_fill_text(row, candidate.title, inquiry.named) if candidate.title else because,
         cause=Phrase.joined([_fill_text(row, candidate.cause or row.cause, inquiry.named), result.fact]),
-        said=locate_message(incident, inquiry.trouble, message) if message else symptom_hypothesis.said,
+        message=locate_message(incident, inquiry.trouble, message) if message else symptom_hypothesis.message,
         sources=(*result.sources, *symptom_hypothesis.sources),
         fix=_after_reboot(inquiry, row) or _remedy(inquiry, candidate.fix or row.remedy),
         key=(*symptom_hypothesis.key, candidate.say),

@@ -23,7 +23,7 @@ from ha_report.translation import Phrase
 
 def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Finding | None:
     """Add the trigger to a finding. Return None if no trigger is found, or the cause already covers it."""
-    if any(each.is_chosen and each.basis == Basis.COINCIDENCE.value for each in finding.claim.tested):
+    if any(tested.is_chosen and tested.basis == Basis.COINCIDENCE.value for tested in finding.claim.tested):
         return None
     quoted = [part.words for part in finding.parts if part.aspect is Aspect.SAID and part.words]
     message = next(iter(quoted), "")

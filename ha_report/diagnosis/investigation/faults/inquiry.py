@@ -21,7 +21,7 @@ from ha_report.times import SECOND
 
 Result = TypeVar("Result")
 # Kinds of a unit's faults: one that any node with the same setting has, and one of a single run.
-OF_SETTING, OF_RUN = "unit-setting", "unit-run"
+UNIT_SETTING_FAULT, UNIT_RUN_FAULT = "unit-setting", "unit-run"
 
 
 class Fault(NamedTuple):

@@ -150,7 +150,12 @@ def _short_token(inquiry: Inquiry) -> TestResult:
     if timeout is None or not timeout.is_token:
         return TestResult(holds=False)
     names = {"token": f"{timeout.length_ms:g}", "default": str(DEFAULT_MS)}
-    holds = True if timeout.length_ms < LOWEST_DEFAULT_MS else False if timeout.length_ms >= DEFAULT_MS else None
+    if timeout.length_ms < LOWEST_DEFAULT_MS:
+        holds = True
+    elif timeout.length_ms >= DEFAULT_MS:
+        holds = False
+    else:
+        holds = None
     return TestResult(holds, timeout.sentence, (timeout.source,), names, is_sure=False)
 
 

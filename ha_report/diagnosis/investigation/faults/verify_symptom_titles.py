@@ -30,7 +30,7 @@ _UNKNOWN = TestResult(None)
 _NEARLY_FULL = 90  # percent; ext4 keeps the last 5 for root
 _MEMORY = lazy_compile(r"Mem(Total|Available): +(\d{1,15}) kB")
 _NEEDS_HUGE_PAGES = lazy_compile(r"(?i)\S*(?:huge|large)[_-]?pages\W+(?:on|only)\W*")
-_MOST_LINES = 20_000  # of sysstats.txt
+_MAX_LINES = 20_000  # of sysstats.txt
 
 
 def path_missing(inquiry: Inquiry) -> TestResult:
@@ -96,7 +96,11 @@ def program_missing(inquiry: Inquiry) -> TestResult:
         return path_missing(inquiry)
     statuses = statuses_of(inquiry.incident, inquiry.node).values() if _has_facts(inquiry) else ()
     found = next(
-        (each for each in statuses if each.exists and is_program(each.path) and posixpath.basename(each.path) == name),
+        (
+            status
+            for status in statuses
+            if status.exists and is_program(status.path) and posixpath.basename(status.path) == name
+        ),
         None,
     )
     if found:
@@ -123,11 +127,11 @@ def no_memory(inquiry: Inquiry) -> TestResult:
     """Test whether the node is out of memory: the kernel says so, or else more than half of it is available."""
     if any("Out of memory: Kill" in line.words for line in inquiry.context):
         return TestResult(holds=True)
-    files = (each.path for each in inquiry.incident.inputs if each.node == inquiry.node)
+    files = (entry.path for entry in inquiry.incident.inputs if entry.node == inquiry.node)
     file = next((path for path in files if posixpath.basename(path) == "sysstats.txt"), None)
     if not _has_facts(inquiry) or inquiry.context or file is None:
         return _UNKNOWN
-    lines = inquiry.incident.quotes.around(Source(file, 1), 0, _MOST_LINES)
+    lines = inquiry.incident.quotes.around(Source(file, 1), 0, _MAX_LINES)
     sizes = {found[1]: (int(found[2]), line.line) for line in lines if (found := _MEMORY.match(line.text))}
     if sizes.keys() != {"Total", "Available"} or sizes["Available"][0] * 2 <= sizes["Total"][0]:
         return _UNKNOWN

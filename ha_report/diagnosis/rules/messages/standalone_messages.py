@@ -126,7 +126,7 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
     )
     if row.restates and event.reason and clarity(event.text) >= Clarity.REASON:
         explanation = explanation._replace(
-            headline=explanation.cause.said and explanation.cause.said._replace(speaker="")
+            headline=explanation.cause.message and explanation.cause.message._replace(speaker="")
         )
     finding = apply_explanation(incident, draft, explanation, FindingFrame())
     return _with_leftovers(incident, finding) if row.event == "cannot-run" else finding

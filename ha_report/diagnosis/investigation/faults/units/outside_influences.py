@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault, best_faults
+from ha_report.diagnosis.investigation.faults.inquiry import UNIT_RUN_FAULT, Fault, best_faults
 from ha_report.diagnosis.investigation.faults.paths import correction, path_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     JournalLine,
@@ -44,10 +44,10 @@ def _dependency_setting(case: UnitInquiry, unit: str, *names: str) -> UnitSettin
 
 def failed_dependency(case: UnitInquiry) -> Fault | None:
     """Return a fault for a dependency that failed to start, including its cause."""
-    logged = case.said(r"^Dependency failed for|/start failed with result 'dependency'")
+    logged = case.search_log(r"^Dependency failed for|/start failed with result 'dependency'")
     if logged is None:
         return None
-    before = [line for line in case.journal if line.source < logged[1].source and line not in case.own]
+    before = [line for line in case.journal if line.source < logged[1].source and line not in case.systemd_lines]
     failed = [
         (next(filter(None, match.groups())), line) for line in before if (match := re.search(_FAILED, line.words))
     ]
@@ -80,7 +80,7 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
             parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix
     if setting and case.differs(setting.name):
         fix = *fix, Phrase("If the service does not need {unit}, do this instead.", **words), *case.undo(setting)
-    return case.fault(CERTAIN, title, setting, fix, parts, OF_RUN)._replace(thing=unit)
+    return case.fault(CERTAIN, title, setting, fix, parts, UNIT_RUN_FAULT)._replace(thing=unit)
 
 
 def _reason(unit: str, lines: list[JournalLine]) -> JournalLine | None:
@@ -107,7 +107,7 @@ def _inactive_requisite(case: UnitInquiry, line: JournalLine) -> Fault | None:
             why = case.inquiry.fact(Phrase("Requisite= does not start {unit}.", **words), line.source, state.source)
             step = Phrase("Use Requires= instead, or make {unit} a resource that starts before {resource}.", **words)
             title = Phrase("it needs {unit} to be running, which it was not", **words)
-            return case.fault(CERTAIN, title, setting, (step,), [why], OF_RUN)
+            return case.fault(CERTAIN, title, setting, (step,), [why], UNIT_RUN_FAULT)
     return None
 
 
@@ -120,7 +120,7 @@ def still_queued(case: UnitInquiry) -> Fault | None:
         or not ("inactive" in trouble.reasons or trouble.timed_out)
     ):
         return None
-    if case.said(r"^Start|^Dependency failed|skipped|[Ff]ailed"):
+    if case.search_log(r"^Start|^Dependency failed|skipped|[Ff]ailed"):
         return None
     end_us = trouble.period.end_us
     lines = [line for line in case.journal if line.is_from_systemd]
@@ -164,7 +164,7 @@ def still_queued(case: UnitInquiry) -> Fault | None:
         setting,
         (step,),
         parts,
-        OF_RUN,
+        UNIT_RUN_FAULT,
     )
     waiting = inquiry.fact(
         Phrase("These were still starting on {node}: {units}.", node=case.node, **words),
@@ -176,7 +176,7 @@ def still_queued(case: UnitInquiry) -> Fault | None:
 def cancelled(case: UnitInquiry) -> Fault | None:
     """Return a fault if another systemd job replaced the cluster's start, naming what requested it."""
     trouble = case.inquiry.trouble
-    logged = case.said(r"/start (?:failed with result '|finished, result=)canceled")
+    logged = case.search_log(r"/start (?:failed with result '|finished, result=)canceled")
     if trouble.operation != "start" or not (logged or any("result 'canceled'" in reason for reason in trouble.reasons)):
         return None
     name = re.escape(case.unit.name.removesuffix(".service"))
@@ -204,16 +204,18 @@ def _logged(case: UnitInquiry, line: JournalLine, *more: JournalLine) -> Part:
 def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
     """Report why systemd stopped a unit that the cluster had not stopped: with another unit, or for an upgrade."""
     inquiry, trouble = case.inquiry, case.inquiry.trouble
-    logged = case.said(r"^Stopp(?:ing|ed) ") if trouble.operation == "monitor" and trouble.time_us else None
+    logged = case.search_log(r"^Stopp(?:ing|ed) ") if trouble.operation == "monitor" and trouble.time_us else None
     if logged is None or logged[1].time_us + SECOND > (trouble.time_us or 0) + SECOND // 2:
         return None
     stop = logged[1]
-    if any(re.search(r"process exited|Failed to ", line.words) and line.source > stop.source for line in case.own):
+    if any(
+        re.search(r"process exited|Failed to ", line.words) and line.source > stop.source for line in case.systemd_lines
+    ):
         return None  # it was restarted, and could not start
     nearby = [
         line
         for line in case.journal
-        if abs(line.time_us - stop.time_us) <= UNITS_STOP_TOGETHER and line not in case.own
+        if abs(line.time_us - stop.time_us) <= UNITS_STOP_TOGETHER and line not in case.systemd_lines
     ]
     for names, pattern in (
         (_DEPENDENCY_SETTINGS, r"^(?:Stopp\w+|Unmount\w+) {0}|{0}: (?:Main process exited|Deactivated|Succeeded)"),
@@ -228,7 +230,7 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
                     "Put {resource} into maintenance before you start or stop {unit}, or remove that dependency.",
                     **words,
                 )
-                return case.fault(CERTAIN, title, setting, (step,), [_logged(case, other[1], stop)], OF_RUN)
+                return case.fault(CERTAIN, title, setting, (step,), [_logged(case, other[1], stop)], UNIT_RUN_FAULT)
     for change in system_of(inquiry.incident, case.node).package_changes:
         if abs((change.time_us or 0) - stop.time_us) <= UPGRADE_STOPS_UNIT and trouble.speakers & {
             *re.split(r"[-\d.]+", change.package)
@@ -245,7 +247,7 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
 
 def restarted_by_systemd(case: UnitInquiry) -> Fault | None:
     """Report a Restart= that overrides the Restart=no of the drop-in that Pacemaker adds."""
-    logged, setting = case.said(r"Scheduled restart job|scheduling restart"), case.unit.get("Restart")
+    logged, setting = case.search_log(r"Scheduled restart job|scheduling restart"), case.unit.get("Restart")
     if logged is None or setting is None or not is_on(setting):
         return None
     why = Phrase(
@@ -273,4 +275,4 @@ def peer_differences(case: UnitInquiry) -> Iterator[Fault]:
     if parts:
         step = Phrase("Compare the unit on {node} with the one on {peer}:", node=case.node, peer=peer[0])
         fix = case.inquiry.on_node(step, system.UNIT_FILE.given(unit=case.unit.name))
-        yield Fault(LIKELY, f"{case.unit.name}.d", "", tuple(parts), fix, kind=OF_RUN)
+        yield Fault(LIKELY, f"{case.unit.name}.d", "", tuple(parts), fix, kind=UNIT_RUN_FAULT)

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import repairs, system, units
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault
+from ha_report.diagnosis.investigation.faults.inquiry import UNIT_RUN_FAULT, Fault
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import create_group, masked_unit, missing_account
 from ha_report.diagnosis.investigation.faults.paths import content_difference, missing_path, no_exec, path_on_peer
 from ha_report.diagnosis.investigation.faults.permissions import not_executable, wrong_permissions
@@ -120,7 +120,7 @@ def refused(case: UnitInquiry) -> Fault | None:
             step = Phrase("Install {unit} on {node}, or remove the dependency on it.", **words)
             fix = (step, *case.undo(setting)) if setting else (step,)
             title = Phrase("it requires {unit}, which does not exist", **words)
-            return case.fault(CERTAIN, title, setting, fix, [fact], OF_RUN)
+            return case.fault(CERTAIN, title, setting, fix, [fact], UNIT_RUN_FAULT)
         if value in ("bad-setting", "error") and unit == name:
             return _invalid(case)
     return None
@@ -128,7 +128,7 @@ def refused(case: UnitInquiry) -> Fault | None:
 
 def _invalid(case: UnitInquiry) -> Fault:
     state, commands, kind = case.unit.shown("LoadState"), case.unit.all("ExecStart"), case.unit.get("Type")
-    logged = case.said(r": ([^:]*)\. Refusing\.")
+    logged = case.search_log(r": ([^:]*)\. Refusing\.")
     sentence = Phrase("systemd cannot load {unit} on {node}.", unit=case.unit.name, node=case.node)
     fact = case.inquiry.fact(sentence, state.source if state else None, logged[1].source if logged else None)
     if len({command.path for command in commands}) > 1 and (kind is None or kind.value != "oneshot"):
@@ -149,7 +149,7 @@ def _invalid(case: UnitInquiry) -> Fault:
 
 def environment_file(case: UnitInquiry) -> Fault | None:
     """Report the file of EnvironmentFile= that systemd could not read."""
-    logged = case.said(r"Failed to load environment files: (.*)")
+    logged = case.search_log(r"Failed to load environment files: (.*)")
     settings = [setting for setting in case.unit.all("EnvironmentFile") if paths_in(setting)] if logged else []
     faults = (_missing(case, setting, path) for setting in settings for path in paths_in(setting))
     fault = next(filter(None, faults), None)
@@ -167,13 +167,13 @@ def _reported_missing(case: UnitInquiry, setting: UnitSetting, line: JournalLine
     title = Phrase("{path} is missing, which its unit names in {name}=", **words)
     fact = case.inquiry.fact(Phrase("It is the only environment file that the unit requires."), line.source)
     step = Phrase("Restore {path} on {node}, or correct the setting that names it.", **words)
-    return case.fault(CERTAIN, title, setting, (step,), [fact], OF_RUN)._replace(thing=path)
+    return case.fault(CERTAIN, title, setting, (step,), [fact], UNIT_RUN_FAULT)._replace(thing=path)
 
 
 def skipped(case: UnitInquiry) -> Fault | None:
     """Report the condition or assertion that kept systemd from starting the unit; old versions log no condition."""
-    logged, result = case.said(_CONDITION), case.unit.shown("ConditionResult")
-    is_recorded = result and result.value == "no" and case.unit.shown("ConditionTimestamp") and not case.own
+    logged, result = case.search_log(_CONDITION), case.unit.shown("ConditionResult")
+    is_recorded = result and result.value == "no" and case.unit.shown("ConditionTimestamp") and not case.systemd_lines
     if not (logged or is_recorded):
         return None
     named = logged[0]["condition"] if logged else None
@@ -206,7 +206,7 @@ def skipped(case: UnitInquiry) -> Fault | None:
     else:
         step = Phrase("Make sure that {setting} holds on {node}.", **words)
     undo_steps = case.undo(setting) if not path and case.suspect(setting.name) else ()
-    return case.fault(CERTAIN, title, setting, undo_steps or (step,), [fact], OF_RUN)
+    return case.fault(CERTAIN, title, setting, undo_steps or (step,), [fact], UNIT_RUN_FAULT)
 
 
 def _is_met(case: UnitInquiry, setting: UnitSetting) -> bool | None:
@@ -217,9 +217,9 @@ def _is_met(case: UnitInquiry, setting: UnitSetting) -> bool | None:
 
 def failed_step(case: UnitInquiry) -> Fault | None:
     """Report the setting that systemd could not apply to the new process."""
-    logged, status = case.said(_STEP), case.said(_STATUS)
+    logged, status = case.search_log(_STEP), case.search_log(_STATUS)
     by_status = dict(enumerate(_STEPS, start=_FIRST_STATUS)).get(int(status[0][1])) if status else None
-    if logged and not status and case.said(r"process exited"):
+    if logged and not status and case.search_log(r"process exited"):
         return None  # a command whose failure the unit ignores
     if logged:
         step, line = (logged[0]["step"], logged[1])
@@ -229,7 +229,7 @@ def failed_step(case: UnitInquiry) -> Fault | None:
         step, line = (None, None)
     if step not in _STEPS or line is None:
         return None
-    detail = case.said(_DETAIL)
+    detail = case.search_log(_DETAIL)
     error = logged[0]["error"].rstrip(".") if logged else ""
     settings = case.unit.all(*_STEPS[step].split())
     if step == "EXEC":
@@ -290,7 +290,7 @@ def _not_applied(case: UnitInquiry, setting: UnitSetting, error: str, line: Jour
             return None  # it has been created since
         step = Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=case.node)
         fix = _create_steps(case, paths[0]) if setting.name in _OUTPUT_SETTINGS and len(paths) == 1 else (step,)
-    return case.fault(CERTAIN, title, setting, fix, [fact], OF_RUN)
+    return case.fault(CERTAIN, title, setting, fix, [fact], UNIT_RUN_FAULT)
 
 
 def _missing(case: UnitInquiry, setting: UnitSetting, path: str) -> Fault | None:
@@ -365,5 +365,5 @@ def _not_executed(case: UnitInquiry, program: str | None, error: str, line: Jour
     fix = inquiry.on_node(step, units.FIRST_LINE.given(path=program))
     fact = inquiry.fact(why, line.source, status.source)
     if other := content_difference(inquiry, program, CERTAIN):
-        return other._replace(title=title, parts=(fact, *other.parts), kind=OF_RUN)
-    return Fault(CERTAIN, program, title, (fact,), fix, kind=OF_RUN)
+        return other._replace(title=title, parts=(fact, *other.parts), kind=UNIT_RUN_FAULT)
+    return Fault(CERTAIN, program, title, (fact,), fix, kind=UNIT_RUN_FAULT)

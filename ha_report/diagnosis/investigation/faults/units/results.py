@@ -7,7 +7,7 @@ import re
 
 from ha_report.diagnosis.advice import set_timeout, system, units
 from ha_report.diagnosis.investigation.deciding_line import has_given_up
-from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault
+from ha_report.diagnosis.investigation.faults.inquiry import UNIT_RUN_FAULT, Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     UnitInquiry,
     first_match,
@@ -32,7 +32,7 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
     """Report whose memory ran out when the kernel killed a process of the unit: the unit's, its slice's or the node's."""
     name, kernel = re.escape(case.unit.name), [line for line in case.journal if line.program == "kernel"]
     victim = first_match(rf"oom-kill:constraint=.*task_memcg=\S*/{name}[,/]|Task in \S*/{name} killed", kernel)
-    logged = case.said(r"killed by the OOM killer|result 'oom-kill'") or victim
+    logged = case.search_log(r"killed by the OOM killer|result 'oom-kill'") or victim
     if logged is None:
         return None
     inquiry, setting = case.inquiry, case.unit.get("MemoryMax", "MemoryLimit")
@@ -72,8 +72,8 @@ def out_of_memory(case: UnitInquiry) -> Fault | None:
 def signalled(case: UnitInquiry) -> Fault | None:
     """Return a fault for the signal that killed the service, unless it logged an error or a recurring job explains it."""
     incident, trouble = case.inquiry.incident, case.inquiry.trouble
-    logged = case.said(r"[Mm]ain process exited, code=(killed|dumped), status=\d+/(\w+)")
-    if logged is None or case.messages or trouble.period is None or trouble.timed_out or case.said(r"^Stopping "):
+    logged = case.search_log(r"[Mm]ain process exited, code=(killed|dumped), status=\d+/(\w+)")
+    if logged is None or case.messages or trouble.period is None or trouble.timed_out or case.search_log(r"^Stopping "):
         return None
     if (job := job_before(incident, trouble)) and job.clause:
         return None
@@ -88,13 +88,13 @@ def signalled(case: UnitInquiry) -> Fault | None:
 
 def time_limit(case: UnitInquiry) -> Fault | None:
     """Report that systemd's watchdog or its limit on the run time ended the service."""
-    if logged := case.said(r"[Ww]atchdog timeout \(limit ([^)]+)\)"):
+    if logged := case.search_log(r"[Ww]atchdog timeout \(limit ([^)]+)\)"):
         setting = case.unit.get("WatchdogSec")
         limit = setting.text if setting else f"WatchdogSec={logged[0][1]}"
         title = Phrase("systemd killed it, as it sent no sign of life within {setting}", setting=limit)
         why = Phrase("The service hung, or it does not send WATCHDOG=1 at all.")
         fix = case.undo(setting) if setting and case.suspect("WatchdogSec") else case.read_log()
-    elif logged := case.said(r"reached runtime time limit"):
+    elif logged := case.search_log(r"reached runtime time limit"):
         setting = case.unit.get("RuntimeMaxSec")
         title = Phrase("systemd stopped it after {setting}", setting=setting.text if setting else "RuntimeMaxSec=")
         why = Phrase("systemd stops the service each time it has run that long.")
@@ -106,27 +106,29 @@ def time_limit(case: UnitInquiry) -> Fault | None:
 
 def start_limit(case: UnitInquiry) -> Fault | None:
     """Report the limit on starts, unless it only follows from the service's own failures."""
-    logged = case.said(r"[Ss]tart request repeated too quickly")
-    if logged is None or case.said(_FAILED) or case.messages:
+    logged = case.search_log(r"[Ss]tart request repeated too quickly")
+    if logged is None or case.search_log(_FAILED) or case.messages:
         return None
     setting = case.suspect("StartLimitBurst", "StartLimitIntervalSec", "StartLimitInterval")
     title = Phrase("systemd refused the start, as it was started too often in a short time")
     why = case.inquiry.fact(Phrase("Manual starts and those by the cluster also count."), logged[1].source)
     reset = Phrase("Reset the counter on {node}:", node=case.node), units.RESET_FAILED.given(unit=case.unit.name)
     return case.fault(
-        CERTAIN, title, setting, (*(case.undo(setting) if setting else case.read_log()), *reset), [why], OF_RUN
+        CERTAIN, title, setting, (*(case.undo(setting) if setting else case.read_log()), *reset), [why], UNIT_RUN_FAULT
     )
 
 
 def not_ready(case: UnitInquiry) -> Fault | None:
     """Return a fault that explains why systemd never saw the start complete."""
     inquiry, trouble = case.inquiry, case.inquiry.trouble
-    timed_out = case.said(r"(?i)\b(start(?:-pre|-post)?) operation timed out")
-    waiting = case.said(r"^Starting ") if trouble.timed_out and not case.said(r"^(?:Started|Finished) ") else None
-    logged = timed_out or case.said(r"result 'protocol'|never wrote its PID file") or waiting
+    timed_out = case.search_log(r"(?i)\b(start(?:-pre|-post)?) operation timed out")
+    waiting = (
+        case.search_log(r"^Starting ") if trouble.timed_out and not case.search_log(r"^(?:Started|Finished) ") else None
+    )
+    logged = timed_out or case.search_log(r"result 'protocol'|never wrote its PID file") or waiting
     if logged is None or trouble.operation == "stop":
         return None
-    if refused := case.said(r"Got notification message from PID \d+, but reception"):
+    if refused := case.search_log(r"Got notification message from PID \d+, but reception"):
         title = Phrase("systemd ignores its report that it is ready, because of NotifyAccess=")
         why = inquiry.fact(Phrase("The notification does not come from the main process."), refused[1].source)
         return case.fault(
@@ -144,7 +146,7 @@ def not_ready(case: UnitInquiry) -> Fault | None:
         return fault._replace(parts=(inquiry.fact(_WAITS, logged[1].source), *fault.parts))
     if command:
         title = Phrase("{setting} did not finish in time", setting=command.text)
-        return case.fault(CERTAIN if timed_out else LIKELY, title, command, case.undo(command), kind=OF_RUN)
+        return case.fault(CERTAIN if timed_out else LIKELY, title, command, case.undo(command), kind=UNIT_RUN_FAULT)
     if not (timed_out and limit):
         return None
     title = Phrase("it was not ready within {setting}", setting=limit.text)
@@ -164,7 +166,7 @@ _WAITS = Phrase("systemd waits for what Type= specifies, even if the service alr
 
 def _wrong_type(case: UnitInquiry) -> Fault | None:
     kind, pid_file = case.suspect("Type"), case.unit.get("PIDFile")
-    if pid_file and case.said(_PID_FILE):
+    if pid_file and case.search_log(_PID_FILE):
         title = Phrase("it does not write the file that systemd expects in {setting}", setting=pid_file.text)
         step = Phrase("On {node}, make PIDFile= name the file that the service's configuration names.", node=case.node)
         is_suspect = case.suspect("PIDFile") is not None
@@ -188,12 +190,12 @@ def _wrong_type(case: UnitInquiry) -> Fault | None:
 def ended_at_once(case: UnitInquiry) -> Fault | None:
     """Return a fault if the main process exited successfully right after the start, so that systemd considers it stopped."""
     began, ended = (
-        case.said(r"^(?:Start(?:ed|ing)|Finished) "),
-        case.said(r": (?:Deactivated successfully|Succeeded)\."),
+        case.search_log(r"^(?:Start(?:ed|ing)|Finished) "),
+        case.search_log(r": (?:Deactivated successfully|Succeeded)\."),
     )
     if not (began and ended) or not 0 <= ended[1].time_us - began[1].time_us <= UNIT_EXITS_AT_ONCE:
         return None
-    stopping = case.said(r"^Stopping ")
+    stopping = case.search_log(r"^Stopping ")
     if case.messages or (stopping and stopping[1].source < ended[1].source) or ended[1].source < began[1].source:
         return None
     kind = case.unit.get("Type")
@@ -210,12 +212,12 @@ def ended_at_once(case: UnitInquiry) -> Fault | None:
     else:
         step = Phrase("On {node}, keep its program in the foreground, or set Type=forking in its unit.", node=case.node)
         fix = (step,) if not kind or kind.value != "forking" else case.read_log()
-    return case.fault(LIKELY, title, setting or kind, fix, [case.inquiry.fact(why, ended[1].source)], OF_RUN)
+    return case.fault(LIKELY, title, setting or kind, fix, [case.inquiry.fact(why, ended[1].source)], UNIT_RUN_FAULT)
 
 
 def failed_command(case: UnitInquiry) -> Fault | None:
     """Return a fault for an ExecStartPre, ExecStartPost or ExecCondition command that failed silently."""
-    logged = case.said(rf"[Cc]ontrol {_FAILED}|Skipped due to 'exec-condition'")
+    logged = case.search_log(rf"[Cc]ontrol {_FAILED}|Skipped due to 'exec-condition'")
     if logged is None or case.messages or case.inquiry.trouble.operation == "stop":
         return None
     names = ("ExecCondition",) if logged[0][1] is None else ("ExecStartPre", "ExecStartPost")
@@ -231,12 +233,12 @@ def failed_command(case: UnitInquiry) -> Fault | None:
     )
     fix = (step, *case.undo(command)) if case.suspect(command.name) else case.read_log()
     why = case.inquiry.fact(Phrase("systemd does not run the service unless this command succeeds."), logged[1].source)
-    return case.fault(CERTAIN if is_only else LIKELY, title, command, fix, [why], OF_RUN)
+    return case.fault(CERTAIN if is_only else LIKELY, title, command, fix, [why], UNIT_RUN_FAULT)
 
 
 def slow_stop(case: UnitInquiry) -> Fault | None:
     """Report that systemd waits longer for a stop than the cluster does, so that it never gets to kill the service."""
-    inquiry, logged = case.inquiry, case.said(r"^Stopping ")
+    inquiry, logged = case.inquiry, case.search_log(r"^Stopping ")
     resource, shown = resource_of(inquiry.incident, inquiry.resource), case.unit.shown("TimeoutStopUSec")
     if not (logged and shown and resource and inquiry.trouble.timed_out and inquiry.trouble.operation == "stop"):
         return None
@@ -244,7 +246,11 @@ def slow_stop(case: UnitInquiry) -> Fault | None:
         (op.timeout_ms // 1000 for op in resource.operations if op.name == "stop" and op.timeout_ms), None
     )
     systemd_timeout_s = sum(int(number) * _SECONDS[unit] for number, unit in re.findall(_SPAN, shown.value))
-    if cluster_timeout_s is None or 0 < systemd_timeout_s < cluster_timeout_s or case.said(r"^Stopped |timed out"):
+    if (
+        cluster_timeout_s is None
+        or 0 < systemd_timeout_s < cluster_timeout_s
+        or case.search_log(r"^Stopped |timed out")
+    ):
         return None
     words = {"own": str(cluster_timeout_s), "theirs": shown.value}
     title = Phrase("it did not exit within {own} s, and systemd kills it only after TimeoutStopSec={theirs}", **words)
@@ -260,4 +266,6 @@ def slow_stop(case: UnitInquiry) -> Fault | None:
     step = Phrase("Otherwise have systemd kill it sooner.")
     sooner = case.override(f"TimeoutStopSec={max(cluster_timeout_s - _STOP_MARGIN_S, cluster_timeout_s // 2, 1)}")
     fix = case.undo(setting) if setting and not setting.name.startswith("Timeout") else (*longer, step, *sooner)
-    return case.fault(CERTAIN, title, setting or case.unit.get("TimeoutStopSec", "TimeoutSec"), fix, [why], OF_RUN)
+    return case.fault(
+        CERTAIN, title, setting or case.unit.get("TimeoutStopSec", "TimeoutSec"), fix, [why], UNIT_RUN_FAULT
+    )

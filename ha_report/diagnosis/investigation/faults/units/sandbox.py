@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 
 from ha_report.diagnosis.advice import units
 from ha_report.diagnosis.investigation.error_classes import words_of_class
-from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault
+from ha_report.diagnosis.investigation.faults.inquiry import UNIT_RUN_FAULT, Fault
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import UnitInquiry, is_on
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.node_system import UnitSetting
@@ -92,7 +92,7 @@ def sandbox_faults(case: UnitInquiry) -> Iterator[Fault | None]:
                 yield hidden_path(case, path, CERTAIN if is_sure else LIKELY)
         if Error.DENIED in message.errors:
             yield _low_port(case, message) or _other_account(case, message)
-    exit_messages = (line.words for line in case.own if "process exited" in line.words)
+    exit_messages = (line.words for line in case.systemd_lines if "process exited" in line.words)
     for words in (*(message.words for message in case.messages), *exit_messages):
         yield from (
             _restriction(case, words, names, is_sure=is_sure)
@@ -263,4 +263,4 @@ def _open_files(case: UnitInquiry, setting: UnitSetting | None) -> Fault | None:
         return None  # more would not cure a leak
     title = Phrase("it reached the limit {setting} of its unit", setting=limit.text)
     fault = case.fault(CERTAIN if setting else LIKELY, title, limit, case.override(f"LimitNOFILE={_ENOUGH_FILES}"))
-    return fault if setting else fault._replace(kind=OF_RUN)
+    return fault if setting else fault._replace(kind=UNIT_RUN_FAULT)

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import UNIT_RUN_FAULT, Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.units import outside_influences, prerequisites, results
 from ha_report.diagnosis.investigation.faults.units.sandbox import sandbox_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import UnitInquiry, journal_of
@@ -34,12 +34,12 @@ def unit_faults(inquiry: Inquiry) -> Iterator[Fault]:
     faults: list[Fault | None] = []
     if trouble.lasts is not False and trouble.operation != "stop":
         faults += [find(case) for find in _NODE_STATE_CHECKS]
-        faults += [] if case.said(r"^Start(?:ing|ed) ") else [prerequisites.refused(case)]
+        faults += [] if case.search_log(r"^Start(?:ing|ed) ") else [prerequisites.refused(case)]
     faults += [*(find(case) for find in _JOURNAL_CHECKS), *sandbox_faults(case)]
     faults += [] if any(faults) else [results.signalled(case)]
     for fault in filter(None, faults):
         # On another node, only what follows from its own settings and facts holds.
-        if inquiry.node == trouble.node or (fault.kind != OF_RUN and not case.has_run_with(fault.thing)):
+        if inquiry.node == trouble.node or (fault.kind != UNIT_RUN_FAULT and not case.has_run_with(fault.thing)):
             yield _with_restarts(case, fault)
 
 
@@ -82,7 +82,7 @@ def _unit_inquiry(inquiry: Inquiry) -> UnitInquiry:
         for line in journal
         if line.is_from_systemd and (unit_pattern.search(line.words) or _is_step(line.words, case))
     )
-    return case._replace(journal=journal, own=unit_lines)
+    return case._replace(journal=journal, systemd_lines=unit_lines)
 
 
 def _is_step(words: str, case: UnitInquiry) -> bool:

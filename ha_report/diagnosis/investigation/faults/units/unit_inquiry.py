@@ -8,7 +8,7 @@ from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.faults.inquiry import OF_RUN, OF_SETTING, Fault, Inquiry
+from ha_report.diagnosis.investigation.faults.inquiry import UNIT_RUN_FAULT, UNIT_SETTING_FAULT, Fault, Inquiry
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
@@ -70,7 +70,7 @@ class UnitInquiry(NamedTuple):
     inquiry: Inquiry
     unit: Unit
     journal: tuple[JournalLine, ...] = ()  # of the trouble's period
-    own: tuple[JournalLine, ...] = ()  # systemd's lines about this unit
+    systemd_lines: tuple[JournalLine, ...] = ()  # systemd's lines about this unit
 
     @property
     def node(self) -> str:
@@ -87,9 +87,9 @@ class UnitInquiry(NamedTuple):
             message for message in found if not message.words.startswith(self.unit.name) and " " in message.words
         )
 
-    def said(self, pattern: str) -> tuple[re.Match[str], JournalLine] | None:
+    def search_log(self, pattern: str) -> tuple[re.Match[str], JournalLine] | None:
         """Return the first of systemd's lines about the unit that matches, with the match."""
-        return first_match(pattern, self.own)
+        return first_match(pattern, self.systemd_lines)
 
     def on_peer(self) -> tuple[str, Unit] | None:
         """Return the unit on the first other node that has it."""
@@ -161,14 +161,14 @@ class UnitInquiry(NamedTuple):
         setting: UnitSetting | None,
         fix: Sequence[str],
         parts: Sequence[Part] = (),
-        kind: str = OF_SETTING,
+        kind: str = UNIT_SETTING_FAULT,
     ) -> Fault:
         """Return the fault for a setting. The faulty object is the file that contains it."""
         thing = (setting.path or setting.name) if setting else self.unit.name
         verify = Phrase("It should be active on one node:"), system.UNIT.given(unit=self.unit.name)
         all_parts = tuple(dict.fromkeys((*parts, *self.origin(setting))))
         return Fault(
-            confidence, thing, title, all_parts, self.inquiry.on_node(*fix), verify, kind if setting else OF_RUN
+            confidence, thing, title, all_parts, self.inquiry.on_node(*fix), verify, kind if setting else UNIT_RUN_FAULT
         )
 
     def override(self, text: str) -> tuple[str, ...]:
