@@ -81,7 +81,7 @@ def differences_of(incident: Incident) -> tuple[str, ...]:
     """Return the files, packages and kernel settings that differ harmlessly between a service's node and a spare."""
     takeovers = [row for row in _takeovers(incident) if _is_covered(row)]
     faults = [fault for row in takeovers for fault in spare_faults(incident, row.resource, row.node)]
-    faulty = {fault.thing for fault in faults}
+    faulty = {fault.culprit for fault in faults}
     faulty |= {word for fault in faults for line in fault.parts[0].proof[:1] for word in line.text.split()}
     names = {name for row in takeovers for name in _differing(SpareComparison(row))}
     return tuple(sorted(names - faulty))

@@ -42,9 +42,9 @@ from ha_report.diagnosis.advice.logs_and_checks import (
     agent_log,
     boot_history,
     check,
+    diagnostic_steps,
     journal,
     kernel_log,
-    look_closer,
     nfs_exports,
     validate,
 )

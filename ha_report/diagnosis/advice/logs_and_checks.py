@@ -70,7 +70,7 @@ def _is_monitor_read_only(incident: Incident, resource: str) -> bool:
     )
 
 
-def look_closer(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Iterator[str]:
+def diagnostic_steps(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Iterator[str]:
     """Yield the steps to get more detail on a failed operation than the files contain."""
     if checks := check(incident, resource):
         yield Phrase("Run the agent's own checks on {node}:", node=node or Phrase("the node"))

@@ -63,7 +63,7 @@ def _faults(incident: Incident, service: CheckedService, *kinds: str) -> Iterato
     for node in service.spares:
         for fault in start_faults(incident, resource.id, node):
             if fault.kind in kinds and (fault.rc or fault.kind != "no-path" or not _is_tested(incident, service)):
-                groups.setdefault((fault.kind, fault.thing), {})[node] = fault
+                groups.setdefault((fault.kind, fault.culprit), {})[node] = fault
     for (kind, subject), by_node in groups.items():
         faults = list(by_node.values())
         words: Words = dict.fromkeys(("nic", "agent", "path", "account"), subject)

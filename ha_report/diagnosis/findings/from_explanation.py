@@ -91,7 +91,7 @@ def apply_explanation(
         symptom=row.id if row and not row.event else draft.symptom,
         claim=draft.claim._replace(
             depth=draft.claim.depth if is_rule_cause else Depth.CAUSE,
-            faulty=cause.thing if cause.basis is Basis.FAULT else draft.claim.faulty,
+            faulty=cause.culprit if cause.basis is Basis.FAULT else draft.claim.faulty,
             tested=tuple(hypothesis for hypothesis in tested if hypothesis.clause),
             only_quotes=_only_quotes(draft, explanation),
             only_restates=bool(cause.basis is Basis.ROW and cause.row and cause.row.restates and not explanation.fault),

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from ha_report.diagnosis.advice import Command, agent_log, look_closer
+from ha_report.diagnosis.advice import Command, agent_log, diagnostic_steps
 from ha_report.diagnosis.advice.logs_and_checks import has_log
 from ha_report.diagnosis.investigation.faults.paths import correction
 from ha_report.diagnosis.investigation.hypothesis import Explanation, Hypothesis
@@ -61,7 +61,7 @@ def remedy_for(
     reason = headline or explanation.reason
     if trouble.resource and reason and reason.origin <= MessageOrigin.AGENT and reason.clarity is Clarity.REASON:
         if known is None:  # the files have the reason, so nobody needs to search for it
-            searches = set(look_closer(incident, trouble.resource, trouble.node, trouble.time_us))
+            searches = set(diagnostic_steps(incident, trouble.resource, trouble.node, trouble.time_us))
             steps = tuple(step for step in steps if step not in searches)
         elif (
             known.row
@@ -91,7 +91,7 @@ def _obstacle_steps(explanation: Explanation) -> tuple[str, ...]:
 
 def _with_advice(advice: tuple[str, ...], fault: Hypothesis) -> tuple[str, ...]:
     """Return a program's advice and the fix of a fault.  A program knows best how to create its own data."""
-    is_data = fault.is_missing_path and is_below(fault.thing or "", "/var/lib", "/var/spool", "/var/cache")
+    is_data = fault.is_missing_path and is_below(fault.culprit or "", "/var/lib", "/var/spool", "/var/cache")
     return advice if advice and is_data else (*advice, *fault.fix)
 
 

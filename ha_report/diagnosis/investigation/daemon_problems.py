@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.pasted_lines import open_lines
+from ha_report.diagnosis.investigation.pasted_lines import unresolved_lines
 from ha_report.diagnosis.investigation.symptom_match import has_usable_values
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import END_OF_TIME, MAX_TEXT_LENGTH, between, events_of, file_rank, written_by
@@ -119,7 +119,7 @@ def _was_retried(incident: Incident, event: Event) -> bool:
 
 def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
     """Yield the pasted lines that no parser keeps, such as warnings."""
-    for pasted in open_lines(incident):
+    for pasted in unresolved_lines(incident):
         line = pasted.line
         if pasted.writer and pasted.event is None and not _LOW_LEVEL.search(line.text):
             unknown = dict.fromkeys(Event._fields)

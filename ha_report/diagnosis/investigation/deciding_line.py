@@ -196,7 +196,7 @@ def unrelated_shapes(incident: Incident, trouble: Trouble) -> set[str]:
     return _routine_messages(incident, trouble) | ({without_varying_numbers(line.words) for line in passed} - remaining)
 
 
-def companion_of(
+def concurrent_error(
     incident: Incident, node: str | None, first_us: int | None, last_us: int | None
 ) -> ProgramMessage | None:
     """Return a new error of another program that accompanies a lasting problem from its first report to its last."""

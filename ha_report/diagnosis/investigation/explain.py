@@ -17,7 +17,7 @@ from ha_report.diagnosis.investigation.program_messages import (
 from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end
 from ha_report.diagnosis.investigation.symptom_hypotheses import symptom_hypotheses
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom, is_generic_match, symptom_in_messages
-from ha_report.diagnosis.investigation.symptom_search import row_for
+from ha_report.diagnosis.investigation.symptom_search import symptom_for
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
@@ -47,7 +47,7 @@ def explain(
     A fault that a message names takes precedence, then a known symptom, then the rule's own hypothesis. `found` is the
     symptom that triggered the rule, and `nodes` lists all nodes on which the trouble occurred.
     """
-    found = found or row_for(incident, trouble)
+    found = found or symptom_for(incident, trouble)
     if node_causes := node_hypotheses(incident, trouble, has_row=found is not None):
         return Explanation(trouble, node_causes[0], (rule_hypothesis, *node_causes), fault=node_causes[0])
     symptom_causes = symptom_hypotheses(incident, trouble, found, nodes) if found else []
@@ -305,7 +305,7 @@ def _with_exit_status(incident: Incident, trouble: Trouble, known: Hypothesis) -
 
 def _with_naming_line(fault: Hypothesis, lines: Sequence[ProgramMessage]) -> Hypothesis:
     """Attach to a fault the first line that names the faulty object."""
-    names = fault.thing or "", (fault.thing or "").rpartition("/")[2]
+    names = fault.culprit or "", (fault.culprit or "").rpartition("/")[2]
     return fault._replace(message=next((line for name in names for line in lines if name in line.words), None))
 
 

@@ -92,8 +92,8 @@ def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothe
         parts=(*fault.parts, *_also_on(fault, others)),
         fix=tuple(_for_all_nodes({node: fault, **others})),
         verify=fault.verify,
-        key=(fault.thing, fault.title),
-        thing=fault.thing,
+        key=(fault.culprit, fault.title),
+        culprit=fault.culprit,
         also_on=tuple(others),
         only_locates=fault.only_locates,
         is_missing_path=fault.kind == "no-path",
@@ -153,10 +153,12 @@ def _same_fault_on_other_nodes(first: Inquiry, cause: Fault) -> Iterator[tuple[s
             node_trouble = _unresolved_failures(incident, first.resource).get(node)
             is_unit_fault = cause.kind in (UNIT_SETTING_FAULT, UNIT_RUN_FAULT, "unit-masked")  # its own journal decides
             is_similar = node_trouble and (
-                is_unit_fault or any(cause.thing in line.words for line in leads_of(incident, node_trouble))
+                is_unit_fault or any(cause.culprit in line.words for line in leads_of(incident, node_trouble))
             )
             faults = _faults(inquiry._replace(trouble=node_trouble) if node_trouble and is_similar else inquiry)
-            yield from ((node, fault) for fault in faults if (fault.thing, fault.title) == (cause.thing, cause.title))
+            yield from (
+                (node, fault) for fault in faults if (fault.culprit, fault.title) == (cause.culprit, cause.title)
+            )
 
 
 def _also_on(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
@@ -174,7 +176,7 @@ def _for_all_nodes(faults: Mapping[str, Fault]) -> Iterator[str]:
     """Yield the steps of the fixes, merging nodes that need the same commands."""
     nodes_by_commands: dict[tuple[str, ...], list[str]] = defaultdict(list)
     for node, fault in faults.items():
-        key = fault.thing, *filter(is_command, fault.fix)
+        key = fault.culprit, *filter(is_command, fault.fix)
         nodes_by_commands[key].append(node)
     for first, *others in nodes_by_commands.values():
         for step in faults[first].fix:
@@ -188,7 +190,7 @@ def _for_all_nodes(faults: Mapping[str, Fault]) -> Iterator[str]:
 
 def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
     """Say whether a difference that no message proves is in a file that was changed after the first failure."""
-    status, failed_us = status_of(inquiry.incident, inquiry.node, fault.thing), inquiry.trouble.time_us
+    status, failed_us = status_of(inquiry.incident, inquiry.node, fault.culprit), inquiry.trouble.time_us
     if fault.confidence == CERTAIN or fault.kind not in ("no-access", "other-content") or not (status and failed_us):
         return False
     return (status.changed_us or 0) > onset_of(inquiry.incident, inquiry.resource, failed_us)
@@ -207,6 +209,6 @@ def _downgrade_unless_named(inquiry: Inquiry, fault: Fault) -> Fault:
 def _file_names(inquiry: Inquiry, fault: Fault) -> set[str]:
     """Return the name of a faulty path, and the names of the files below it that the service writes or reads."""
     needs = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "names", "writes")
-    below = (need.word(0) for need in needs if fault.thing != "/" and is_below(need.word(0), fault.thing))
+    below = (need.word(0) for need in needs if fault.culprit != "/" and is_below(need.word(0), fault.culprit))
     words = {word for message in inquiry.messages for word in message.names} - inquiry.service_names
-    return {posixpath.basename(fault.thing) or "/", *words.intersection(map(posixpath.basename, below))}
+    return {posixpath.basename(fault.culprit) or "/", *words.intersection(map(posixpath.basename, below))}

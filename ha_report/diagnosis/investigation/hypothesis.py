@@ -38,7 +38,7 @@ class Hypothesis(NamedTuple):
     verify: tuple[str, ...] = ()
     row: Symptom | None = None
     key: tuple[str, ...] = ()  # is equal for the same cause on another node
-    thing: str | None = None  # what is faulty, such as a path or a port
+    culprit: str | None = None  # what is faulty, such as a path or a port
     also_on: tuple[str, ...] = ()  # other nodes with the same fault
     blocks_start: bool = False  # the service cannot start until it is fixed, even if it is not the cause
     is_missing_path: bool = False

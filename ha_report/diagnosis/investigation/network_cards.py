@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import networking
-from ha_report.diagnosis.investigation.pasted_lines import open_lines
+from ha_report.diagnosis.investigation.pasted_lines import unresolved_lines
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
@@ -92,7 +92,9 @@ def card_fault(incident: Incident, node: str | None, time_us: int | None) -> Car
 
 def pasted_card_fault(incident: Incident) -> CardFault | None:
     """Return the most serious network card fault in the pasted lines of one node, regardless of time."""
-    lines = [line for line in open_lines(incident) if line.is_made_by_daemon or _KERNEL_FAULT.search(line.line.text)]
+    lines = [
+        line for line in unresolved_lines(incident) if line.is_made_by_daemon or _KERNEL_FAULT.search(line.line.text)
+    ]
     nodes = {line.node for line in lines} - {None}
     kernel_lines = sorted((line.line for line in lines if not line.is_made_by_daemon), key=lambda line: line.line)
     found = _most_serious(kernel_lines) if len(nodes) <= 1 else None

@@ -50,7 +50,7 @@ def _ending_hypotheses(incident: Incident, trouble: NodeTrouble) -> Iterator[Hyp
     node, end, request, time_us = trouble.node or "", trouble.boot_end, trouble.request, trouble.time_us or 0
     if request and request.reason:
         yield Hypothesis(
-            Basis.FAULT, CERTAIN, request.reason, sources=distinct_sources(*request.sources), thing=request.reason
+            Basis.FAULT, CERTAIN, request.reason, sources=distinct_sources(*request.sources), culprit=request.reason
         )
     elif panic := end.panic if end else panic_of(incident, node, time_us, time_us):
         yield _panic_hypothesis(node, panic)
@@ -66,7 +66,7 @@ def _loss_hypotheses(incident: Incident, episode: Episode) -> Iterator[Hypothesi
         )
     if card := card_fault(incident, node, episode.fact.time_us) or card_fault(incident, node, noticed_us):
         sources = tuple(Source(line.file, line.line) for line in card.lines)
-        yield Hypothesis(Basis.FAULT, CERTAIN, card.fault, sources=sources, fix=card.remedy, thing=card.nic)
+        yield Hypothesis(Basis.FAULT, CERTAIN, card.fault, sources=sources, fix=card.remedy, culprit=card.nic)
     may_have_run = episode.onset is not Onset.ABRUPT or episode.fenced is not None
     if may_have_run and (stall := episode.reporter_stall):
         clause = Phrase(
@@ -87,7 +87,7 @@ def _stall_hypothesis(incident: Incident, stall: Fact, clause: str, cause: str) 
         parts=deciding_timeout(incident, stall.node),
         sources=stall.sources,
         fix=tuple(stall_steps(incident, stall.node or "", stall_seconds(stall))),
-        thing=f"stall of {stall.node}",
+        culprit=f"stall of {stall.node}",
     )
 
 
@@ -112,7 +112,7 @@ def _panic_hypothesis(node: str, panic: Panic) -> Hypothesis:
         )
         fix = (step,)
     clause = Phrase("its kernel panicked ({reason})", reason=panic.reason)
-    return Hypothesis(Basis.FAULT, CERTAIN, clause, cause, sources=panic.sources, fix=fix, thing=panic.reason)
+    return Hypothesis(Basis.FAULT, CERTAIN, clause, cause, sources=panic.sources, fix=fix, culprit=panic.reason)
 
 
 def _watchdog_hypothesis(end: BootEnd) -> Hypothesis:
@@ -130,7 +130,7 @@ def _watchdog_hypothesis(end: BootEnd) -> Hypothesis:
         cause = Phrase("Without a readable disk, sbd keeps a node alive only while the cluster there is healthy.")
     sources = tuple(Source(source.file, source.line) for source in end.sources)
     confidence = CERTAIN if end.is_stated else LIKELY
-    return Hypothesis(Basis.FAULT, confidence, clause, cause, sources=sources, fix=fix, thing=f"sbd {end.lacked[0]}")
+    return Hypothesis(Basis.FAULT, confidence, clause, cause, sources=sources, fix=fix, culprit=f"sbd {end.lacked[0]}")
 
 
 def _after_watchdog(end: BootEnd) -> Iterator[str]:

@@ -98,7 +98,7 @@ def pasted_lines(incident: Incident) -> list[PastedLine]:
 
 
 @per_incident
-def open_lines(incident: Incident) -> list[PastedLine]:
+def unresolved_lines(incident: Incident) -> list[PastedLine]:
     """Return the `pasted_lines` after which the cluster did not recover, without repeats that differ only in numbers."""
     found: dict[tuple[str | None, ...], PastedLine] = {}
     for line in pasted_lines(incident):

@@ -12,8 +12,8 @@ from ha_report.diagnosis.investigation.pasted_lines import (
     PastedLine,
     lines_before,
     named_resources,
-    open_lines,
     pasted_lines,
+    unresolved_lines,
 )
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import known_nodes
@@ -303,7 +303,7 @@ def _collected_errors(incident: Incident, trouble: Trouble) -> Iterator[ProgramM
 
 def _pasted(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
     """Yield the distinct pasted lines that do not belong to another node, resource or time."""
-    lines = open_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
+    lines = unresolved_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
     if (
         lines
         and trouble.period

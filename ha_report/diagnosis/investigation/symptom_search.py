@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.diagnosis.investigation.deciding_line import deciding_line, only_finds_service_down, unrelated_shapes
 from ha_report.diagnosis.investigation.error_classes import classified
-from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
+from ha_report.diagnosis.investigation.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, messages_of
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
 from ha_report.diagnosis.investigation.symptom_match import (
@@ -36,11 +36,11 @@ _LESS_RELIABLE = ("agent-warning", "agent-output")  # than the errors of an agen
 
 def symptom_of_failure(incident: Incident, failure: Failure) -> FoundSymptom | None:
     """Return the symptom that matches a message of a failed operation."""
-    return row_for(incident, from_failures.trouble_of_failure(incident, failure))
+    return symptom_for(incident, from_failures.trouble_of_failure(incident, failure))
 
 
 @per_incident
-def row_for(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
+def symptom_for(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
     """Return the most direct symptom that names a cause, or else the first that only restates the failure.
 
     An agent that timed out has logged why it was waiting. That explains the timeout only if the symptom says so.
@@ -186,7 +186,7 @@ def _is_from_service(line: ProgramMessage, trouble: Trouble) -> bool:
     return stamp_of(line.text) is None or not writer or any(writer in name or name in writer for name in names)
 
 
-def row_without_context(lines: Sequence[PastedLine]) -> tuple[FoundSymptom, PastedLine] | None:
+def symptom_without_context(lines: Sequence[PastedLine]) -> tuple[FoundSymptom, PastedLine] | None:
     """Return the first line whose symptom names a cause, with that symptom.
 
     Fall back to a symptom that only restates a failure, unless a clearer error precedes it.
@@ -202,8 +202,8 @@ def row_without_context(lines: Sequence[PastedLine]) -> tuple[FoundSymptom, Past
 
 def has_error(incident: Incident) -> bool:
     """Say whether a text that is not a cluster log contains a definite error or a known symptom."""
-    lines = open_lines(incident)
-    return any(line.is_sure for line in lines) or row_without_context(lines) is not None
+    lines = unresolved_lines(incident)
+    return any(line.is_sure for line in lines) or symptom_without_context(lines) is not None
 
 
 def _line_symptom(line: PastedLine, lines: Sequence[PastedLine]) -> FoundSymptom | None:

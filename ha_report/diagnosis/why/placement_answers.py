@@ -78,7 +78,7 @@ def _start_reasons(incident: Incident, answer: PlacementAnswer) -> Iterator[Reas
                 )
             )
             file, line = next(((proof.file, proof.line) for proof in fault.parts[0].proof), (None, None))
-            yield Reason("start-fault", text, line, resource=name, node=answer.node, name=fault.thing, file=file)
+            yield Reason("start-fault", text, line, resource=name, node=answer.node, name=fault.culprit, file=file)
 
 
 def _parent(resource: Resource) -> str | None:

@@ -181,7 +181,7 @@ def _order_loop(incident: Incident, _reason: Reason) -> Iterable[str]:
 
 def _start_fault(incident: Incident, reason: Reason) -> Iterable[str]:
     faults = start_obstacles(incident, _resource(reason), _node(reason))
-    return next((fault.fix for fault in faults if fault.thing == reason.name), ())
+    return next((fault.fix for fault in faults if fault.culprit == reason.name), ())
 
 
 _REMEDIES: dict[str, _Remedy] = {

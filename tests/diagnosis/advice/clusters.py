@@ -79,7 +79,7 @@ CALLS = {
     "locate": [("r_app",)],
     "enable_fence_device": [("r_app",)],
     "reprobe_command": [("r_app",), ("r_app", "node01")],
-    "look_closer": [("r_app", "node01", TIME_US)],
+    "diagnostic_steps": [("r_app", "node01", TIME_US)],
     "lost_node_steps": [("node02", "node01"), ("node 2", "node01"), ("node02", None)],
     "manage": [("r_app",)],
     "move_monitor": [("r_app", OPERATIONS[0])],

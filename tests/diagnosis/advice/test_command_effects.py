@@ -72,7 +72,7 @@ def change_of_a(folder):
 )
 def test_a_monitor_is_run_by_hand_only_if_it_is_known_not_to_act(agent, parameters, is_run):
     incident = incident_with("2.1.5", "pcs", (replace(RESOURCES[0], agent=agent, parameters=parameters),))
-    steps = [*advice.look_closer(incident, "r_app", "red", None)]
+    steps = [*advice.diagnostic_steps(incident, "r_app", "red", None)]
     assert any("--force-check" in step for step in steps) is is_run
     assert {label(step) for step in steps if "crm_resource" in step} == (
         {"runs the agent, which may make changes"} if is_run else set()

@@ -63,7 +63,7 @@ def test_the_check_finds_a_value_that_is_not_quoted_or_stands_in_other_quotes():
 def test_in_the_commands_that_depend_on_the_cluster(pacemaker, value):
     incident, steps = cluster_with(value, pacemaker), []
     ids = {resource.id for resource in RESOURCES} | {"r_unit"}
-    for name, calls in (*CALLS.items(), ("look_closer", [("r_unit", "node01", None)])):
+    for name, calls in (*CALLS.items(), ("diagnostic_steps", [("r_unit", "node01", None)])):
         for call in calls:
             changed = [word + value if isinstance(word, str) else word for word in call]
             only_ids = [

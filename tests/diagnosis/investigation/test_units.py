@@ -274,7 +274,7 @@ def test_a_unit_is_down_from_when_systemd_saw_it_end(bundle, end):
 )
 def test_a_start_is_predicted_to_fail_without_a_file_that_is_not_optional(bundle, setting, fails):
     with bundle(result(10, "probe", "not running"), setting, paths_txt=paths("/etc/books.env")) as incident:
-        faults = [(fault.thing, fault.rc) for fault in start_faults(incident, "books", "node02")]
+        faults = [(fault.culprit, fault.rc) for fault in start_faults(incident, "books", "node02")]
     assert faults == [("/etc/books.env", OcfRc.UNKNOWN_ERROR)] * fails
 
 

@@ -72,7 +72,7 @@ def _with_largest(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
     fact = Phrase("{path} holds {percent} % of what is stored there.", path=path, percent=str(100 * size // total))
     title = Phrase("{title}, mostly because of {path}", title=fault.title, path=path)
     return fault._replace(
-        thing=path, title=title, parts=(*fault.parts, inquiry.fact(fact, Source(line.file, line.line)))
+        culprit=path, title=title, parts=(*fault.parts, inquiry.fact(fact, Source(line.file, line.line)))
     )
 
 
@@ -82,7 +82,7 @@ def _with_backlog(inquiry: Inquiry, fault: Fault) -> Fault:
     if found is None:
         return fault
     task, folder, line = found
-    words = {"task": task, "folder": folder, "node": inquiry.node, "mount": fault.thing}
+    words = {"task": task, "folder": folder, "node": inquiry.node, "mount": fault.culprit}
     fact = inquiry.fact(Phrase("Before that, it logged: {words}.", words=line.words), line.source)
     fix = (
         Phrase("On {node}, make its {task} work again. Do not delete files in {folder} by hand.", **words),

@@ -30,7 +30,7 @@ class Fault(NamedTuple):
     # That it caused the failure.  CERTAIN: a message names the thing, with the error that this fault causes.
     # LIKELY: a message of unknown meaning names it.  POSSIBLE: the resource merely uses it.
     confidence: Confidence
-    thing: str
+    culprit: str
     title: str  # a clause without the node; empty if the program's own words are the better title
     parts: tuple[Part, ...]
     fix: tuple[str, ...]  # for this node
@@ -149,5 +149,5 @@ def best_faults(faults: Iterable[Fault | None]) -> list[Fault]:
     for fault in sorted(
         filter(None, faults), key=lambda fault: (rank_of(fault.confidence), fault.only_locates, not fault.title)
     ):
-        found.setdefault(fault.thing, fault)
+        found.setdefault(fault.culprit, fault)
     return list(found.values())

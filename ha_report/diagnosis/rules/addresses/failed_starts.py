@@ -120,7 +120,7 @@ def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
     remedy = (*(_fixes(faults) or [give_interface(nodes, segment)]), *cleanup_steps(incident, failures))
     if first.kind == "interface-down":
         down = (
-            Phrase("{names} of {node}", names=attempt.fault.thing, node=attempt.node)
+            Phrase("{names} of {node}", names=attempt.fault.culprit, node=attempt.node)
             for attempt in attempts
             if attempt.fault
         )

@@ -10,7 +10,7 @@ from ha_report.diagnosis.findings.fact_sentences import end_parts
 from ha_report.diagnosis.findings.from_explanation import investigate_draft
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
-from ha_report.diagnosis.investigation.deciding_line import companion_of
+from ha_report.diagnosis.investigation.deciding_line import concurrent_error
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.pasted_lines import named_resources
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
@@ -140,7 +140,7 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
 
 def _concurrent_error(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
     """Yield another program's error that began and ended together with the problem."""
-    if line := companion_of(incident, problem.node, problem.first_us, problem.last_us):
+    if line := concurrent_error(incident, problem.node, problem.first_us, problem.last_us):
         words = {"program": line.speaker, "words": line.words}
         sentence = Phrase("Between the first and the last report, {program} logged: {words}.", **words)
         yield Part(Aspect.SAID, sentence, quotes(incident, [line.source]), line.speaker, line.words)

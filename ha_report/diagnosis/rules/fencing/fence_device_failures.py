@@ -13,7 +13,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, un
 from ha_report.diagnosis.findings.from_explanation import investigate_draft
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
-from ha_report.diagnosis.investigation.symptom_search import row_for
+from ha_report.diagnosis.investigation.symptom_search import symptom_for
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, steps_in_pacemaker
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
@@ -288,7 +288,7 @@ def device_error(trouble: Trouble) -> str | None:
 
 def has_device_error(incident: Incident, trouble: Trouble) -> bool:
     """Say whether a device gave any reason."""
-    return bool(device_error(trouble) or row_for(incident, trouble))
+    return bool(device_error(trouble) or symptom_for(incident, trouble))
 
 
 def repair(incident: Incident, device: str | None, target: str | None = None) -> tuple[str, ...]:

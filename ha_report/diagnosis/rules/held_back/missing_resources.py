@@ -5,7 +5,7 @@ Source: `clone_default()` of Pacemaker's lib/pengine/clone.c, which lists under 
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import look_closer, watch
+from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.incident.cluster_config.lookups import states_of
@@ -89,7 +89,7 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
             remedy=(
                 Phrase("Check the fail counts:"),
                 watch(incident),
-                *look_closer(incident, name, stopped[0], None),
+                *diagnostic_steps(incident, name, stopped[0], None),
             ),
             verify=(Phrase("It must run on both nodes:"), watch(incident)),
         )

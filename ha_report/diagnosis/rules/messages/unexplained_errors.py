@@ -8,9 +8,9 @@ from ha_report.diagnosis.claims.subjects import is_unanswered
 from ha_report.diagnosis.findings.from_explanation import also_relevant, investigate_draft
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
-from ha_report.diagnosis.investigation.pasted_lines import PastedLine, open_lines
+from ha_report.diagnosis.investigation.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
-from ha_report.diagnosis.investigation.symptom_search import row_without_context
+from ha_report.diagnosis.investigation.symptom_search import symptom_without_context
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
@@ -66,7 +66,7 @@ def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Itera
     """
     error_groups = _cluster_errors(incident, _explained_messages(incident, findings)) if _errors(incident) else []
     if is_unanswered(incident, findings):
-        if known := row_without_context(_unresolved_lines(incident, error_groups)):
+        if known := symptom_without_context(_unresolved_lines(incident, error_groups)):
             yield _symptom_finding(incident, *known)
             return
         error_groups = _with_pasted(incident, error_groups)
@@ -112,19 +112,19 @@ def _unresolved_lines(incident: Incident, error_groups: Sequence[_ErrorGroup]) -
     # Fence plugins do not name the resource that they belong to.
     return [
         line
-        for line in (*open_lines(incident), *lines)
+        for line in (*unresolved_lines(incident), *lines)
         if line.writer not in with_results and not (with_results and "/" in (line.writer or ""))
     ]
 
 
 def _with_pasted(incident: Incident, error_groups: list[_ErrorGroup]) -> list[_ErrorGroup]:
     """Prefer the pasted errors if one is clearer than the cluster's. If there are no errors, fall back to warnings."""
-    lines = [line for line in open_lines(incident) if line.is_sure]
+    lines = [line for line in unresolved_lines(incident) if line.is_sure]
     others = [line for line in lines if not (line.event and _is_error(line.event))]
     if error_groups and not (others and others[0].clarity > max(group.first.clarity for group in error_groups)):
         return error_groups
     if not (lines or incident.snapshots or cluster_has_worked(incident)):
-        lines = sorted(filter(_is_warning, open_lines(incident)), key=lambda line: -clarity(line.message))
+        lines = sorted(filter(_is_warning, unresolved_lines(incident)), key=lambda line: -clarity(line.message))
     return [_ErrorGroup(line._replace(message=bare_message(line.message)), 1) for line in lines]
 
 

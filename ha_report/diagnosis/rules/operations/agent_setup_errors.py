@@ -13,7 +13,7 @@ from ha_report.diagnosis.advice import (
     CLONE_ATTRIBUTES,
     check,
     cleanup,
-    look_closer,
+    diagnostic_steps,
     set_clone_meta,
     set_parameter,
     show_resource,
@@ -193,7 +193,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
         remedy=(
             *(_other_agent(incident, first) if no_such_agent else ()),
             *(
-                look_closer(incident, first.resource, first.node, first.time_us)
+                diagnostic_steps(incident, first.resource, first.node, first.time_us)
                 if is_unspecified or has_other_reason
                 else ()
             ),

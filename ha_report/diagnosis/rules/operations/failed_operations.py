@@ -6,7 +6,7 @@ Sources: OCF resource agent API; `unpack_rsc_op_failure()` of the scheduler for 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
-from ha_report.diagnosis.advice import look_closer, reprobe_command, watch
+from ha_report.diagnosis.advice import diagnostic_steps, reprobe_command, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.claims.subjects import explained_failures
 from ha_report.diagnosis.findings.from_failures import (
@@ -270,7 +270,7 @@ def _return_code_sentence(failure: Failure, reason: str | None) -> str:
 
 
 def _next_steps(incident: Incident, failure: Failure) -> Iterator[str]:
-    yield from look_closer(incident, failure.resource, failure.node, failure.time_us)
+    yield from diagnostic_steps(incident, failure.resource, failure.node, failure.time_us)
     if failure.operation == "stop" and failure.rc in (OcfRc.INVALID_PARAM, OcfRc.NOT_CONFIGURED):
         yield Phrase(
             "The agent rejects its configuration, so another stop would also fail. Correct the parameter first."

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.diagnosis.advice import look_closer, watch
+from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.findings.fact_sentences import ids_of
 from ha_report.diagnosis.findings.from_explanation import investigate_draft
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
@@ -111,7 +111,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
     )
     trouble = from_failures.trouble_of_failure(incident, failures[0])
     has_lead = bool(leads_of(incident, trouble))
-    search = () if has_lead else look_closer(incident, resource, trouble.node, trouble.time_us)
+    search = () if has_lead else diagnostic_steps(incident, resource, trouble.node, trouble.time_us)
     draft = Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase(

@@ -11,7 +11,7 @@ from collections.abc import Hashable, Iterator
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.diagnosis.advice import Command, kernel_log, look_closer, services, system
+from ha_report.diagnosis.advice import Command, diagnostic_steps, kernel_log, services, system
 from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
@@ -165,7 +165,7 @@ def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         evidence=quotes(incident, runs),
         remedy=(
-            *look_closer(incident, first.resource, first.node, first.time_us),
+            *diagnostic_steps(incident, first.resource, first.node, first.time_us),
             *cleanup_steps(incident, failures),
         ),
         references=("OCF resource agent API: 1, OCF_ERR_GENERIC, tells nothing but that it failed",),

@@ -5,7 +5,7 @@ Sources: Pacemaker Explained, failure-timeout and "Cleaning up" of crm_resource(
 
 from collections.abc import Iterator
 
-from ha_report.diagnosis.advice import CLEAN_UP, cleanup, look_closer, set_failure_timeout, watch
+from ha_report.diagnosis.advice import CLEAN_UP, cleanup, diagnostic_steps, set_failure_timeout, watch
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import failure_timeout_of
@@ -166,7 +166,7 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
             remedy=(
                 Phrase("Get the full status, and read the failed actions at its end:"),
                 watch(incident),
-                *look_closer(incident, name, nodes[0] if nodes else None, None),
+                *diagnostic_steps(incident, name, nodes[0] if nodes else None, None),
                 *((CLEAN_UP, *(cleanup(incident, name, node) for node in blocked)) if blocked else ()),
             ),
         )

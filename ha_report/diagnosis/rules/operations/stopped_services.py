@@ -8,7 +8,7 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.diagnosis.advice import journal, look_closer, networking
+from ha_report.diagnosis.advice import diagnostic_steps, journal, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.findings.from_explanation import quotation
@@ -254,7 +254,7 @@ def _stop_command(incident: Incident, trouble: Trouble) -> Change | None:
 def _find_cause_steps(incident: Incident, failures: list[Failure]) -> Iterator[str]:
     first = failures[0]
     if has_log(incident, first.node, first.time_us, *SYSTEM_LOGS):
-        yield from look_closer(incident, first.resource, first.node, first.time_us)
+        yield from diagnostic_steps(incident, first.resource, first.node, first.time_us)
         return
     yield Phrase(
         "Read the service's own log on {node}, and the kernel log:",

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.diagnosis.advice import look_closer, set_timeout, watch_operations
+from ha_report.diagnosis.advice import diagnostic_steps, set_timeout, watch_operations
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.investigation.deciding_line import has_given_up, is_stuck, last_progress, leads_of
 from ha_report.diagnosis.rule_definition import rule
@@ -92,7 +92,7 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
             *logged,
         ),
         remedy=(
-            *look_closer(incident, first.resource, first.node, first.time_us),
+            *diagnostic_steps(incident, first.resource, first.node, first.time_us),
             *(() if is_hung else more_time),
             *cleanup_steps(incident, failures),
         ),

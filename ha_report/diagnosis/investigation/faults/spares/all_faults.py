@@ -44,14 +44,14 @@ def needs_behind_failure(inquiry: Inquiry) -> Iterator[Fault]:
     if not are_needs_tested(inquiry.incident, inquiry.resource, inquiry.peers[0], inquiry.node):
         return
     for fault in _distinct(filter(None, _unmet_needs(inquiry))):
-        is_named = any(fault.thing in message.words for message in inquiry.messages)
+        is_named = any(fault.culprit in message.words for message in inquiry.messages)
         yield fault._replace(confidence=LIKELY, title=_title(fault)) if is_named or fault.rc else fault
 
 
 def _title(fault: Fault) -> str:
     """Return the clause for a finding's title; empty if the service's own message is the better one."""
     if fault.kind == "no-path" and not fault.title:
-        return Phrase("{path} is missing", path=fault.thing)
+        return Phrase("{path} is missing", path=fault.culprit)
     return fault.title
 
 
@@ -66,12 +66,14 @@ def _distinct(faults: Iterable[Fault]) -> tuple[Fault, ...]:
     ordered = sorted(faults, key=lambda fault: fault.rc is None)
     if basic := [fault for fault in ordered if fault.kind in _FUNDAMENTAL_KINDS and fault.rc]:
         return (basic[0],)
-    unavailable = [fault.thing for fault in ordered if fault.kind in ("no-path", "other-mount") and fault.rc]
+    unavailable = [fault.culprit for fault in ordered if fault.kind in ("no-path", "other-mount") and fault.rc]
     found: dict[str, Fault] = {}
     for fault in ordered:
         is_repeat = (
             fault.kind == "no-path" and len(fault.fix) > 1 and any(fault.fix == other.fix for other in found.values())
         )
-        if not is_repeat and not any(is_below(fault.thing, folder) for folder in unavailable if folder != fault.thing):
-            found.setdefault(fault.thing, fault)
+        if not is_repeat and not any(
+            is_below(fault.culprit, folder) for folder in unavailable if folder != fault.culprit
+        ):
+            found.setdefault(fault.culprit, fault)
     return tuple(found.values())

@@ -41,7 +41,7 @@ def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     yield from (
         fault._replace(kind=fault.kind or "no-route")
         for fault in named
-        if fault and not _is_routed(inquiry, fault.thing)
+        if fault and not _is_routed(inquiry, fault.culprit)
     )
 
 

@@ -80,7 +80,7 @@ def failed_dependency(case: UnitInquiry) -> Fault | None:
             parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix
     if setting and case.differs(setting.name):
         fix = *fix, Phrase("If the service does not need {unit}, do this instead.", **words), *case.undo(setting)
-    return case.fault(CERTAIN, title, setting, fix, parts, UNIT_RUN_FAULT)._replace(thing=unit)
+    return case.fault(CERTAIN, title, setting, fix, parts, UNIT_RUN_FAULT)._replace(culprit=unit)
 
 
 def _reason(unit: str, lines: list[JournalLine]) -> JournalLine | None:
@@ -170,7 +170,7 @@ def still_queued(case: UnitInquiry) -> Fault | None:
         Phrase("These were still starting on {node}: {units}.", node=case.node, **words),
         *(line.source for line in waited.values()),
     )
-    return fault._replace(thing=case.unit.name, parts=(waiting, *fault.parts))
+    return fault._replace(culprit=case.unit.name, parts=(waiting, *fault.parts))
 
 
 def cancelled(case: UnitInquiry) -> Fault | None:
@@ -241,7 +241,7 @@ def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
             )
             step = Phrase("Before you change the package {package} again, put {node} in standby.", **words)
             title = Phrase("it was stopped while the package {package} was changed", **words)
-            return case.fault(LIKELY, title, None, (step,), [why])._replace(thing=change.package)
+            return case.fault(LIKELY, title, None, (step,), [why])._replace(culprit=change.package)
     return None
 
 

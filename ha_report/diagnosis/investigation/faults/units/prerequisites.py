@@ -167,7 +167,7 @@ def _reported_missing(case: UnitInquiry, setting: UnitSetting, line: JournalLine
     title = Phrase("{path} is missing, which its unit names in {name}=", **words)
     fact = case.inquiry.fact(Phrase("It is the only environment file that the unit requires."), line.source)
     step = Phrase("Restore {path} on {node}, or correct the setting that names it.", **words)
-    return case.fault(CERTAIN, title, setting, (step,), [fact], UNIT_RUN_FAULT)._replace(thing=path)
+    return case.fault(CERTAIN, title, setting, (step,), [fact], UNIT_RUN_FAULT)._replace(culprit=path)
 
 
 def skipped(case: UnitInquiry) -> Fault | None:
@@ -300,7 +300,7 @@ def _missing(case: UnitInquiry, setting: UnitSetting, path: str) -> Fault | None
     fault = missing_path(inquiry, path, CERTAIN) or missing_path(inquiry, f"{path}/file", CERTAIN)
     if fault is None:
         return None
-    is_on_peer = path_on_peer(inquiry, fault.thing) is not None
+    is_on_peer = path_on_peer(inquiry, fault.culprit) is not None
     words = {"path": path, "name": setting.name, "node": case.node}
     fault = fault._replace(title=Phrase("{path} is missing, which its unit names in {name}=", **words))
     if setting.name in _OUTPUT_SETTINGS and not is_on_peer:

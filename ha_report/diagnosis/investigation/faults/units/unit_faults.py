@@ -39,7 +39,7 @@ def unit_faults(inquiry: Inquiry) -> Iterator[Fault]:
     faults += [] if any(faults) else [results.signalled(case)]
     for fault in filter(None, faults):
         # On another node, only what follows from its own settings and facts holds.
-        if inquiry.node == trouble.node or (fault.kind != UNIT_RUN_FAULT and not case.has_run_with(fault.thing)):
+        if inquiry.node == trouble.node or (fault.kind != UNIT_RUN_FAULT and not case.has_run_with(fault.culprit)):
             yield _with_restarts(case, fault)
 
 
