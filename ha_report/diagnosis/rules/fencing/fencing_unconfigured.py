@@ -3,8 +3,6 @@
 Sources: `unpack_status()` and `pcmk__order_stops_before_fencing()` of the scheduler; `finalize_op()` of the fencer, with the
 result "No such device" (1.1 to 2.1) or "No fence device" (2.1.3 and later); `register_if_fencing_device()` and
 `can_fence_host_with_device()` in daemons/fenced.
-Sources: agents/ocf/controld of Pacemaker 1.1 to 3.0, which refuses to start while fencing is off; dlm_controld(8), which waits until
-a lost node is fenced; the agents clvmd, o2cb and lvmlockd, which need it.
 """
 
 from collections.abc import Iterator
@@ -19,34 +17,28 @@ from ha_report.diagnosis.advice import (
     fencing_history,
     set_parameter,
     show_resource,
-    storage,
     turn_on_fencing,
-    watch,
 )
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, until_fenced
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
-from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
-from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
+from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.diagnosis.rules.fencing.lock_manager import lock_manager_findings
 from ha_report.incident.cluster_config.lookups import (
     configurations,
     is_disabled,
     known_nodes,
-    parameters_of,
-    properties_of,
     property_source,
     resource_of,
 )
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.facts.episodes import end_of_wait, episodes, fact_of_fencing, lasting_absence
-from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.last_state import is_disabled_or_unmanaged, stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
-from ha_report.incident.model.core import Event, Evidence, OcfRc, base_name
+from ha_report.incident.model.core import Event, Evidence, base_name
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fence_devices import (
     fence_devices,
@@ -56,9 +48,7 @@ from ha_report.incident.nodes.fence_devices import (
     waiting_resources,
 )
 from ha_report.incident.nodes.fencing import Fencing, fencings
-from ha_report.incident.operations.failure_wording import where
-from ha_report.incident.operations.folded_failures import failures, result_lines
-from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.incident.wording.statements import describe_start
@@ -68,10 +58,6 @@ from ha_report.translation import Phrase
 
 _DEFINITION_LINES = 60  # lines to search for a resource's definition
 _MAX_DEVICES = 3  # devices named in one finding
-_LOCK_MANAGERS = ("controld",)
-_DLM_CLIENTS = ("clvmd", "o2cb", "lvmlockd")
-_DLM_WAIT_SYMPTOMS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dlm_controld
-_DLM_FENCING_SYMPTOM = "dlm-needs-fencing"
 
 
 class UnusableDevice(NamedTuple):
@@ -89,7 +75,7 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
     The rule also reports nodes that were lost while fencing was off, and clusters that start nothing without a fence device.
     """
     proof = _no_devices(incident)
-    yield from _locks_without_fencing(incident, proof)
+    yield from lock_manager_findings(incident, proof)
     lost = [departure for departure in departures(incident) if departure.kind == "lost"]
     if fencing_is_off(incident):
         if lost:
@@ -333,72 +319,3 @@ def _excludes_node(incident: Incident, name: str, node: str) -> UnusableDevice |
         quotes(incident, [device.parameter_sources.get(parameter) for parameter in lists]),
         () if set(hosts) <= set(known_nodes(incident)) else correction,
     )
-
-
-def _locks_without_fencing(incident: Incident, no_devices: tuple[Evidence, ...] | None) -> Iterator[Finding]:
-    """Yield a finding if the lock manager failed because fencing is off."""
-    failed = [
-        failure
-        for failure in failures(incident)
-        if failure.agent_type in _LOCK_MANAGERS and _requires_fencing(incident, failure)
-    ]
-    waiting = [problem for problem in daemon_problems(incident) if problem.symptom.id in _DLM_WAIT_SYMPTOMS]
-    refused = any(failure.rc == OcfRc.NOT_CONFIGURED and failure.operation == "start" for failure in failed)
-    # Its agent has no other reason to refuse a start, if no configuration says otherwise.
-    is_implied = refused and not (no_devices or properties_of(incident))
-    is_off = fencing_is_off(incident) or is_implied
-    if not failed or not is_off:
-        return
-    client_failures = [
-        failure
-        for failure in failures(incident)
-        if failure.agent_type in _DLM_CLIENTS and _has_no_other_reason(incident, failure)
-    ]
-    names = list(dict.fromkeys(failure.resource for failure in failed))
-    title = Phrase(
-        "{resources} cannot run{where}: fencing is turned off, and the lock manager (DLM) needs it",
-        resources=listed(names),
-        where=where(failed),
-    )
-    if is_implied:
-        confidence = CAUSE_UNKNOWN
-    elif refused:
-        confidence = CERTAIN
-    else:
-        confidence = LIKELY
-    yield Finding(
-        confidence=confidence,
-        title=title,
-        cause=Phrase(
-            "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"
-            " manager does not start, or waits for a fencing that never comes."
-        ),
-        parts=tuple(
-            fact_parts(incident, (failed_facts(incident)[failure] for failure in client_failures), Aspect.IMPACT)
-        ),
-        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in (*failed, *client_failures)))),
-        resource=names[0],
-        time=utc(failed[0].time_us),
-        evidence=merge_evidence(
-            quotes(incident, [property_source(incident, "fencing-enabled", "stonith-enabled")]),
-            (line for failure in (*failed, *client_failures) for line in result_lines(incident, failure)),
-            quotes(incident, [problem.events[0] for problem in waiting]),
-        ),
-        remedy=(
-            *turn_on_fencing(incident),
-            *cleanup_steps(incident, (*failed, *client_failures)),
-        ),
-        verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(incident)),
-        references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),
-    )
-
-
-def _requires_fencing(incident: Incident, failure: Failure) -> bool:
-    allowed = (parameters_of(incident, failure.resource) or {}).get("allow_fencing_disabled", "").lower()
-    return allowed not in ("1", "true", "yes", "on") and _has_no_other_reason(incident, failure)
-
-
-def _has_no_other_reason(incident: Incident, failure: Failure) -> bool:
-    """Say whether missing fencing can explain a failure: the agent reports no other reason."""
-    found = symptom_of_failure(incident, failure)
-    return found is None or found.symptom.restates or found.symptom.id == _DLM_FENCING_SYMPTOM

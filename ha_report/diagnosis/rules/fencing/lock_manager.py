@@ -1,0 +1,111 @@
+"""Reports a lock manager (DLM) that fails or hangs because fencing is off or has no device.
+
+Sources: agents/ocf/controld of Pacemaker 1.1 to 3.0, which refuses to start while fencing is off; dlm_controld(8), which waits until
+a lost node is fenced; the agents clvmd, o2cb and lvmlockd, which need it.
+"""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice import (
+    storage,
+    turn_on_fencing,
+    watch,
+)
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, ids_of
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
+from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
+from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
+from ha_report.incident.cluster_config.lookups import (
+    parameters_of,
+    properties_of,
+    property_source,
+)
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.incident import Incident
+from ha_report.incident.model.core import Evidence, OcfRc
+from ha_report.incident.nodes.fence_devices import (
+    fencing_is_off,
+)
+from ha_report.incident.operations.failure_wording import where
+from ha_report.incident.operations.folded_failures import failures, result_lines
+from ha_report.incident.operations.model import Failure
+from ha_report.incident.results.finding import Aspect, Claim, Finding
+from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
+from ha_report.times import utc
+from ha_report.translation import Phrase
+
+_LOCK_MANAGERS = ("controld",)
+_DLM_CLIENTS = ("clvmd", "o2cb", "lvmlockd")
+_DLM_WAIT_SYMPTOMS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dlm_controld
+_DLM_FENCING_SYMPTOM = "dlm-needs-fencing"
+
+
+def lock_manager_findings(incident: Incident, no_devices: tuple[Evidence, ...] | None) -> Iterator[Finding]:
+    """Yield a finding if the lock manager failed because fencing is off."""
+    failed = [
+        failure
+        for failure in failures(incident)
+        if failure.agent_type in _LOCK_MANAGERS and _requires_fencing(incident, failure)
+    ]
+    waiting = [problem for problem in daemon_problems(incident) if problem.symptom.id in _DLM_WAIT_SYMPTOMS]
+    refused = any(failure.rc == OcfRc.NOT_CONFIGURED and failure.operation == "start" for failure in failed)
+    # Its agent has no other reason to refuse a start, if no configuration says otherwise.
+    is_implied = refused and not (no_devices or properties_of(incident))
+    is_off = fencing_is_off(incident) or is_implied
+    if not failed or not is_off:
+        return
+    client_failures = [
+        failure
+        for failure in failures(incident)
+        if failure.agent_type in _DLM_CLIENTS and _has_no_other_reason(incident, failure)
+    ]
+    names = list(dict.fromkeys(failure.resource for failure in failed))
+    title = Phrase(
+        "{resources} cannot run{where}: fencing is turned off, and the lock manager (DLM) needs it",
+        resources=listed(names),
+        where=where(failed),
+    )
+    if is_implied:
+        confidence = CAUSE_UNKNOWN
+    elif refused:
+        confidence = CERTAIN
+    else:
+        confidence = LIKELY
+    yield Finding(
+        confidence=confidence,
+        title=title,
+        cause=Phrase(
+            "Without fencing, two nodes could write to the same disk after the network fails, and destroy its data. So the lock"
+            " manager does not start, or waits for a fencing that never comes."
+        ),
+        parts=tuple(
+            fact_parts(incident, (failed_facts(incident)[failure] for failure in client_failures), Aspect.IMPACT)
+        ),
+        claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in (*failed, *client_failures)))),
+        resource=names[0],
+        time=utc(failed[0].time_us),
+        evidence=merge_evidence(
+            quotes(incident, [property_source(incident, "fencing-enabled", "stonith-enabled")]),
+            (line for failure in (*failed, *client_failures) for line in result_lines(incident, failure)),
+            quotes(incident, [problem.events[0] for problem in waiting]),
+        ),
+        remedy=(
+            *turn_on_fencing(incident),
+            *cleanup_steps(incident, (*failed, *client_failures)),
+        ),
+        verify=(Phrase("The lock manager must run on all nodes:"), storage.DLM_STATUS, watch(incident)),
+        references=("agents/ocf/controld of Pacemaker: it refuses to start while fencing is off",),
+    )
+
+
+def _requires_fencing(incident: Incident, failure: Failure) -> bool:
+    allowed = (parameters_of(incident, failure.resource) or {}).get("allow_fencing_disabled", "").lower()
+    return allowed not in ("1", "true", "yes", "on") and _has_no_other_reason(incident, failure)
+
+
+def _has_no_other_reason(incident: Incident, failure: Failure) -> bool:
+    """Say whether missing fencing can explain a failure: the agent reports no other reason."""
+    found = symptom_of_failure(incident, failure)
+    return found is None or found.symptom.restates or found.symptom.id == _DLM_FENCING_SYMPTOM
