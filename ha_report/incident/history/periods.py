@@ -265,7 +265,7 @@ class _Recorder:
             return  # it does not yet show the fencing
         if before is not None and observation.cause == PeriodCause.FAILURE and self._is_found_stopped(before, status):
             observation = observation._replace(state=State.STOPPED)
-        if before is not None and observation.state == State.STOPPED and self._awaits_probe(before, status):
+        if before is not None and observation.state == State.STOPPED and self._is_on_reconnected_node(before, status):
             observation = observation._replace(state=State.POSSIBLY_RUNNING)
         if before is not None and before.state == observation.state:
             is_lost = before.state == State.POSSIBLY_RUNNING and before.cause == PeriodCause.LOST_NODE
@@ -274,11 +274,13 @@ class _Recorder:
             after_us = (before.confirmed_us or 0) if before else 0
             self._observe(with_recorded_begin(status, observation, after_us))
 
-    def _awaits_probe(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
+    def _is_on_reconnected_node(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
         """Say whether a resource ran on a remote node that has just reconnected: it is shown as stopped until its probe."""
         connections = (periods[-1] for periods in self.periods.get(last.node, {}).values())
-        since_us = max(last.begin_us or 0, status.order_us - ONE_GATHERING)
-        return last.state in RUNS and any(
+        started_us = last.begin_us if last.is_exact else None
+        since_us = max(started_us or 0, status.order_us - ONE_GATHERING)
+        was_healthy = last.state in RUNS or (last.state == State.POSSIBLY_RUNNING and last.cause is None)
+        return was_healthy and any(
             each.operation == "start" and (each.begin_us or 0) > since_us for each in connections
         )
 

@@ -110,7 +110,7 @@ def failure_title(failures: list[Failure], why: str) -> Phrase:
         "{resource} {attempted}{where}: {why}",
         resource=first.resource,
         **attempt_values(first),
-        where=where_attempted(failures),
+        where=where_attempted([failure for failure in failures if failure.operation == first.operation]),
         why=why,
     )
 

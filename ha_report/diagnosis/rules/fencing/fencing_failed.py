@@ -13,7 +13,13 @@ from ha_report.diagnosis.advice import (
     fencing_history,
 )
 from ha_report.diagnosis.advice.fencing import is_online
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, until_fenced, with_reason
+from ha_report.diagnosis.findings.fact_sentences import (
+    fact_parts,
+    ids_of,
+    state_headline,
+    until_fenced,
+    with_reason,
+)
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.device_attempts import (
@@ -115,7 +121,8 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
                 severity="warning",
                 confidence=LIKELY,
                 title=Phrase(
-                    "{fencing} but not powered back on: it may still be off", fencing=headline(incident, fenced)
+                    "{fencing} but not powered back on: it may still be off",
+                    fencing=state_headline(incident, [fenced._replace(others=())]),
                 ),
                 claim=Claim(stated=ids_of(fenced)),
                 cause=Phrase("The device did not confirm in time that the machine was back on."),
