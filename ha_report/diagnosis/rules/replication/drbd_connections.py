@@ -13,6 +13,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import agent_type, configurations
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.history.remaining_effects import end_of_failures
+from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import DrbdConnection
 from ha_report.incident.model.core import OcfRc
@@ -82,10 +83,16 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
 
 
 def _may_be_outdated(incident: Incident, sides: list[_Side]) -> bool:
-    """Say whether DRBD has recovered from its failures, and its undated status may be from before that."""
+    """Say whether DRBD has recovered from its failures, and its undated status may be from before that.
+
+    A status in a bundle is newer than the logs of that bundle.
+    """
     failed = [failure for failure in failures(incident) if failure.agent_type == "drbd"]
-    is_collected = any(connection.source.file in incident.gathered for _, connection in sides)
-    return bool(failed) and not is_collected and end_of_failures(incident, failed) is not None
+    if not failed or end_of_failures(incident, failed) is None:
+        return False
+    files = [connection.source.file for _, connection in sides]
+    files += [run.source.file for run in run_intervals_of(incident, failed[0].resource)[-1:]]
+    return not all(file in incident.gathered for file in files)
 
 
 def _parts(current: list[_Side], behind: list[_Side], *, seems_missing: bool) -> Iterator[Part]:
