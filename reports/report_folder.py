@@ -14,11 +14,11 @@ from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import refuse_links
 from reports.exports.report_json import SCHEMA
 
-NAMES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
+REPORT_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.csv")
 
 
 def check_destination(dest: Path, *, force: bool) -> None:
-    """Raise DestinationInTheWay unless a report may be written to `dest`."""
+    """Raise DestinationExists unless a report may be written to `dest`."""
     refuse_links(dest)
     if dest.exists() and not dest.is_dir():
         raise DestinationExists(f"{dest} is a file.\nA report is a folder: choose another name with -o.")
@@ -41,12 +41,12 @@ def names_in(folder: Path) -> list[str]:
     except FileNotFoundError:
         return []
     except OSError as error:
-        raise cannot_write(folder, error) from error
+        raise write_error(folder, error) from error
 
 
 def is_report(folder: Path) -> bool:
     """Return whether ha-report made the folder: report.json has our schema, and no file of the report is a link or folder."""
-    if any((folder / name).is_symlink() or (folder / name).is_dir() for name in NAMES):
+    if any((folder / name).is_symlink() or (folder / name).is_dir() for name in REPORT_FILES):
         return False
     marker = folder / "report.json"
     if not marker.is_file():
@@ -62,9 +62,9 @@ def fill_folder(dest: Path, write_files: Callable[[Path], None]) -> None:
     try:
         _stage_and_move(dest, write_files)
     except BaseException as error:
-        remove_empty(new_parents)
+        remove_empty_folders(new_parents)
         if isinstance(error, OSError):
-            raise cannot_write(dest, error) from error
+            raise write_error(dest, error) from error
         raise
 
 
@@ -91,12 +91,12 @@ def replace_files(staging: Path, dest: Path) -> None:
     """
     backup = staging / "old"
     backup.mkdir()
-    for name in NAMES:
+    for name in REPORT_FILES:
         if (dest / name).exists():
             _back_up(dest / name, backup / name)
     moved: list[str] = []
     try:
-        for name in NAMES:
+        for name in REPORT_FILES:
             (staging / name).rename(dest / name)
             moved.append(name)
     except BaseException:
@@ -121,7 +121,7 @@ def missing_parents(dest: Path) -> list[Path]:
     return [parent for parent in dest.absolute().parents if not parent.exists()]
 
 
-def remove_empty(folders: list[Path]) -> None:
+def remove_empty_folders(folders: list[Path]) -> None:
     """Remove the folders that were created for a report that was not written."""
     for folder in folders:
         try:
@@ -130,7 +130,7 @@ def remove_empty(folders: list[Path]) -> None:
             return  # it was not created yet, or another program put a file into it
 
 
-def cannot_write(dest: Path, error: OSError) -> UserError:
+def write_error(dest: Path, error: OSError) -> UserError:
     """Return the user-facing error for an OSError."""
     reason = error.strerror or str(error)
     place = f" ({error.filename})" if error.filename and Path(str(error.filename)) != dest else ""

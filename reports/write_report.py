@@ -27,7 +27,7 @@ class ReportContents(NamedTuple):
 def write_report(contents: ReportContents, dest: Path, *, force: bool = False, language: str = "en") -> Path:
     """Return the path of the page, once the whole report is in `dest`, a folder that is new, empty, or a report.
 
-    Raises DestinationInTheWay before anything is written, and UserError when the system refuses to write.
+    Raises DestinationExists before anything is written, and UserError when the system refuses to write.
     """
     check_destination(dest, force=force)
     fill_folder(dest, partial(write_files, contents, language=language))

@@ -47,14 +47,18 @@ def texts_in_tables() -> Iterator[tuple[str, str | tuple[str, str]]]:
     yield from (("ha_report/incident/wording/times.py", text) for _, text in _UNITS)
     changes = (*model.SENTENCES.values(), *model.SENTENCES_WITH_USER.values(), model.FALLBACK_SENTENCE)
     yield from (("ha_report/incident/changes/model.py", text) for text in changes)
-    failed = (*unexplained_headline.FAILED.values(), unexplained_headline.FAILED_OTHERWISE)
+    failed = (*unexplained_headline.FAILURE_TEMPLATES.values(), unexplained_headline.DEFAULT_FAILURE_TEMPLATE)
     yield from (("reports/summary/unexplained_headline.py", text) for text in failed)
-    counted = (*healthy_headline.COUNTED.values(), healthy_headline.NO_FAILURE, healthy_headline.NO_CLUSTER)
+    counted = (
+        *healthy_headline.SEVERITY_COUNT_TEXTS.values(),
+        healthy_headline.NO_FAILURE,
+        healthy_headline.NO_CLUSTER,
+    )
     yield from (("reports/summary/healthy_headline.py", pair) for pair in counted)
-    yield from (("reports/timeline/terminal_plot.py", text) for text in terminal_plot.MEANING.values())
+    yield from (("reports/timeline/terminal_plot.py", text) for text in terminal_plot.SIGN_MEANINGS.values())
     texts = (*CONFIDENCES, *SEVERITIES, "yes", "no", details.MORE_STEPS)
     yield from (("reports/markdown/details.py", text) for text in texts)
-    chart = (*mermaid_gantt.STATES.values(), *mermaid_gantt.EVENTS.values())
+    chart = (*mermaid_gantt.STATE_TEXTS.values(), *mermaid_gantt.MARK_TEXTS.values())
     yield from (("reports/markdown/mermaid_gantt.py", text) for text in chart)
     yield from (
         ("reports/terminal/full_view.py", pair)

@@ -79,7 +79,7 @@ def report_on(folder: Path, site: Site | None = None) -> Data:
     bundle = min(folder.glob("bundle*"))
     with using_site(site), read_incident([str(bundle)], None, lambda _line: None, jobs=1) as (incident, _problems):
         findings = findings_of(incident)
-        report: Data = report_json.without_events(build_report(incident, findings, version=""))
+        report: Data = report_json.document_without_events(build_report(incident, findings, version=""))
     ruled_out = [part.sentence for finding in findings for part in finding.parts if part.aspect is Aspect.RULED_OUT]
     for finding in report["findings"]:
         for sentence in ruled_out:

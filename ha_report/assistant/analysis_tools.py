@@ -1,6 +1,6 @@
 """The tools `report`, `facts` and `audit`: results of the analysis, with all secrets found in the bundle masked."""
 
-from ha_report.assistant.answers import LONG_LINE, cut, paged, paged_text, unknown
+from ha_report.assistant.answers import LONG_LINE, paged_answer, paged_text, truncate, unknown_name_error
 from ha_report.assistant.line_times import overlaps
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.audit.audit import audit_of
@@ -16,16 +16,16 @@ from reports.terminal import brief_view
 from reports.terminal.style import Terminal
 from reports.text.local_times import in_zone
 
-WIDE = Terminal(width=LONG_LINE)  # a model needs no wrapped lines
-_FOR_BRIEF_REPORT = Terminal(full_view_option="brief=false")
-_FOR_AUDIT = WIDE._replace(full_view_option="everything=true")
+WIDE_TERMINAL = Terminal(width=LONG_LINE)  # a model needs no wrapped lines
+_BRIEF_TERMINAL = Terminal(full_view_option="brief=false")
+_AUDIT_TERMINAL = WIDE_TERMINAL._replace(full_view_option="everything=true")
 _MAX_CITED = 3  # lines for one fact
 
 
 def report(bundle: OpenBundle, skip: int, *, brief: bool) -> str:
     """Return the text of report.md or of `show --brief`, and what could not be read."""
-    whole = report_on(bundle.incident, bundle.mask).report
-    text = "\n".join(brief_view.lines(whole, _FOR_BRIEF_REPORT)) if brief else ticket.render(whole)
+    full_report = report_on(bundle.incident, bundle.mask).report
+    text = "\n".join(brief_view.lines(full_report, _BRIEF_TERMINAL)) if brief else ticket.render(full_report)
     text += "".join(f"\nNot read: {problem}" for problem in bundle.problems)
     return paged_text(f"The report, made by rules. {bundle.coverage}", text, skip)
 
@@ -33,18 +33,18 @@ def report(bundle: OpenBundle, skip: int, *, brief: bool) -> str:
 def audit(bundle: OpenBundle, skip: int, *, everything: bool) -> str:
     """Return what `ha-report audit` prints."""
     result = bundle.mask(audit_of(bundle.incident, [], []))
-    return paged_text("The audit.", "\n".join(terminal.lines(result, _FOR_AUDIT, everything=everything)), skip)
+    return paged_text("The audit.", "\n".join(terminal.lines(result, _AUDIT_TERMINAL, everything=everything)), skip)
 
 
-def resource_named(bundle: OpenBundle, given: str) -> str:
+def resource_named(bundle: OpenBundle, argument: str) -> str:
     """Return the real name of the resource that an argument means."""
     incident = bundle.incident
     names = [row.id for configuration in configurations(incident) for row in configuration.resources]
     names += [base_name(row.id) for row in incident.resources]
     resources = bundle.shown_names([*names, *(fact.resource for fact, _ in all_facts(incident))])
-    if base_name(given) not in resources:
-        raise unknown("resource", given, resources)
-    return resources[base_name(given)]
+    if base_name(argument) not in resources:
+        raise unknown_name_error("resource", argument, resources)
+    return resources[base_name(argument)]
 
 
 def facts(bundle: OpenBundle, resource: str, node: str, period: Window, skip: int) -> str:
@@ -59,7 +59,7 @@ def facts(bundle: OpenBundle, resource: str, node: str, period: Window, skip: in
     chosen = [row for row in chosen if overlaps(row.fact.span, period)]
     shown = in_zone(bundle.mask(in_original_lines(tuple(chosen), incident.line_maps)), incident.zone)
     heading = f"{len(shown):,} facts, in order of time. {bundle.coverage}"
-    return paged(heading, [_row(bundle, row) for row in shown], skip, "facts")
+    return paged_answer(heading, [_fact_row(bundle, row) for row in shown], skip, "facts")
 
 
 def _with_members(bundle: OpenBundle, resource: str) -> set[str]:
@@ -71,11 +71,11 @@ def _with_members(bundle: OpenBundle, resource: str) -> set[str]:
     return names
 
 
-def _row(bundle: OpenBundle, worded: WordedFact) -> str:
+def _fact_row(bundle: OpenBundle, worded: WordedFact) -> str:
     fact = worded.fact
     time = "time unknown" if fact.time_us is None else bundle.written(fact.time_us)
     end_us = fact.end.time_us if fact.end and fact.end != fact.begin else None
     notes = [f"ended by {bundle.written(end_us)}"] if end_us else []
     notes += [f"reason: {fact.reason}"] if fact.reason and fact.reason not in worded.text else []
     notes += [f"{source.file}:{source.line}" for source in fact.sources[:_MAX_CITED]]
-    return cut(f"{time} {fact.kind.value}: {worded.text}" + f" [{'; '.join(notes)}]" * bool(notes), LONG_LINE)
+    return truncate(f"{time} {fact.kind.value}: {worded.text}" + f" [{'; '.join(notes)}]" * bool(notes), LONG_LINE)

@@ -20,15 +20,15 @@ class BadArgument(UserError):
     """An invalid tool argument; the message says how to correct the call."""
 
 
-def unknown(what: str, given: str, names: Iterable[str]) -> BadArgument:
+def unknown_name_error(what: str, argument: str, names: Iterable[str]) -> BadArgument:
     """Return the error for a name that the bundle does not have, with the closest ones first."""
     known = list(dict.fromkeys(names))
-    ordered = list(dict.fromkeys((*get_close_matches(given[:SHORT_LINE], known, 5), *known)))
+    ordered = list(dict.fromkeys((*get_close_matches(argument[:SHORT_LINE], known, 5), *known)))
     choice = f"Use one of: {visible(first_names(ordered, _MAX_NAMED))}." if known else "The bundle names none."
-    return BadArgument(f"There is no {what} {cut(given, 100)!r}. {choice}")
+    return BadArgument(f"There is no {what} {truncate(argument, 100)!r}. {choice}")
 
 
-def cut(line: str, most: int = SHORT_LINE, at: int = 0) -> str:
+def truncate(line: str, most: int = SHORT_LINE, at: int = 0) -> str:
     """Return at most `most` characters of a line, including position `at`, with a note on how many were cut."""
     begin = 0 if len(line) <= most or at < most * 3 // 4 else min(at - most // 4, len(line) - most)
     rest = len(line) - begin - most
@@ -42,27 +42,29 @@ def count_fitting(rows: Iterable[str], room: int = MAX_ANSWER_LENGTH) -> int:
     return max(sum(1 for _ in takewhile(lambda size: size <= room, sizes)), 1)
 
 
-def quoted(heading: str, rows: Sequence[str], *remarks: str) -> str:
+def tagged_answer(heading: str, rows: Sequence[str], *remarks: str) -> str:
     """Return an answer with `rows` inside the data tags, escaped so that they cannot close the tags."""
     data = [BEGIN, _DATA_TAG.sub("&lt;", "\n".join(rows)), END] if rows else []
     heading, *after = (_DATA_TAG.sub("&lt;", text.replace("\n", " ")) for text in (heading, *remarks))
     return visible("\n".join(filter(None, (heading, *data, *after))))
 
 
-def paged(heading: str, rows: Sequence[str], skip: int, unit: str, *remarks: str, room: int = MAX_ANSWER_LENGTH) -> str:
+def paged_answer(
+    heading: str, rows: Sequence[str], skip: int, unit: str, *remarks: str, room: int = MAX_ANSWER_LENGTH
+) -> str:
     """Return an answer with as many rows after the first `skip` as fit, and how to get the others."""
     if skip and skip >= len(rows):
         raise BadArgument(f"There are only {len(rows):,} {unit}: give a smaller skip.")
     end = skip + count_fitting(rows[skip:], room)
     more = f"Cut: {len(rows) - end:,} more {unit}. To go on, repeat the call with skip={end}." * (end < len(rows))
-    return quoted(heading, rows[skip:end], more, *remarks)
+    return tagged_answer(heading, rows[skip:end], more, *remarks)
 
 
 def paged_text(heading: str, text: str, skip: int, *remarks: str) -> str:
     """Return an answer with the output of a command."""
-    return paged(
+    return paged_answer(
         heading,
-        [cut(line, LONG_LINE) for line in text.splitlines()],
+        [truncate(line, LONG_LINE) for line in text.splitlines()],
         skip,
         "lines",
         *remarks,

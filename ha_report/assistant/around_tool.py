@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import NamedTuple
 
-from ha_report.assistant.answers import BadArgument, count_fitting, cut, quoted
+from ha_report.assistant.answers import BadArgument, count_fitting, tagged_answer, truncate
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.repeats import Repeats
 from ha_report.assistant.text_file import TextFile
@@ -27,9 +27,9 @@ _BOOKKEEPING = lazy_compile(
     r"|Transition \d+ aborted by (?:status-|operation |transient_attributes|deletion of lrm)|Setting last-failure-"
     r"|Result of (?:probe operation for \S+ on \S+ not running|monitor operation for \S+ on \S+ ok)"
 )
-_JOB = lazy_compile(r"\) CMD \(")  # cron starts it; however often it does, it may be the trigger
+_CRON_JOB = lazy_compile(r"\) CMD \(")  # cron starts it; however often it does, it may be the trigger
 # Redundant, since sudo also logs the command.
-_SESSION = lazy_compile(r"pam_\w+\(sudo(?:-i)?:session\): session (?:opened|closed) ")
+_SUDO_SESSION = lazy_compile(r"pam_\w+\(sudo(?:-i)?:session\): session (?:opened|closed) ")
 
 
 class _Line(NamedTuple):
@@ -41,7 +41,7 @@ class _Line(NamedTuple):
 
     @property
     def row(self) -> str:
-        return f"{self.file.name}:{self.file.cited(self.number)}: {cut(self.text, _WIDTH)}"
+        return f"{self.file.name}:{self.file.cited(self.number)}: {truncate(self.text, _WIDTH)}"
 
 
 def around(
@@ -57,10 +57,10 @@ def around(
 ) -> str:
     """Return the lines of a period; if they do not fit and no `skip` is given, those closest to the moment."""
     period = Window(moment_us - before_s * SECOND, moment_us + (after_s + 1) * SECOND - 1)
-    found = list(islice(_lines_in(bundle, bundle.chosen(node, name), period), MAX_LINES + 1))
-    if len(found) > MAX_LINES:
+    all_lines = list(islice(_lines_in(bundle, bundle.chosen(node, name), period), MAX_LINES + 1))
+    if len(all_lines) > MAX_LINES:
         raise BadArgument(f"The period has over {MAX_LINES:,} lines. Give fewer seconds, or a node or file.")
-    lines = sorted(found if routine else _informative_lines(found, moment_us))
+    lines = sorted(all_lines if routine else _informative_lines(all_lines, moment_us))
     if skip and skip >= len(lines):
         raise BadArgument(f"There are only {len(lines):,} lines: give a smaller skip.")
     if skip is None:
@@ -70,13 +70,13 @@ def around(
     heading = (
         f"{len(lines):,} lines from {bundle.written(period.begin_us or 0)} to {bundle.written(period.end_us or 0)}."
     )
-    return quoted(
-        heading if found else f"{heading} {bundle.coverage}",
+    return tagged_answer(
+        heading if all_lines else f"{heading} {bundle.coverage}",
         [line.row for line in lines[skip:end]],
         f"Cut: {skip:,} earlier lines. To get them, repeat the call with skip=0." * (skip > 0),
         f"Cut: {len(lines) - end:,} later lines. To go on, repeat the call with skip={end}." * (end < len(lines)),
-        f"{len(found) - len(lines):,} routine or repeated lines are left out; routine=true shows them."
-        * (len(found) > len(lines)),
+        f"{len(all_lines) - len(lines):,} routine or repeated lines are left out; routine=true shows them."
+        * (len(all_lines) > len(lines)),
     )
 
 
@@ -104,11 +104,11 @@ def _informative_lines(lines: Sequence[_Line], moment_us: int) -> list[_Line]:
         fields = fields_of(line.text[: 4 * _WIDTH])
         message = fields.message.strip()
         is_copy = repeats.is_repeat(line.file, line.time_us, fields)
-        is_login = (is_routine(line.text) and not _JOB.search(line.text)) or _SESSION.search(line.text)
+        is_routine_line = (is_routine(line.text) and not _CRON_JOB.search(line.text)) or _SUDO_SESSION.search(line.text)
         is_chatter = fields.program in DAEMONS and (
             fields.level in ("info", "debug", "trace") or _BOOKKEEPING.match(message) or is_harmless(message)
         )
-        if message and not (is_copy or is_chatter or is_login):
+        if message and not (is_copy or is_chatter or is_routine_line):
             kept.append((line, _DIGITS.sub("0", fields.message)))
     counts: Counter[tuple[TextFile, str]] = Counter()
     informative = []

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from pathlib import Path
 
-from ha_report.assistant.answers import BadArgument, paged, unknown
+from ha_report.assistant.answers import BadArgument, paged_answer, unknown_name_error
 from ha_report.assistant.open_bundle import BundleOptions, OpenBundle, open_bundle
 from ha_report.errors import UserError
 from ha_report.fleet.bundle_sources import bundles_at
@@ -19,11 +19,11 @@ def choices_in(sources: Sequence[str], *, anonymous: bool) -> dict[str, list[str
     A folder of several bundles offers each bundle, and also all of them together, since they may come from the nodes
     of one cluster.  All other sources form one incident, as for `show`.
     """
-    found = {source: list(bundles_at(Path(source))) for source in sources}
-    folders = [source for source in found if len(found[source]) > 1]
-    others = [source for source in found if source not in folders]
+    bundles_by_source = {source: list(bundles_at(Path(source))) for source in sources}
+    folders = [source for source in bundles_by_source if len(bundles_by_source[source]) > 1]
+    others = [source for source in bundles_by_source if source not in folders]
     named = [(source_base_name(others[0]), others)] if others else []
-    named += [(str(path.relative_to(folder)), [str(path)]) for folder in folders for path in found[folder]]
+    named += [(str(path.relative_to(folder)), [str(path)]) for folder in folders for path in bundles_by_source[folder]]
     named += [(f"{source_base_name(folder)}/*", [folder]) for folder in folders]
     choices: dict[str, list[str]] = {}
     for number, (name, paths) in enumerate(named, 1):
@@ -38,13 +38,13 @@ class BundleCatalogue:
     def __init__(
         self,
         choices: dict[str, list[str]],
-        reading: BundleOptions,
+        options: BundleOptions,
         stack: ExitStack,
         on_read: Callable[[str | None], None],
     ) -> None:
         """`on_read` is called after each bundle was read, with the problem if that failed."""
-        self._choices, self._reading, self._stack, self._on_read = choices, reading, stack, on_read
-        self._open: dict[str, OpenBundle] = {}
+        self._choices, self._options, self._stack, self._on_read = choices, options, stack, on_read
+        self._open_bundles: dict[str, OpenBundle] = {}
 
     @property
     def has_choice(self) -> bool:
@@ -54,32 +54,32 @@ class BundleCatalogue:
     def listing(self, skip: int) -> str:
         """Return the answer that names the bundles."""
         remark = "A name that ends in /* reads all bundles of a folder as one incident: use it if each is of one node."
-        return paged(
+        return paged_answer(
             "Give one of these names as `bundle` to the other tools.", [*self._choices], skip, "bundles", remark
         )
 
-    def __getitem__(self, given: str) -> OpenBundle:
-        name = self._name(given)
-        if name not in self._open:
-            self._open[name] = self._read(self._choices[name])
+    def __getitem__(self, argument: str) -> OpenBundle:
+        name = self._resolve_name(argument)
+        if name not in self._open_bundles:
+            self._open_bundles[name] = self._read(self._choices[name])
             self._on_read(None)
-        return self._open[name]
+        return self._open_bundles[name]
 
-    def _name(self, given: str) -> str:
-        if not given and self.has_choice:
+    def _resolve_name(self, argument: str) -> str:
+        if not argument and self.has_choice:
             raise BadArgument("There are several bundles: give one as `bundle`. The tool `bundles` lists them.")
-        found = [name for name in self._choices if given in ("", name)]
-        found = found or [name for name in self._choices if name.startswith(f"{given}.")]
-        if len(found) != 1:
-            raise unknown("bundle", given, self._choices)
-        return found[0]
+        matches = [name for name in self._choices if argument in ("", name)]
+        matches = matches or [name for name in self._choices if name.startswith(f"{argument}.")]
+        if len(matches) != 1:
+            raise unknown_name_error("bundle", argument, self._choices)
+        return matches[0]
 
     def _read(self, sources: list[str]) -> OpenBundle:
         try:
-            return self._stack.enter_context(open_bundle(sources, self._reading))
+            return self._stack.enter_context(open_bundle(sources, self._options))
         except (UserError, OSError) as error:
             problem = error.message if isinstance(error, UserError) else str(error.strerror)
             self._on_read(problem)
-            if self._reading.pseudonyms:  # none were learnt, and the message has real names
+            if self._options.pseudonyms:  # none were learnt, and the message has real names
                 problem = "The reason is in the server's log, for the user to read."
             raise UserError(f"The bundle cannot be read. {shortener(short_names(sources))(problem)}") from error

@@ -4,14 +4,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from pathlib import PurePosixPath
 
-from ha_report.assistant.answers import LONG_LINE, BadArgument, count_fitting, cut, paged, quoted
+from ha_report.assistant.answers import LONG_LINE, BadArgument, count_fitting, paged_answer, tagged_answer, truncate
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.text_file import TextFile
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.grouping import grouped
 from reports.text.formatting import count_text
 
-MAX_COMPARED = 5000  # lines: the time for a comparison can grow with their square
+MAX_COMPARED_LINES = 5000  # lines: the time for a comparison can grow with their square
 _SCHEDULER_INPUT = lazy_compile(r"(?:^|/)pe-(?:input|warn|error)-\d+")
 _PADDING = lazy_compile(r"(?<=\S) {2,}")  # of the columns in a table
 _CONTEXT = 2  # lines around a difference
@@ -38,22 +38,24 @@ def list_files(bundle: OpenBundle, node: str, pattern: str, skip: int) -> str:
     files = bundle.chosen(node, pattern)
     inputs = [] if pattern else [file for file in files if is_scheduler_input(file)]
     folders = grouped(inputs, lambda file: PurePosixPath(file.name).parent)
-    rows = [_described(bundle, file) for file in files if pattern or not is_scheduler_input(file)]
+    rows = [_describe_file(bundle, file) for file in files if pattern or not is_scheduler_input(file)]
     rows += [
         f'{folder}/: {len(members)} scheduler inputs; file="pe-" lists them' for folder, members in folders.items()
     ]
     rows += [f"not read: {problem}" for problem in bundle.problems]
-    return paged(f"{len(files):,} files. {bundle.coverage}", [*map(cut, rows)], skip, "entries")
+    return paged_answer(f"{len(files):,} files. {bundle.coverage}", [*map(truncate, rows)], skip, "entries")
 
 
-def _described(bundle: OpenBundle, file: TextFile) -> str:
+def _describe_file(bundle: OpenBundle, file: TextFile) -> str:
     parts = [count_text(file.length, "line")] if file.is_text else []
     if file.node and file.node not in file.name:
         parts.append(f"of {file.node}")
     if times := bundle.logs.get(file):
         first_us, last_us = times.of(1), times.of(file.length)
-        is_known = first_us and last_us and first_us <= last_us
-        parts.append(f"log, {bundle.written(first_us or 0)} to {bundle.written(last_us or 0)}" if is_known else "log")
+        has_time_span = first_us and last_us and first_us <= last_us
+        parts.append(
+            f"log, {bundle.written(first_us or 0)} to {bundle.written(last_us or 0)}" if has_time_span else "log"
+        )
     return f"{file.name}: {', '.join((*parts, *file.remarks))}"
 
 
@@ -65,35 +67,37 @@ def read_file(bundle: OpenBundle, name: str, first: int, lines: int, skip: int) 
     if total and first > total:
         raise BadArgument(f"{file.name} has {total:,} lines: give a smaller first_line, or -100 for the last 100.")
     numbers = file.numbers(first, first + lines - 1)[skip:]
-    shown = numbers[: count_fitting(_numbered(file, numbers))]
+    shown = numbers[: count_fitting(_numbered_lines(file, numbers))]
     remarks = [f"This file: {'; '.join(file.remarks)}."] if file.remarks else []
     remarks += legends([file])
     if len(shown) < len(numbers) and file.line_map:
         remarks.append(f"Cut. To go on, repeat the call with skip={skip + len(shown)}.")
     elif (following := shown[-1] + 1 if len(shown) < len(numbers) else first + lines) <= total:
         remarks.append(f"{total - following + 1:,} more lines. To go on, call read with first_line={following}.")
-    return quoted(f"{file.name} has {count_text(total, 'line')}.", [*_numbered(file, shown)], *remarks)
+    return tagged_answer(f"{file.name} has {count_text(total, 'line')}.", [*_numbered_lines(file, shown)], *remarks)
 
 
-def _numbered(file: TextFile, numbers: Sequence[int]) -> Iterator[str]:
-    return (f"{file.cited(number)}: {cut(file.line(number), LONG_LINE)}" for number in numbers)
+def _numbered_lines(file: TextFile, numbers: Sequence[int]) -> Iterator[str]:
+    return (f"{file.cited(number)}: {truncate(file.line(number), LONG_LINE)}" for number in numbers)
 
 
 def compare_file(bundle: OpenBundle, name: str, node: str, other_node: str, skip: int) -> str:
     """Return the lines in which the copies of a file on two nodes differ; without nodes, on the two that have it."""
-    left, right = _pair(bundle, name, node, other_node)
-    if max(left.length, right.length) > MAX_COMPARED:
+    left, right = _copies_to_compare(bundle, name, node, other_node)
+    if max(left.length, right.length) > MAX_COMPARED_LINES:
         raise BadArgument(
-            f"Only files of up to {MAX_COMPARED:,} lines are compared. Use search or around on each node."
+            f"Only files of up to {MAX_COMPARED_LINES:,} lines are compared. Use search or around on each node."
         )
-    rows = list(_differences(left, right))
+    rows = list(_diff_lines(left, right))
     remarks = [f"{file.name}: {'; '.join(file.remarks)}." for file in (left, right) if file.remarks]
     remarks.append("The masked texts are compared, so secrets that differ may look the same. Padding is ignored.")
     heading = f"Lines with - are only in {left.name}, those with + only in {right.name}; each has its own line number."
-    return paged(heading if rows else f"{left.name} and {right.name} are the same.", rows, skip, "lines", *remarks)
+    return paged_answer(
+        heading if rows else f"{left.name} and {right.name} are the same.", rows, skip, "lines", *remarks
+    )
 
 
-def _pair(bundle: OpenBundle, name: str, *nodes: str) -> list[TextFile]:
+def _copies_to_compare(bundle: OpenBundle, name: str, *nodes: str) -> list[TextFile]:
     """Return the copies of a file on two nodes.  Its name may be that of one of the copies."""
     folders = name.split("/")[:-1]
     node_depth = next((number for number, folder in enumerate(folders, 1) if folder in bundle.nodes), 0)
@@ -102,21 +106,23 @@ def _pair(bundle: OpenBundle, name: str, *nodes: str) -> list[TextFile]:
     pair = [file for node in nodes if node for file in bundle.chosen(node, "") if file in copies]
     pair += [] if all(nodes) else [file for file in copies if file not in pair]
     if len(set(pair)) != len(nodes) or len(pair) != len(nodes):
-        found = ", ".join(file.name for file in copies[:10]) or "none"
+        available = ", ".join(file.name for file in copies[:10]) or "none"
         raise BadArgument(
-            f"compare needs exactly two copies of {cut(name, 100)!r}, and the bundle has: {found}."
+            f"compare needs exactly two copies of {truncate(name, 100)!r}, and the bundle has: {available}."
             " Give the file's name within a node's folder, and two nodes that have it as node and other_node."
         )
     return pair
 
 
-def _differences(left: TextFile, right: TextFile) -> Iterator[str]:
+def _diff_lines(left: TextFile, right: TextFile) -> Iterator[str]:
     old, new = ([file.line(number) for number in range(1, file.length + 1)] for file in (left, right))
     old_form, new_form = ([_PADDING.sub(" ", line.rstrip()) for line in lines] for lines in (old, new))
     for group_number, group in enumerate(SequenceMatcher(None, old_form, new_form).get_grouped_opcodes(_CONTEXT)):
         yield from ["--"] * (group_number > 0)
         for kind, begin, end, other_begin, other_end in group:
             sign = " " if kind == "equal" else "-"
-            yield from (f"{sign} {left.cited(index + 1)}: {cut(old[index])}" for index in range(begin, end))
+            yield from (f"{sign} {left.cited(index + 1)}: {truncate(old[index])}" for index in range(begin, end))
             if kind != "equal":
-                yield from (f"+ {right.cited(index + 1)}: {cut(new[index])}" for index in range(other_begin, other_end))
+                yield from (
+                    f"+ {right.cited(index + 1)}: {truncate(new[index])}" for index in range(other_begin, other_end)
+                )

@@ -33,11 +33,11 @@ class LineKeepingPseudonyms(Pseudonyms):
 
     def replaced(self, text: bytes) -> bytes:
         """Return `text` with pseudonyms, and with as many lines as before."""
-        return super().replaced(CERTIFICATE.sub(_without_body, text))
+        return super().replaced(CERTIFICATE.sub(_mask_certificate_body, text))
 
 
-def _without_body(found: re.Match[bytes]) -> bytes:
-    return found[1] + MASK + b"\n" * found.string.count(b"\n", found.end(1), found.start(2)) + found[2]
+def _mask_certificate_body(match: re.Match[bytes]) -> bytes:
+    return match[1] + MASK + b"\n" * match.string.count(b"\n", match.end(1), match.start(2)) + match[2]
 
 
 class _Text(NamedTuple):
@@ -48,7 +48,7 @@ class _Text(NamedTuple):
 
 
 def masked_copies(
-    roots: Sequence[tuple[Path, str]], inputs: Mapping[str, InputFile], cleaning: BundleCleaner
+    roots: Sequence[tuple[Path, str]], inputs: Mapping[str, InputFile], cleaner: BundleCleaner
 ) -> list[TextFile]:
     """Return the files below `roots` (pairs of path and name prefix), with contents masked but names not yet."""
     files: dict[Path, TextFile] = {}  # by resolved path
@@ -60,10 +60,10 @@ def masked_copies(
         if path != root and path.is_symlink():
             links.append((file, path))
         elif entry.skipped != OWN_REPORT and files.setdefault(path.resolve(), file) is file:
-            texts += _scan_for_secrets(file, path, cleaning, cleaning.scratch / f"plain-{number}")
+            texts += _scan_for_secrets(file, path, cleaner, cleaner.scratch / f"plain-{number}")
     for number, text in enumerate(texts):
-        _copy(text, cleaning, cleaning.scratch / f"masked-{number}")
-    return [*files.values(), *(_linked(file, path, files) for file, path in links)]
+        _write_masked_copy(text, cleaner, cleaner.scratch / f"masked-{number}")
+    return [*files.values(), *(_resolve_link(file, path, files) for file, path in links)]
 
 
 def _all_files(roots: Sequence[tuple[Path, str]]) -> Iterator[tuple[Path, str, Path]]:
@@ -72,7 +72,7 @@ def _all_files(roots: Sequence[tuple[Path, str]]) -> Iterator[tuple[Path, str, P
             yield path, str(Path(label, name)) if root.is_dir() else label or str(root), root
 
 
-def _scan_for_secrets(file: TextFile, path: Path, cleaning: BundleCleaner, folder: Path) -> list[_Text]:
+def _scan_for_secrets(file: TextFile, path: Path, cleaner: BundleCleaner, folder: Path) -> list[_Text]:
     """Learn the secrets and names in a file, and return its text if it has one."""
     recognised = recognise_file(FoundFile(path, file.name), folder, converts_journals=False)
     if recognised.restored:
@@ -81,32 +81,32 @@ def _scan_for_secrets(file: TextFile, path: Path, cleaning: BundleCleaner, folde
         file.remarks += [f"damaged: {recognised.restored.size.damage}"] * bool(recognised.restored.size.damage)
     text = recognised.found.path
     if recognised.head:
-        text = _unpacked(file, text, cleaning, folder.with_suffix(".unpacked"))
+        text = _decompress(file, text, cleaner, folder.with_suffix(".unpacked"))
     elif recognised.input.skipped not in (None, EMPTY_FILE):
         file.is_text = False
         file.remarks.append(str(recognised.input.skipped))
     for form in dict.fromkeys((path, text) if recognised.restored else (text,)):
-        cleaning.learn_names(form, file.name)
-        cleaning.learn_secrets(form, file.name)
+        cleaner.learn_names(form, file.name)
+        cleaner.learn_secrets(form, file.name)
     return [_Text(file, text)] if recognised.head else []
 
 
-def _unpacked(file: TextFile, path: Path, cleaning: BundleCleaner, target: Path) -> Path:
+def _decompress(file: TextFile, path: Path, cleaner: BundleCleaner, target: Path) -> Path:
     """Return the path of a decompressed file; a damaged or oversized one is truncated."""
     if not is_compressed(path):
         return path
-    limits = cleaning.limits
-    most = min(limits.total_bytes, max(limits.ratio_from_bytes, path.stat().st_size * limits.ratio))
+    limits = cleaner.limits
+    max_bytes = min(limits.total_bytes, max(limits.ratio_from_bytes, path.stat().st_size * limits.ratio))
     with create_private_file(target) as plain:
-        plain.writelines(_blocks(file, path, most))
+        plain.writelines(_decompressed_blocks(file, path, max_bytes))
     return target
 
 
-def _blocks(file: TextFile, path: Path, most: int) -> Iterator[bytes]:
+def _decompressed_blocks(file: TextFile, path: Path, max_bytes: int) -> Iterator[bytes]:
     try:
         with open_decompressed(path) as packed:
             while block := packed.read1(BLOCK):
-                if (most := most - len(block)) < 0:
+                if (max_bytes := max_bytes - len(block)) < 0:
                     file.remarks.append("cut off: it unpacks to more than --unpack-limit allows")
                     return
                 yield block
@@ -114,12 +114,12 @@ def _blocks(file: TextFile, path: Path, most: int) -> Iterator[bytes]:
         file.remarks.append(f"damaged, and the rest is unreadable: {problem}")
 
 
-def _copy(text: _Text, cleaning: BundleCleaner, target: Path) -> None:
+def _write_masked_copy(text: _Text, cleaner: BundleCleaner, target: Path) -> None:
     file = text.file
-    problem = cleaning.left_out.get(file.name)
+    problem = cleaner.left_out.get(file.name)
     try:
         if problem is None:
-            cleaning.copy(text.path, target, file.name)
+            cleaner.copy(text.path, target, file.name)
             file.pages = list(pages_of(target))
     except Unreadable as unreadable:
         problem = str(unreadable)
@@ -128,11 +128,11 @@ def _copy(text: _Text, cleaning: BundleCleaner, target: Path) -> None:
         file.remarks.append(problem)
     if has_cut_lines(file.pages):
         file.remarks.append(f"lines are cut after about {LONGEST_LINE:,} bytes")
-    if text.path.is_relative_to(cleaning.scratch):
+    if text.path.is_relative_to(cleaner.scratch):
         text.path.unlink()
 
 
-def _linked(link: TextFile, path: Path, files: Mapping[Path, TextFile]) -> TextFile:
+def _resolve_link(link: TextFile, path: Path, files: Mapping[Path, TextFile]) -> TextFile:
     """Resolve a symlink to another file of the bundle; the link itself is never opened."""
     try:
         target = files.get(path.resolve())

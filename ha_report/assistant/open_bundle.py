@@ -13,7 +13,7 @@ from typing import NamedTuple
 from collectors.archives.limits import UnpackLimits
 from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.pseudonyms import Pseudonyms
-from ha_report.assistant.answers import BadArgument, cut, unknown
+from ha_report.assistant.answers import BadArgument, truncate, unknown_name_error
 from ha_report.assistant.line_times import LineTimes
 from ha_report.assistant.masked_copies import LineKeepingRedactor, masked_copies
 from ha_report.assistant.text_file import TextFile
@@ -63,19 +63,21 @@ class OpenBundle:
         real = list(dict.fromkeys(filter(None, names)))
         return dict(zip(self.mask(real), real, strict=True))
 
-    def node(self, given: str) -> str:
+    def node(self, argument: str) -> str:
         """Return the node that an argument means, as answers show it."""
-        found = [name for name in self.nodes if given.lower() in (name.lower(), name.lower().partition(".")[0])]
-        if not found:
-            raise unknown("node", given, self.nodes)
-        return given if given in found else found[0]
+        matches = [name for name in self.nodes if argument.lower() in (name.lower(), name.lower().partition(".")[0])]
+        if not matches:
+            raise unknown_name_error("node", argument, self.nodes)
+        return argument if argument in matches else matches[0]
 
-    def file(self, given: str) -> TextFile:
+    def file(self, argument: str) -> TextFile:
         """Return the text that an argument names.  It is looked up among the bundle's names, and never used as a path."""
-        found = [given] if given in self.files else [name for name in self.files if name.endswith(f"/{given}")]
-        if len(found) != 1:
-            raise unknown("single file" if found else "file", given, found or self.files)
-        file = self.files[found[0]]
+        matches = (
+            [argument] if argument in self.files else [name for name in self.files if name.endswith(f"/{argument}")]
+        )
+        if len(matches) != 1:
+            raise unknown_name_error("single file" if matches else "file", argument, matches or self.files)
+        file = self.files[matches[0]]
         if not file.is_text:
             raise BadArgument(f"{file.name} cannot be read: {'; '.join(file.remarks)}.")
         return file
@@ -90,7 +92,9 @@ class OpenBundle:
             raise BadArgument(f"file has more than {_LONGEST_ARGUMENT} characters: give a part of the name.")
         matching = [file for file in files if pattern in file.name or fnmatchcase(f"/{file.name}", f"*/{pattern}")]
         if not matching:
-            raise unknown(f"file{f' of {node}' * bool(node)} that matches", pattern, (file.name for file in files))
+            raise unknown_name_error(
+                f"file{f' of {node}' * bool(node)} that matches", pattern, (file.name for file in files)
+            )
         return matching
 
     def moment(self, argument: str, text: str) -> int:
@@ -100,7 +104,7 @@ class OpenBundle:
             return microseconds(parse_time(text[:_LONGEST_ARGUMENT], now, self.incident.zone))
         except (ValueError, OverflowError, OSError) as problem:
             raise BadArgument(
-                f'{argument}: {cut(text, 100)!r} is not a time. Write it as "{self.written(_end_of(self.incident))}",'
+                f'{argument}: {truncate(text, 100)!r} is not a time. Write it as "{self.written(_end_of(self.incident))}",'
                 f" or as a time of day alone. {self.coverage}"
             ) from problem
 
@@ -126,21 +130,21 @@ class OpenBundle:
 
 
 @contextmanager
-def open_bundle(sources: Sequence[str], reading: BundleOptions) -> Iterator[OpenBundle]:
+def open_bundle(sources: Sequence[str], options: BundleOptions) -> Iterator[OpenBundle]:
     """Yield the bundle read from `sources`; its masked copies are removed on exit.  Raises UserError."""
     roots: list[tuple[Path, str]] = []
     with (
         read_incident(
-            sources, reading.zone, lambda _line: None, limits=reading.limits, jobs=1,  # a process with threads must not fork
-            cluster=reading.cluster, on_open=roots.extend, converts_journals=False,
+            sources, options.zone, lambda _line: None, limits=options.limits, jobs=1,  # a process with threads must not fork
+            cluster=options.cluster, on_open=roots.extend, converts_journals=False,
         ) as (incident, problems),
         temporary_folder() as folder,
     ):  # fmt: skip
-        redactor = LineKeepingRedactor(reading.secrets, is_stored=False)
-        mask = Mask(incident, pseudonyms=reading.pseudonyms, redactor=redactor)
-        cleaning = BundleCleaner(redactor, reading.pseudonyms, folder, reading.limits or UnpackLimits())
-        files = masked_copies(roots, {entry.path: entry for entry in incident.inputs}, cleaning)
-        logs = _logs(incident, files)
+        redactor = LineKeepingRedactor(options.secrets, is_stored=False)
+        mask = Mask(incident, pseudonyms=options.pseudonyms, redactor=redactor)
+        cleaner = BundleCleaner(redactor, options.pseudonyms, folder, options.limits or UnpackLimits())
+        files = masked_copies(roots, {entry.path: entry for entry in incident.inputs}, cleaner)
+        logs = _line_times_of_logs(incident, files)
         short = shortener(short_names(sources))
         yield OpenBundle(incident, mask, _by_masked_name(files, mask), logs, mask([*map(short, problems)]))
 
@@ -149,18 +153,18 @@ def _end_of(incident: Incident) -> int:
     return incident.window_us[1] or microseconds(datetime.now(timezone.utc))
 
 
-def _logs(incident: Incident, files: Sequence[TextFile]) -> dict[TextFile, LineTimes]:
+def _line_times_of_logs(incident: Incident, files: Sequence[TextFile]) -> dict[TextFile, LineTimes]:
     """Return the times of the lines in those files that are logs."""
     events = defaultdict(list)
     for event in incident.event_rows:
         if event.time_us is not None:
             events[event.file].append((event.line, event.time_us))
-    known = {entry.path for entry in incident.inputs if entry.is_log and entry.first_time_us is not None}
+    recognised_logs = {entry.path for entry in incident.inputs if entry.is_log and entry.first_time_us is not None}
     logs = {}
     for file in files:
         name = (file.same_as or file).name
         times = LineTimes(file, sorted(events[name] or events[file.name]), incident.zone, _end_of(incident))
-        if file.pages and (name in known or name.endswith(COLLECTED) or times.has_dated_lines):
+        if file.pages and (name in recognised_logs or name.endswith(COLLECTED) or times.has_dated_lines):
             logs[file] = times
     return logs
 

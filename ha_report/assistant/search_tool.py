@@ -8,7 +8,14 @@ from typing import Any, NamedTuple
 
 import re2
 
-from ha_report.assistant.answers import LONG_LINE, MAX_ANSWER_LENGTH, BadArgument, count_fitting, cut, quoted
+from ha_report.assistant.answers import (
+    LONG_LINE,
+    MAX_ANSWER_LENGTH,
+    BadArgument,
+    count_fitting,
+    tagged_answer,
+    truncate,
+)
 from ha_report.assistant.file_tools import is_scheduler_input, legends
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.assistant.repeats import Repeats
@@ -18,7 +25,7 @@ from ha_report.incident.incident import ALL_TIMES, Window
 from parsers.logs.line_headers import fields_of
 
 TIME_LIMIT_S = 10
-MAX_COUNTED = 2000  # matches beyond those that are skipped
+MAX_COUNTED_MATCHES = 2000  # matches beyond those that are skipped
 _LARGEST_PROGRAM = 2000  # instructions of RE2; at worst each is run for each byte
 _LONGEST_PATTERN = 1000
 _MAX_FILES = 20  # of which the matches are counted in an answer
@@ -36,7 +43,7 @@ class _OutOfTime(Exception):
 
 def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Window, context: int, skip: int) -> str:
     """Return the lines that match: those of logs first, those of scheduler inputs last."""
-    regex, chosen = _compiled(pattern), bundle.chosen(node, name)
+    regex, chosen = _compile_pattern(pattern), bundle.chosen(node, name)
     files = [file for file in chosen if file.pages and (period == ALL_TIMES or file in bundle.logs)]
     files = [file for file in files if file.same_as is None or file.same_as not in files]
     files.sort(key=lambda file: (file not in bundle.logs, is_scheduler_input(file)))
@@ -44,9 +51,9 @@ def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Windo
     repeats = Repeats()
     remarks = ["With since or until, only lines of logs that have a time are searched."] * (period != ALL_TIMES)
     try:
-        for match in islice(_matches(bundle, files, regex, period, repeats), skip + MAX_COUNTED):
+        for match in islice(_matches(bundle, files, regex, period, repeats), skip + MAX_COUNTED_MATCHES):
             matches.append(match)  # noqa: PERF402 - those before the exception are kept
-        is_complete = len(matches) < skip + MAX_COUNTED
+        is_complete = len(matches) < skip + MAX_COUNTED_MATCHES
     except _OutOfTime as place:
         is_complete = False
         remarks.append(
@@ -65,10 +72,10 @@ def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Windo
         )
     remarks += legends(match.file for match in shown)
     heading = f"{'' if is_complete else 'At least '}{len(matches):,} matching lines in {len(files):,} files searched."
-    return quoted(heading, [*filter(None, _passages(shown, context))], *remarks)
+    return tagged_answer(heading, [*filter(None, _passages(shown, context))], *remarks)
 
 
-def _compiled(pattern: str) -> Any:
+def _compile_pattern(pattern: str) -> Any:
     if not 0 < len(pattern) <= _LONGEST_PATTERN:
         raise BadArgument(f"Give a pattern of 1 to {_LONGEST_PATTERN:,} characters, such as denied|refused.")
     options = re2.Options()
@@ -78,7 +85,7 @@ def _compiled(pattern: str) -> Any:
     except re2.error as error:
         reason = error.args[0].decode("utf-8", "replace").replace("(?m)", "", 1)
         raise BadArgument(
-            f"The pattern is not valid in RE2: {cut(reason, 200)}. Put a backslash before ( ) [ ] + * ? to find these"
+            f"The pattern is not valid in RE2: {truncate(reason, 200)}. Put a backslash before ( ) [ ] + * ? to find these"
             " characters. Look-around and back-references are not supported."
         ) from error
     if regex.programsize > _LARGEST_PROGRAM:
@@ -95,7 +102,7 @@ def _matches(
         for page in times.pages(period) if times and period != ALL_TIMES else file.pages:
             if time.monotonic() > deadline:
                 raise _OutOfTime(f"{file.name} at line {file.cited(page.first)}")
-            for number, column in _in_page(page, regex):
+            for number, column in _matches_in_page(page, regex):
                 time_us = times.of(number) if times else None
                 if time_us is None:
                     is_wanted = period == ALL_TIMES
@@ -110,11 +117,11 @@ def _is_repeat(file: TextFile, number: int, time_us: int, repeats: Repeats) -> b
     return len(line) <= LONG_LINE and repeats.is_repeat(file, time_us, fields_of(line))
 
 
-def _in_page(page: TextPage, regex: Any) -> Iterator[tuple[int, int]]:
+def _matches_in_page(page: TextPage, regex: Any) -> Iterator[tuple[int, int]]:
     """Yield the number of each line that matches, and the characters before its first match."""
     text, offset, number = page.text(), 0, page.first
-    while offset <= len(text) and (found := regex.search(text, offset)):
-        start = found.start()
+    while offset <= len(text) and (match := regex.search(text, offset)):
+        start = match.start()
         number += text.count(b"\n", offset, start)
         yield number, len(text[text.rfind(b"\n", 0, start) + 1 : start].decode("utf-8", "replace"))
         end = text.find(b"\n", start)
@@ -132,6 +139,6 @@ def _passages(matches: Sequence[_Match], context: int) -> Iterable[str]:
         for line_number in range(first, last_number + 1):
             mark = ":" if (file, line_number) in columns else "-"
             rows.append(
-                f"{file.name}:{file.cited(line_number)}{mark} {cut(file.line(line_number), at=columns.get((file, line_number), 0))}"
+                f"{file.name}:{file.cited(line_number)}{mark} {truncate(file.line(line_number), at=columns.get((file, line_number), 0))}"
             )
         yield "\n".join(rows)

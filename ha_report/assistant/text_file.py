@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from ha_report.incident.lines.line_map import LineMap
 
-PAGE = 1 << 16  # bytes, and the rest of the last line
+PAGE_BYTES = 1 << 16  # bytes, and the rest of the last line
 LONGEST_LINE = 1 << 20  # bytes that are kept of a line
 
 
@@ -82,7 +82,7 @@ def pages_of(path: Path) -> Iterator[TextPage]:
     """Yield the pages of a plain file; the part of a line beyond LONGEST_LINE is skipped."""
     first, begin = 1, 0
     with path.open("rb") as file:
-        while text := file.read(PAGE):
+        while text := file.read(PAGE_BYTES):
             rest = b"\n" if text.endswith(b"\n") else file.readline(LONGEST_LINE)
             text += b"" if text.endswith(b"\n") else rest
             length = text.count(b"\n") + (not text.endswith(b"\n"))

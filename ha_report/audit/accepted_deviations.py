@@ -45,12 +45,12 @@ def read_deviations(path: Path, checks: Collection[str]) -> list[Deviation]:
     ):
         raise UserError(f"{path} may contain only [[accept]] tables.\n{_HINT}")
     for number, entry in enumerate(entries, 1):
-        if mistake := _mistake(entry, checks):
+        if mistake := _validation_error(entry, checks):
             raise UserError(f"{path}, entry {number}: {mistake}.\n{_HINT}")
     return [Deviation(**entry) for entry in entries]
 
 
-def _mistake(entry: Mapping[str, Any], checks: Collection[str]) -> str | None:
+def _validation_error(entry: Mapping[str, Any], checks: Collection[str]) -> str | None:
     for key, value in entry.items():
         if key not in Deviation._fields:
             return f"unknown key {key!r}"
@@ -63,7 +63,7 @@ def _mistake(entry: Mapping[str, Any], checks: Collection[str]) -> str | None:
     return None if entry["check"] in checks else f"there is no check {entry['check']!r}"
 
 
-def with_acceptance(
+def apply_deviations(
     problems: Sequence[Problem], deviations: Iterable[Deviation], cluster: str | None, today: date
 ) -> tuple[list[Problem], list[str]]:
     """Return the problems, the accepted ones with their reasons, and a note on each entry that has no effect."""
@@ -77,19 +77,19 @@ def with_acceptance(
     notes += [
         Phrase("The acceptance of {check} matches no problem.", check=" ".join(filter(None, (entry.check, entry.resource, entry.node))))
         for entry in valid
-        if not any(entry.covers(problem, *subject) for problem in problems for subject in _subjects(problem))
+        if not any(entry.covers(problem, *subject) for problem in problems for subject in _resource_node_pairs(problem))
     ]  # fmt: skip
-    return [problem._replace(accepted=_reason(problem, valid)) for problem in problems], notes
+    return [problem._replace(accepted=_acceptance_reason(problem, valid)) for problem in problems], notes
 
 
-def _subjects(problem: Problem) -> list[tuple[str | None, str | None]]:
+def _resource_node_pairs(problem: Problem) -> list[tuple[str | None, str | None]]:
     return [(resource, node) for resource in problem.resources or [None] for node in problem.nodes or [None]]
 
 
-def _reason(problem: Problem, deviations: Sequence[Deviation]) -> str | None:
+def _acceptance_reason(problem: Problem, deviations: Sequence[Deviation]) -> str | None:
     """Return why a problem is accepted; None unless it is accepted for all its resources and nodes."""
     reasons = [
         next((entry.reason for entry in deviations if entry.covers(problem, *subject)), None)
-        for subject in _subjects(problem)
+        for subject in _resource_node_pairs(problem)
     ]
     return " ".join(dict.fromkeys(filter(None, reasons))) if all(reasons) else None

@@ -5,11 +5,17 @@ from datetime import datetime
 from functools import reduce
 
 from ha_report import __version__
-from ha_report.audit.accepted_deviations import Deviation, with_acceptance
+from ha_report.audit.accepted_deviations import Deviation, apply_deviations
 from ha_report.audit.problems import ProblemKind
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.audit.timeout_margins import margins_of
-from ha_report.audit.untested_needs import coverage_notes, cut_files, differences_of, records_needs, untested_takeovers
+from ha_report.audit.untested_needs import (
+    coverage_notes,
+    harmless_differences,
+    has_recorded_needs,
+    truncated_state_files,
+    untested_takeovers,
+)
 from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of
 from ha_report.incident.cluster_config.lookups import known_nodes
@@ -59,13 +65,13 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: S
     """Return the audit of a cluster."""
     rehearsal, results = rehearsal_of(incident, trials), checks_of(incident)
     faults = [result for result in results if result.outcome is CheckOutcome.FAILED]
-    found = [
+    all_problems = [
         *rehearsal.problems,
-        *(_problem(fault) for fault in faults if not _is_reported_by_simulation(fault, rehearsal.problems)),
+        *(_problem_from_check(fault) for fault in faults if not _is_reported_by_simulation(fault, rehearsal.problems)),
     ]
-    found.sort(key=lambda problem: list(CheckLevel).index(problem.level))
+    all_problems.sort(key=lambda problem: list(CheckLevel).index(problem.level))
     today = datetime.now(local_zone()).date()
-    problems, notes = with_acceptance(in_original_lines(found, incident.line_maps), deviations, incident.cluster.name, today)  # fmt: skip
+    problems, notes = apply_deviations(in_original_lines(all_problems, incident.line_maps), deviations, incident.cluster.name, today)  # fmt: skip
     untested = sorted({resource for resource, _ in untested_takeovers(incident)})
     return Audit(
         version=__version__,
@@ -75,21 +81,21 @@ def audit_of(incident: Incident, deviations: Iterable[Deviation] = (), trials: S
         nodes=tuple(known_nodes(incident)),
         services=rehearsal.services,
         scenarios=rehearsal.scenarios,
-        problems=_merged(problem for problem in problems if problem.accepted is None),
+        problems=_merge_by_check(problem for problem in problems if problem.accepted is None),
         accepted=tuple(problem for problem in problems if problem.accepted is not None),
         passed=tuple(result for result in results if result.outcome is CheckOutcome.PASSED),
         not_made=tuple(result for result in results if result.outcome is CheckOutcome.NOT_MADE),
         margins=margins_of(incident),
         notes=(*rehearsal.notes, *coverage_notes(incident), *notes),
         trials=tuple(trials),
-        differences=differences_of(incident),
+        differences=harmless_differences(incident),
         untested=tuple(untested),
-        cut_files=cut_files(incident),
-        is_incomplete=records_needs(incident) and bool(untested or cut_files(incident)),
+        cut_files=truncated_state_files(incident),
+        is_incomplete=has_recorded_needs(incident) and bool(untested or truncated_state_files(incident)),
     )
 
 
-def _problem(fault: CheckResult) -> Problem:
+def _problem_from_check(fault: CheckResult) -> Problem:
     return Problem(
         fault.id,
         fault.level or CheckLevel.ADVICE,
@@ -103,7 +109,7 @@ def _problem(fault: CheckResult) -> Problem:
     )
 
 
-def _merged(problems: Iterable[Problem]) -> tuple[Problem, ...]:
+def _merge_by_check(problems: Iterable[Problem]) -> tuple[Problem, ...]:
     """Return one entry for the faults that one check finds on several nodes or in several settings."""
     groups: dict[object, list[Problem]] = {}
     for number, problem in enumerate(problems):
@@ -111,22 +117,25 @@ def _merged(problems: Iterable[Problem]) -> tuple[Problem, ...]:
             problem
         )
     parts = (group[at : at + _MAX_MERGED] for group in groups.values() for at in range(0, len(group), _MAX_MERGED))
-    return tuple(reduce(_joined, part) for part in parts)
+    return tuple(reduce(_merge_pair, part) for part in parts)
 
 
-def _joined(first: Problem, second: Problem) -> Problem:
-    fixes = [[_on_node(step, problem.place) for step in problem.fix] for problem in (first, second)]
-    known = {(str(step), getattr(step, "node", None)) for step in fixes[0]}
+def _merge_pair(first: Problem, second: Problem) -> Problem:
+    fixes = [[_step_on_node(step, problem.place) for step in problem.fix] for problem in (first, second)]
+    first_fix_steps = {(str(step), getattr(step, "node", None)) for step in fixes[0]}
     return first._replace(
         sentence=Phrase.joined((Phrase("{sentence}.", sentence=first.sentence), second.sentence)),
         resources=tuple(dict.fromkeys((*first.resources, *second.resources))),
         nodes=tuple(dict.fromkeys((*first.nodes, *second.nodes))),
         proof=tuple(dict.fromkeys((*first.proof, *second.proof))),
-        fix=(*fixes[0], *(step for step in fixes[1] if (str(step), getattr(step, "node", None)) not in known)),
+        fix=(
+            *fixes[0],
+            *(step for step in fixes[1] if (str(step), getattr(step, "node", None)) not in first_fix_steps),
+        ),
     )
 
 
-def _on_node(step: str, node: str | None) -> str:
+def _step_on_node(step: str, node: str | None) -> str:
     """Return a step of a fix, with a system command assigned to `node` unless it already has one."""
     return step.on(node) if isinstance(step, Command) and step.node is None and step.tool == "system" else step
 

@@ -19,6 +19,6 @@ class FailoverObstacle(NamedTuple):
     is_intended: bool = False  # somebody wrote a constraint for this very service
 
 
-def in_cib(file: str, *lines: int | None) -> tuple[Source, ...]:
+def cib_sources(file: str, *lines: int | None) -> tuple[Source, ...]:
     """Return the sources for lines of the CIB; elements that the simulation added have no line and are skipped."""
     return tuple(Source(file, line) for line in lines if line)

@@ -39,21 +39,26 @@ def power_queries(incident: Incident) -> Iterator[PowerQuery]:
                 allowed = allowed_nodes(incident, instance)
                 executors = [node for node in online if node is not target and node.name in allowed]
                 # The fencer prefers the node that monitors the device; each other one is asked for some target.
-                following = sorted(executors, key=lambda node: (node.name < target.name, node.name))[:1]
-                for node in dict.fromkeys([*(node for node in executors if node in instance.active_on), *following]):
+                next_executor = sorted(executors, key=lambda node: (node.name < target.name, node.name))[:1]
+                for node in dict.fromkeys(
+                    [*(node for node in executors if node in instance.active_on), *next_executor]
+                ):
                     names = tuple(parameters_on(cib.cluster, instance, node))
                     agent, plug = agent_type(device.agent) or "", plug_of(device, target.name)
                     timeout_s = max(fencing_timeout_ms(incident, device) // 1000, 1)
                     yield PowerQuery(device.id, agent, target.name, node.name, plug, names, timeout_s)
 
 
-def trial_obstacle(incident: Incident, trials: Sequence[FenceTrial], *, is_listed: bool) -> FailoverObstacle | None:
-    """Return the obstacle that one device's results for one target show; `is_listed` is true if it is set up for it."""
-    wrong = [trial for trial in trials if trial.answer in (FenceTrialResult.OFF, FenceTrialResult.FAILED)]
-    if not wrong:
+def trial_obstacle(incident: Incident, trials: Sequence[FenceTrial], *, covers_target: bool) -> FailoverObstacle | None:
+    """Return the obstacle that the trials of one device for one target reveal, if any.
+
+    `covers_target` is true if the device is configured to fence that target.
+    """
+    bad_trials = [trial for trial in trials if trial.answer in (FenceTrialResult.OFF, FenceTrialResult.FAILED)]
+    if not bad_trials:
         return None
-    first, resource = wrong[0], resource_of(incident, wrong[0].device)
-    words = {"device": first.device, "target": first.target, "nodes": listed(trial.node for trial in wrong)}
+    first, resource = bad_trials[0], resource_of(incident, bad_trials[0].device)
+    words = {"device": first.device, "target": first.target, "nodes": listed(trial.node for trial in bad_trials)}
     sources = (resource.source if resource else None,)
     if first.answer is FenceTrialResult.OFF:
         sentence = Phrase(
@@ -68,5 +73,5 @@ def trial_obstacle(incident: Incident, trials: Sequence[FenceTrial], *, is_liste
     steps = try_fence_device(incident, first.device, first.target)
     fix = tuple(step.on(first.node) if isinstance(step, Command) else step for step in steps)
     return FailoverObstacle(
-        "device-refused", sentence, sources, fix, is_listed and len(wrong) == len(trials), first.device
+        "device-refused", sentence, sources, fix, covers_target and len(bad_trials) == len(trials), first.device
     )

@@ -7,9 +7,9 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
+from ha_report.audit.failover_obstacle import FailoverObstacle, cib_sources
 from ha_report.audit.fence_trial_plan import trial_obstacle
-from ha_report.audit.last_success import last_success_of_device
+from ha_report.audit.last_success import device_success_sentences
 from ha_report.audit.simulated_cluster import Baseline
 from ha_report.diagnosis.advice import (
     add_fence_devices,
@@ -47,9 +47,9 @@ class DeviceForTarget(NamedTuple):
     """Whether a fence device can fence one particular node."""
 
     name: str
-    covers: bool | None  # None: the cluster asks the device
+    covers_target: bool | None  # None: the cluster asks the device
     fault: FailoverObstacle | None
-    hosts: FailoverObstacle | None = None  # the host list that lacks the node, if `covers` is false
+    host_list_fault: FailoverObstacle | None = None  # the host list that lacks the node, if `covers_target` is false
     has_answered: bool = False  # when it was asked for the node's power state
 
 
@@ -68,10 +68,12 @@ class FencingSetup:
         if uses_watchdog_fencing(self._incident, lost.name):
             return Precondition(PreconditionState.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
         survivors = [node for node in self._baseline.members if node is not lost]
-        devices = {name: self._device(name, lost, survivors) for name in self._devices} if survivors else {}
-        levels = self._levels(lost, devices) or [[device] for device in devices.values()]
+        devices = {name: self._assess_device(name, lost, survivors) for name in self._devices} if survivors else {}
+        levels = self._topology_levels(lost, devices) or [[device] for device in devices.values()]
         levels = [
-            self._with_switch_check(level) for level in levels if all(device.covers is not False for device in level)
+            self._with_switch_check(level)
+            for level in levels
+            if all(device.covers_target is not False for device in level)
         ]
         working = [level for level in levels if not any(device.fault for device in level)]
         if working and any(lost.name in nodes for _, nodes in wrong_targets(self._incident)):  # a check reports that
@@ -79,7 +81,7 @@ class FencingSetup:
                 PreconditionState.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)
             ), []
         if working:
-            return self._fenced_by(max(working, key=_level_rank), lost), []
+            return self._precondition_for_level(max(working, key=_level_rank), lost), []
         causes = list(dict.fromkeys(device.fault for level in levels for device in level if device.fault))
         if any(all(device.fault is None or not device.fault.is_certain for device in level) for level in levels):
             doubts = [cause._replace(is_certain=False) for cause in causes]
@@ -87,7 +89,9 @@ class FencingSetup:
                 PreconditionState.NOT_KNOWN, Phrase("The fencing of {node} may fail.", node=lost.name)
             ), doubts
         sentence = Phrase("{node} cannot be fenced.", node=lost.name)
-        return Precondition(PreconditionState.NO, sentence), causes or [self._uncovered(lost, list(devices.values()))]
+        return Precondition(PreconditionState.NO, sentence), causes or [
+            self._no_device_obstacle(lost, list(devices.values()))
+        ]
 
     def _with_switch_check(self, level: list[DeviceForTarget]) -> list[DeviceForTarget]:
         """Return the devices of a fencing level, marked as faulty if none of them can cut off a hung node."""
@@ -98,19 +102,19 @@ class FencingSetup:
         sentence = Phrase("{device} uses {agent}, which cannot fence a node that hangs or has lost power.", **words)
         fix = tuple(add_fence_devices(self._incident))
         cause = FailoverObstacle(
-            "no-switch", sentence, in_cib(self._file, elements[0].line), fix, resource=level[0].name
+            "no-switch", sentence, cib_sources(self._file, elements[0].line), fix, resource=level[0].name
         )
         return [device._replace(fault=cause) for device in level]
 
-    def _fenced_by(self, level: list[DeviceForTarget], lost: Node) -> Precondition:
+    def _precondition_for_level(self, level: list[DeviceForTarget], lost: Node) -> Precondition:
         """Return the precondition for a node that `level` would fence, with the evidence that its devices work."""
         names = [device.name for device in level]
         words = {"devices": listed(names), "node": lost.name}
         if all(device.has_answered for device in level):
             sentence = Phrase("{devices} has just reported the power state of {node}. Nothing was switched.", **words)
             return Precondition(PreconditionState.YES, sentence, is_tried=True)
-        proof = Phrase.joined(last_success_of_device(self._incident, name) for name in names)
-        if all(device.covers for device in level):
+        proof = Phrase.joined(device_success_sentences(self._incident, name) for name in names)
+        if all(device.covers_target for device in level):
             return Precondition(
                 PreconditionState.YES, Phrase("{devices} is configured to fence {node}.", **words), proof=proof
             )
@@ -119,14 +123,14 @@ class FencingSetup:
         )
         return Precondition(PreconditionState.NOT_KNOWN, sentence, proof=proof)
 
-    def _levels(self, lost: Node, devices: dict[str, DeviceForTarget]) -> list[list[DeviceForTarget]]:
+    def _topology_levels(self, lost: Node, devices: dict[str, DeviceForTarget]) -> list[list[DeviceForTarget]]:
         """Return the devices of each fencing level of a node: all of one level have to succeed."""
-        found = []
+        levels = []
         for level in children(self._baseline.document.section("configuration", "fencing-topology"), "fencing-level"):
             if _level_targets(level, lost):
                 names = re.findall(r"[^\s,]+", level.attrib.get("devices", ""))
-                found.append([devices.get(name) or self._unconfigured_device(name, level, lost) for name in names])
-        return found
+                levels.append([devices.get(name) or self._unconfigured_device(name, level, lost) for name in names])
+        return levels
 
     def _unconfigured_device(self, name: str, level: Element, lost: Node) -> DeviceForTarget:
         sentence = Phrase(
@@ -134,35 +138,42 @@ class FencingSetup:
         )
         fix = (Phrase("Correct the fencing level {id}.", id=level.attrib.get("id", "")),)
         return DeviceForTarget(
-            name, None, FailoverObstacle("unknown-device", sentence, in_cib(self._file, level.line), fix)
+            name, None, FailoverObstacle("unknown-device", sentence, cib_sources(self._file, level.line), fix)
         )
 
-    def _device(self, name: str, lost: Node, survivors: list[Node]) -> DeviceForTarget:
+    def _assess_device(self, name: str, lost: Node, survivors: list[Node]) -> DeviceForTarget:
         device = self._devices[name]
         parameters = parameters_on(self._baseline.cluster, device, survivors[0])
-        lists = [parameter for parameter in HOST_LISTS if parameter in parameters]
-        check = parameters.get("pcmk_host_check", "static-list" if lists else "").lower()
+        host_lists = [parameter for parameter in HOST_LISTS if parameter in parameters]
+        check = parameters.get("pcmk_host_check", "static-list" if host_lists else "").lower()
         if check == "static-list" and lost.key not in map(str.lower, listed_hosts(parameters)):
-            return DeviceForTarget(name, covers=False, fault=None, hosts=self._hosts(name, parameters, lists, lost))
-        named = (
+            return DeviceForTarget(
+                name,
+                covers_target=False,
+                fault=None,
+                host_list_fault=self._host_list_obstacle(name, parameters, host_lists, lost),
+            )
+        plugin_hosts = (
             host
             for key in _PLUGIN_HOST_PARAMETERS
             for host in parameters.get(key, "").lower().replace(",", " ").split()
         )
-        covers = True if check in ("static-list", "none") or lost.key in named else None
-        if device.element.attrib.get("type") in _SBD_AGENTS and not lists:
-            covers = _has_slot(self._incident, lost) or covers
+        covers_target = True if check in ("static-list", "none") or lost.key in plugin_hosts else None
+        if device.element.attrib.get("type") in _SBD_AGENTS and not host_lists:
+            covers_target = _has_sbd_slot(self._incident, lost) or covers_target
         answers = [trial for trial in self._trials if (trial.device, trial.target) == (name, lost.name)]
-        fault = next(self._faults(name, lost, survivors), None) or trial_obstacle(
-            self._incident, answers, is_listed=bool(covers)
+        fault = next(self._device_obstacles(name, lost, survivors), None) or trial_obstacle(
+            self._incident, answers, covers_target=bool(covers_target)
         )
         has_answered = bool(answers) and all(trial.answer is FenceTrialResult.ON for trial in answers)
-        return DeviceForTarget(name, covers or has_answered or None, fault, has_answered=has_answered)
+        return DeviceForTarget(name, covers_target or has_answered or None, fault, has_answered=has_answered)
 
-    def _hosts(self, name: str, parameters: dict[str, str], lists: list[str], lost: Node) -> FailoverObstacle:
-        lines = in_cib(self._file, *(line_of(parameters[parameter]) for parameter in lists))
+    def _host_list_obstacle(
+        self, name: str, parameters: dict[str, str], host_lists: list[str], lost: Node
+    ) -> FailoverObstacle:
+        lines = cib_sources(self._file, *(line_of(parameters[parameter]) for parameter in host_lists))
         fix: tuple[str, ...] = ()
-        if lists == ["pcmk_host_list"] and len(self._devices) == 1:
+        if host_lists == ["pcmk_host_list"] and len(self._devices) == 1:
             value = f"{parameters['pcmk_host_list']} {lost.name}"
             fix = (
                 Phrase("If {device} can switch {node}, add the node to its list:", device=name, node=lost.name),
@@ -170,35 +181,35 @@ class FencingSetup:
             )
         return FailoverObstacle("hosts", "", lines, fix)
 
-    def _faults(self, name: str, lost: Node, survivors: list[Node]) -> Iterator[FailoverObstacle]:
+    def _device_obstacles(self, name: str, lost: Node, survivors: list[Node]) -> Iterator[FailoverObstacle]:
         """Yield why no surviving node can use a device, the certain reasons first."""
         device, incident = self._devices[name], self._incident
         if target_role(device) == Role.STOPPED:
             sentence = Phrase("The fence device {device} is disabled (target-role=Stopped).", device=name)
             fix = Phrase("Enable the device:"), enable_fence_device(incident, name)
-            lines = in_cib(self._file, line_of(device.meta.get("target-role")))
+            lines = cib_sources(self._file, line_of(device.meta.get("target-role")))
             yield FailoverObstacle("device-disabled", sentence, lines, fix, resource=name)
         allowed = [node for node in survivors if node.name in allowed_nodes(incident, device)]
         if not allowed:
             sentence = Phrase(
                 "No node other than {node} may use the fence device {device}.", node=lost.name, device=name
             )
-            lines = in_cib(
-                self._file, *(found.line for node in survivors for _, found, _ in locations_of(device, node))
+            lines = cib_sources(
+                self._file, *(location.line for node in survivors for _, location, _ in locations_of(device, node))
             )
             fix = Phrase("Allow the device on the other nodes. See its constraints:"), constraints_of(incident, name)
             yield FailoverObstacle("device-banned", sentence, lines, fix, resource=name)
             return
-        yield from self._not_installed(name, allowed)
+        yield from self._missing_agent_obstacles(name, allowed)
         counts = [fail_count(self._baseline.cluster, device, node) for node in allowed]
         if all(count.failures >= INFINITY for count in counts):
             nodes = listed(node.name for node in allowed)
             sentence = Phrase("The fence device {device} failed to start on {nodes}.", device=name, nodes=nodes)
-            lines = in_cib(self._file, *(count.line for count in counts))
+            lines = cib_sources(self._file, *(count.line for count in counts))
             steps = tuple(try_fence_device(incident, name, lost.name))
             yield FailoverObstacle("device-failed", sentence, lines, steps, is_certain=False, resource=name)
 
-    def _not_installed(self, name: str, nodes: list[Node]) -> Iterator[FailoverObstacle]:
+    def _missing_agent_obstacles(self, name: str, nodes: list[Node]) -> Iterator[FailoverObstacle]:
         program = self._devices[name].element.attrib.get("type", "")
         rows = [agent_on(self._incident, node.name, f"stonith:{program}") for node in nodes]
         if all(row is not None and not row.installed for row in rows):
@@ -210,10 +221,10 @@ class FencingSetup:
             )
             yield FailoverObstacle("no-agent", sentence, tuple(row.source for row in rows if row), fix, resource=name)
 
-    def _uncovered(self, lost: Node, devices: list[DeviceForTarget]) -> FailoverObstacle:
-        lists = [device.hosts for device in devices if device.hosts]
-        fix = [step for hosts in lists for step in hosts.fix]
-        if not fix and lists:
+    def _no_device_obstacle(self, lost: Node, devices: list[DeviceForTarget]) -> FailoverObstacle:
+        host_lists = [device.host_list_fault for device in devices if device.host_list_fault]
+        fix = [step for host_list_fault in host_lists for step in host_list_fault.fix]
+        if not fix and host_lists:
             fix = [
                 Phrase(
                     "Add a fence device for {node}, or add it to the hosts of one that can switch it:", node=lost.name
@@ -223,17 +234,17 @@ class FencingSetup:
         return FailoverObstacle(
             "no-device",
             Phrase("No fence device is configured for {node}.", node=lost.name),
-            tuple(source for hosts in lists for source in hosts.sources),
+            tuple(source for host_list_fault in host_lists for source in host_list_fault.sources),
             tuple(fix or add_fence_devices(self._incident)),
             node=lost.name,
         )
 
 
 def _level_rank(level: list[DeviceForTarget]) -> tuple[bool, bool]:
-    return all(device.has_answered for device in level), all(device.covers for device in level)
+    return all(device.has_answered for device in level), all(device.covers_target for device in level)
 
 
-def _has_slot(incident: Incident, node: Node) -> bool:
+def _has_sbd_slot(incident: Incident, node: Node) -> bool:
     """Return whether a node has a slot on each disk of sbd whose slots are known."""
     slots = [slot for _, facts in machine_facts(incident) for slot in facts.sbd_slots]
     return bool(slots) and {slot.disk for slot in slots} == {

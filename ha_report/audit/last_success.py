@@ -17,18 +17,20 @@ from ha_report.translation import Phrase
 _MINUTE, _HOUR, _DAY = 60 * SECOND, 3600 * SECOND, 86400 * SECOND
 
 
-def with_last_run(incident: Incident, fate: ServiceImpact) -> ServiceImpact:
+def with_last_run(incident: Incident, impact: ServiceImpact) -> ServiceImpact:
     """Add to the outcome of a moving service when all of its members last ran on the new node."""
-    if fate.ending is not ServiceOutcome.MOVES or len(fate.nodes) != 1 or None in incident.window_us:
-        return fate
-    times = [_last_ran(incident, name, fate.nodes[0]) for name in primitives_in(incident, fate.service)]
+    if impact.ending is not ServiceOutcome.MOVES or len(impact.nodes) != 1 or None in incident.window_us:
+        return impact
+    times = [_last_run_time(incident, name, impact.nodes[0]) for name in primitives_in(incident, impact.service)]
     if not all(times):
-        return fate._replace(proof=Phrase("These files do not show it ever running there."))
+        return impact._replace(proof=Phrase("These files do not show it ever running there."))
     time_us = min(filter(None, times))
-    return fate._replace(last_ran=utc(time_us), proof=Phrase("It last ran there {when}.", when=_ago(incident, time_us)))
+    return impact._replace(
+        last_ran=utc(time_us), proof=Phrase("It last ran there {when}.", when=_age_text(incident, time_us))
+    )
 
 
-def _last_ran(incident: Incident, name: str, node: str) -> int | None:
+def _last_run_time(incident: Incident, name: str, node: str) -> int | None:
     if run := last_good_run(incident, name, node, None):
         return run.end_us or run.begin_us
     # The CIB keeps the last stop long after the logs have lost it.  A failed start is followed by a stop, too.
@@ -38,13 +40,13 @@ def _last_ran(incident: Incident, name: str, node: str) -> int | None:
     return stops[-1] if stops and not has_failed else None
 
 
-def last_success_of_device(incident: Incident, device: str) -> str:
+def device_success_sentences(incident: Incident, device: str) -> str:
     """Return when a fence device last fenced a node, and when it last passed its start or monitor."""
     results = (row for row in events_of(incident, "fencing-device-result") if row.value == device and row.time_us)
     fencing_times = [row.time_us or 0 for row in results if row.rc == 0 or (row.rc is None and fencing_succeeded(row))]
     words = {"device": device}
     fenced = (
-        Phrase("{device} last fenced a node {when}.", when=_ago(incident, fencing_times[-1]), **words)
+        Phrase("{device} last fenced a node {when}.", when=_age_text(incident, fencing_times[-1]), **words)
         if fencing_times
         else Phrase("These files show no fencing by {device}.", **words)
     )
@@ -55,12 +57,12 @@ def last_success_of_device(incident: Incident, device: str) -> str:
         return fenced
     time_us, node = max(passed)
     monitored = Phrase(
-        "Its last recorded good start or monitor was on {node}, {when}.", node=node, when=_ago(incident, time_us)
+        "Its last recorded good start or monitor was on {node}, {when}.", node=node, when=_age_text(incident, time_us)
     )
     return Phrase.joined((fenced, monitored))
 
 
-def _ago(incident: Incident, time_us: int) -> str:
+def _age_text(incident: Incident, time_us: int) -> str:
     age_us = max((incident.window_us[1] or time_us) - time_us, 0)
     if age_us >= 2 * _DAY:
         age = Phrase.counted("{count} day", "{count} days", age_us // _DAY)

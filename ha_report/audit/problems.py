@@ -16,11 +16,19 @@ from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.translation import Phrase
 
 _MAX_CAUSES, _MAX_LINES = 10, 12
-_DOWN = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED, ServiceOutcome.WAITS)
+_DOWN_OUTCOMES = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED, ServiceOutcome.WAITS)
 # Obstacles for which the source of the agent, or Pacemaker, gives the result.
-_WITH_KNOWN_RESULT = ("no-interface", "no-segment", "interface-down", "no-agent")
-_AFTER_START = ("no-carrier", "other-mtu", "firewall", "other-content", "other-setting", "expired", "no-route")
-_RESULTS = {OcfRc.UNKNOWN_ERROR: "unknown error", OcfRc.NOT_INSTALLED: "not installed", OcfRc.NOT_CONFIGURED: "not configured"}  # fmt: skip
+_OBSTACLES_WITH_KNOWN_RC = ("no-interface", "no-segment", "interface-down", "no-agent")
+_OBSTACLES_AFTER_START = (
+    "no-carrier",
+    "other-mtu",
+    "firewall",
+    "other-content",
+    "other-setting",
+    "expired",
+    "no-route",
+)
+_RC_TEXTS = {OcfRc.UNKNOWN_ERROR: "unknown error", OcfRc.NOT_INSTALLED: "not installed", OcfRc.NOT_CONFIGURED: "not configured"}  # fmt: skip
 
 
 class ProblemKind(Enum):
@@ -37,7 +45,7 @@ class ServiceProblem(NamedTuple):
     """What goes wrong for one service in one scenario."""
 
     kind: ProblemKind
-    fate: ServiceImpact | None  # None: no particular service is affected
+    impact: ServiceImpact | None  # None: no particular service is affected
     causes: tuple[FailoverObstacle, ...]
 
     @property
@@ -45,7 +53,7 @@ class ServiceProblem(NamedTuple):
         """WILL_FAIL if a service ends up down for certain, ADVICE if that is intended, else AT_RISK."""
         if self.causes and all(cause.is_intended for cause in self.causes):
             return CheckLevel.ADVICE
-        is_down = self.fate is not None and self.fate.ending in _DOWN
+        is_down = self.impact is not None and self.impact.ending in _DOWN_OUTCOMES
         is_certain = bool(self.causes) and all(cause.is_certain for cause in self.causes)
         return CheckLevel.WILL_FAIL if is_down and is_certain else CheckLevel.AT_RISK
 
@@ -68,25 +76,25 @@ class _Draft:
 
     @property
     def services(self) -> list[str]:
-        return [*dict.fromkeys(trouble.fate.service for trouble in self.troubles if trouble.fate)]
+        return [*dict.fromkeys(trouble.impact.service for trouble in self.troubles if trouble.impact)]
 
 
-def with_problems(
+def scenarios_and_problems(
     incident: Incident, outcomes: Sequence[ScenarioOutcome]
 ) -> tuple[tuple[Scenario, ...], tuple[Problem, ...]]:
     """Return the scenarios with their levels, and the problems.  The losses of nodes have to come first."""
     drafts: dict[tuple[object, ...], _Draft] = {}
     by_cause: dict[tuple[str, str], _Draft] = {}  # by sentence and service
     for number, (scenario, troubles) in enumerate(outcomes):
-        for group in _by_causes(troubles):
+        for group in _group_by_causes(troubles):
             draft = _Draft(scenario, group)
             pairs = [(str(cause.sentence), service) for cause in group[0].causes for service in draft.services]
-            key = _key(group[0]), tuple(draft.services), scenario.resources
+            key = _cause_key(group[0]), tuple(draft.services), scenario.resources
             if scenario.resources and pairs and all(pair in by_cause for pair in pairs):
                 draft = by_cause[pairs[0]]  # it only shows again what is reported already
             elif group[0].kind is ProblemKind.FENCING:  # one device can serve many nodes
-                draft = drafts.setdefault((ProblemKind.FENCING, _key(group[0])[-1]), _Draft(scenario, []))
-                draft.troubles = sorted([*draft.troubles, *group], key=lambda trouble: trouble.fate is None)
+                draft = drafts.setdefault((ProblemKind.FENCING, _cause_key(group[0])[-1]), _Draft(scenario, []))
+                draft.troubles = sorted([*draft.troubles, *group], key=lambda trouble: trouble.impact is None)
                 draft.nodes.append(scenario.node)
             elif group[0].kind is ProblemKind.NO_RECOVERY:  # one setting can hold many resources
                 draft = drafts.setdefault(key[0], _Draft(scenario, []))
@@ -96,29 +104,29 @@ def with_problems(
                 draft.nodes.append(scenario.node)
                 by_cause |= {pair: draft for pair in pairs if pair not in by_cause}
             draft.scenarios.append(number)
-    return tuple(map(_with_levels, outcomes)), tuple(_problem(incident, draft) for draft in drafts.values())
+    return tuple(map(_with_levels, outcomes)), tuple(_problem_from_draft(incident, draft) for draft in drafts.values())
 
 
-def _key(trouble: ServiceProblem) -> tuple[object, ...]:
+def _cause_key(trouble: ServiceProblem) -> tuple[object, ...]:
     return trouble.kind, trouble.level, frozenset(str(cause.sentence) for cause in trouble.causes)
 
 
-def _by_causes(troubles: Iterable[ServiceProblem]) -> Iterable[list[ServiceProblem]]:
-    found: dict[tuple[object, ...], list[ServiceProblem]] = {}
+def _group_by_causes(troubles: Iterable[ServiceProblem]) -> Iterable[list[ServiceProblem]]:
+    groups: dict[tuple[object, ...], list[ServiceProblem]] = {}
     for trouble in troubles:
-        found.setdefault(_key(trouble), []).append(trouble)
-    return found.values()
+        groups.setdefault(_cause_key(trouble), []).append(trouble)
+    return groups.values()
 
 
 def _with_levels(outcome: ScenarioOutcome) -> Scenario:
     levels: dict[str, list[CheckLevel]] = {}
     for trouble in outcome.troubles:
-        levels.setdefault(trouble.fate.service if trouble.fate else "", []).append(trouble.level)
-    fates = tuple(fate._replace(level=worst(levels.get(fate.service, ()))) for fate in outcome.scenario.fates)
-    return outcome.scenario._replace(fates=fates, level=worst(trouble.level for trouble in outcome.troubles))
+        levels.setdefault(trouble.impact.service if trouble.impact else "", []).append(trouble.level)
+    impacts = tuple(impact._replace(level=worst(levels.get(impact.service, ()))) for impact in outcome.scenario.fates)
+    return outcome.scenario._replace(fates=impacts, level=worst(trouble.level for trouble in outcome.troubles))
 
 
-def _problem(incident: Incident, draft: _Draft) -> Problem:
+def _problem_from_draft(incident: Incident, draft: _Draft) -> Problem:
     first = draft.troubles[0]
     distinct = list({str(cause.sentence): cause for cause in reversed(first.causes)}.values())[::-1]
     causes = distinct[:_MAX_CAUSES]
@@ -129,7 +137,9 @@ def _problem(incident: Incident, draft: _Draft) -> Problem:
     return Problem(
         first.kind.value,
         first.level,
-        Phrase("{condition}, {consequence}", condition=_condition(draft), consequence=_consequence(draft)),
+        Phrase(
+            "{condition}, {consequence}", condition=_condition_clause(draft), consequence=_consequence_clause(draft)
+        ),
         Phrase.joined(why),
         tuple(draft.services),
         tuple(draft.nodes),
@@ -144,15 +154,15 @@ def _problem(incident: Incident, draft: _Draft) -> Problem:
 
 def _obstacle_text(cause: FailoverObstacle) -> str:
     words = {"resource": cause.resource, "node": cause.node}
-    if cause.rc is None or cause.kind not in _WITH_KNOWN_RESULT:
+    if cause.rc is None or cause.kind not in _OBSTACLES_WITH_KNOWN_RC:
         return cause.sentence
-    result = Phrase('The start of {resource} there fails with "{result}".', result=_RESULTS[OcfRc(cause.rc)], **words)
+    result = Phrase('The start of {resource} there fails with "{result}".', result=_RC_TEXTS[OcfRc(cause.rc)], **words)
     fatal = Phrase("After that result, the cluster tries no other node.") if cause.rc == OcfRc.NOT_CONFIGURED else ""
     stuck = Phrase("So does its stop, after which the cluster fences {node} or blocks {resource}.", **words)
     return Phrase.joined((cause.sentence, result, fatal, stuck if cause.kind == "no-agent" else ""))
 
 
-def _condition(draft: _Draft) -> str:
+def _condition_clause(draft: _Draft) -> str:
     scenario = draft.scenario
     if scenario.resources and len(draft.troubles) > 1 and draft.troubles[0].kind is ProblemKind.NO_RECOVERY:
         if len(draft.services) > 1:
@@ -169,27 +179,27 @@ def _condition(draft: _Draft) -> str:
     return Phrase("If {node} is lost", node=scenario.node)
 
 
-def _consequence(draft: _Draft) -> str:
+def _consequence_clause(draft: _Draft) -> str:
     first = draft.troubles[0]
-    fates = [trouble.fate for trouble in draft.troubles if trouble.fate]
+    impacts = [trouble.impact for trouble in draft.troubles if trouble.impact]
     names, count = _full_list(draft.services), len(draft.services)
     if first.kind is ProblemKind.FENCING:
         return _fencing_consequence(first, names)
     if first.kind is ProblemKind.NO_RECOVERY:
         return Phrase("the cluster does not move it")
     if first.kind is ProblemKind.QUORUM:
-        return Phrase("the cluster loses quorum, and {consequence}", consequence=_down(fates))
+        return Phrase("the cluster loses quorum, and {consequence}", consequence=_outage_clause(impacts))
     if first.level is CheckLevel.ADVICE:
-        return Phrase("{consequence}, as configured", consequence=_down(fates))
+        return Phrase("{consequence}, as configured", consequence=_outage_clause(impacts))
     if {cause.kind for cause in first.causes} == {"no-address"}:  # some servers still start, but are unreachable
         nodes = listed(cause.node for cause in first.causes if cause.node)
         return Phrase("{services} will not work on {node}", services=names, node=nodes)
-    is_doubt = first.kind is ProblemKind.START and all(cause.rc is None for cause in first.causes)
-    if fates[0].ending in _DOWN and not is_doubt:
-        return _down(fates)
+    is_failure_uncertain = first.kind is ProblemKind.START and all(cause.rc is None for cause in first.causes)
+    if impacts[0].ending in _DOWN_OUTCOMES and not is_failure_uncertain:
+        return _outage_clause(impacts)
     failing = listed(cause.node for cause in first.causes if cause.node and cause.rc is not None)
     if failing:
-        words = {"services": names, "node": failing, "other": listed(fates[0].nodes)}
+        words = {"services": names, "node": failing, "other": listed(impacts[0].nodes)}
         return Phrase.counted(
             "{services} fails to start on {node} before it goes to {other}",
             "{services} fail to start on {node} before they go to {other}",
@@ -197,7 +207,7 @@ def _consequence(draft: _Draft) -> str:
             **words,
         )
     nodes = listed(cause.node for cause in first.causes if cause.node)
-    if any(cause.kind in _AFTER_START for cause in first.causes):
+    if any(cause.kind in _OBSTACLES_AFTER_START for cause in first.causes):
         return Phrase("{services} may not work on {node}", services=names, node=nodes)
     return Phrase("{services} may fail to start on {node}", services=names, node=nodes)
 
@@ -207,7 +217,7 @@ def _full_list(names: Sequence[str]) -> str:
 
 
 def _fencing_consequence(trouble: ServiceProblem, services: str) -> str:
-    if trouble.fate is None:
+    if trouble.impact is None:
         is_certain = all(cause.is_certain for cause in trouble.causes)
         return Phrase("it cannot be fenced") if is_certain else Phrase("its fencing may fail")
     if trouble.level is CheckLevel.WILL_FAIL:
@@ -215,16 +225,16 @@ def _fencing_consequence(trouble: ServiceProblem, services: str) -> str:
     return Phrase("its fencing may fail, and the cluster then does not recover {services}", services=services)
 
 
-def _down(fates: Sequence[ServiceImpact]) -> str:
+def _outage_clause(impacts: Sequence[ServiceImpact]) -> str:
     """Return what is down: whole services, members of groups, and promoted roles."""
     stopped = [
         name
-        for fate in fates
-        if fate.ending is not ServiceOutcome.UNPROMOTED
-        for name in fate.stopped or [fate.service]
+        for impact in impacts
+        if impact.ending is not ServiceOutcome.UNPROMOTED
+        for name in impact.stopped or [impact.service]
     ]
     stopped = list(dict.fromkeys(stopped))
-    unpromoted = [fate.service for fate in fates if fate.ending is ServiceOutcome.UNPROMOTED]
+    unpromoted = [impact.service for impact in impacts if impact.ending is ServiceOutcome.UNPROMOTED]
     parts = []
     if unpromoted:
         names, count = _full_list(unpromoted), len(unpromoted)

@@ -39,54 +39,67 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
         return Precondition(
             PreconditionState.NOT_USED, Phrase("The cluster ignores quorum (no-quorum-policy=ignore).")
         ), []
-    votes, nodes = _votes(incident), [node for node in baseline.cluster.nodes if not node.is_remote]
-    others = [node for node in baseline.members if node is not lost]
-    left = sum(_votes_of(incident, node) for node in others) + (votes.device or 0)
+    votes, nodes = _vote_settings(incident), [node for node in baseline.cluster.nodes if not node.is_remote]
+    survivors = [node for node in baseline.members if node is not lost]
+    remaining_votes = sum(_votes_of(incident, node) for node in survivors) + (votes.device or 0)
     expected = votes.expected or sum(_votes_of(incident, node) for node in node_list(incident) or nodes) + (votes.device or 0)  # fmt: skip
     needed = 1 if votes.two_node and expected <= _TWO_NODES else expected // 2 + 1
-    words = {"left": str(left), "expected": str(expected), "needed": str(needed)}
-    count = Phrase("{left} of {expected} votes remain, and quorum needs {needed}.", **words)
-    if left >= needed and others:
-        return Precondition(PreconditionState.YES, count), []
+    words = {"left": str(remaining_votes), "expected": str(expected), "needed": str(needed)}
+    count_sentence = Phrase("{left} of {expected} votes remain, and quorum needs {needed}.", **words)
+    if remaining_votes >= needed and survivors:
+        return Precondition(PreconditionState.YES, count_sentence), []
     if (
-        others
-        and 2 * left == expected
+        survivors
+        and 2 * remaining_votes == expected
         and votes.tie_breaker
-        and (wins := _wins_tie(incident, votes, others)) is not False
+        and (wins := _wins_tie(incident, votes, survivors)) is not False
     ):
         sentence = Phrase("Half of the votes remain, and auto_tie_breaker decides.")
         return Precondition(PreconditionState.YES if wins else PreconditionState.NOT_KNOWN, sentence), []
-    if others and (not votes.is_known or votes.device is None):
+    if survivors and (not votes.is_known or votes.device is None):
         sentence = Phrase("Quorum depends on two_node or a quorum device. That needs corosync.conf and quorum.txt.")
         return Precondition(PreconditionState.NOT_KNOWN, sentence), []
     absent = [node.name for node in nodes if node not in baseline.members]
     tie = Phrase("auto_tie_breaker favours {node}, and corosync ignores two_node with it.", node=lost.name)
-    sentence = Phrase.joined((count, tie)) if votes.tie_breaker and expected == _TWO_NODES and not absent else count
-    cause = FailoverObstacle("no-quorum", sentence, votes.sources, tuple(_fix(incident, votes, absent, len(nodes))))
-    return Precondition(PreconditionState.NO, count), [cause]
+    sentence = (
+        Phrase.joined((count_sentence, tie))
+        if votes.tie_breaker and expected == _TWO_NODES and not absent
+        else count_sentence
+    )
+    cause = FailoverObstacle(
+        "no-quorum", sentence, votes.sources, tuple(_fix_steps(incident, votes, absent, len(nodes)))
+    )
+    return Precondition(PreconditionState.NO, count_sentence), [cause]
 
 
 @per_incident
-def _votes(incident: Incident) -> Votes:
+def _vote_settings(incident: Incident) -> Votes:
     stacks = stack_facts(incident)[::-1]
-    running = [stack for stack in stacks if stack.total_votes is not None and stack.expected_votes]
-    running.sort(key=lambda stack: -(stack.total_votes or 0))
+    runtime_facts = [stack for stack in stacks if stack.total_votes is not None and stack.expected_votes]
+    runtime_facts.sort(key=lambda stack: -(stack.total_votes or 0))
     settings = {row.name: row for stack in reversed(stacks) for row in (*stack.settings, *stack.loaded)}
     provider, model = settings.get("quorum.provider"), settings.get("quorum.device.model")
-    counting = next(iter(running or [stack for stack in stacks if stack.expected_votes]), None)
-    pair = next((stack for stack in (*running, *stacks) if stack.two_node is not None), None)
-    device = _device_votes(running[0]) if running else None
+    expected_votes_facts = next(iter(runtime_facts or [stack for stack in stacks if stack.expected_votes]), None)
+    two_node_facts = next((stack for stack in (*runtime_facts, *stacks) if stack.two_node is not None), None)
+    device = _device_votes(runtime_facts[0]) if runtime_facts else None
     breaks_ties = (row := settings.get("quorum.auto_tie_breaker")) is not None and row.value == "1"
-    chosen = settings.get("quorum.auto_tie_breaker_node")
-    tie_breaker = chosen.value if chosen else "lowest"
-    sources = [counting.sources.get("expected_votes") if counting else None]
-    sources += [running[0].sources.get("device_votes") if running else None, provider.source if provider else None]
+    tie_breaker_setting = settings.get("quorum.auto_tie_breaker_node")
+    tie_breaker = tie_breaker_setting.value if tie_breaker_setting else "lowest"
+    sources = [expected_votes_facts.sources.get("expected_votes") if expected_votes_facts else None]
+    sources += [
+        runtime_facts[0].sources.get("device_votes") if runtime_facts else None,
+        provider.source if provider else None,
+    ]
     sources += [row.source] if row and breaks_ties else []
     return Votes(
-        is_known=bool(running) or (provider is not None and provider.value == "corosync_votequorum"),
-        expected=counting.expected_votes if counting and (running or not node_list(incident)) else None,
-        two_node=bool(pair and pair.two_node) and model is None and not breaks_ties,  # corosync then turns it off
-        device=None if model is not None and not running else device or 0,
+        is_known=bool(runtime_facts) or (provider is not None and provider.value == "corosync_votequorum"),
+        expected=expected_votes_facts.expected_votes
+        if expected_votes_facts and (runtime_facts or not node_list(incident))
+        else None,
+        two_node=bool(two_node_facts and two_node_facts.two_node)
+        and model is None
+        and not breaks_ties,  # corosync then turns it off
+        device=None if model is not None and not runtime_facts else device or 0,
         has_device=model is not None or device is not None,
         tie_breaker=tie_breaker if breaks_ties else None,
         sources=tuple(sources),
@@ -100,37 +113,37 @@ def _device_votes(stack: StackFacts) -> int | None:
     return next((row.votes for row in stack.nodes if row.id == 0), None)
 
 
-def _member(incident: Incident, node: Node) -> Member | None:
+def _corosync_member(incident: Incident, node: Node) -> Member | None:
     return next((row for row in node_list(incident) if node.name == row.name or node.id == str(row.id)), None)
 
 
 def _votes_of(incident: Incident, node: Node | Member) -> int:
-    member = node if isinstance(node, Member) else _member(incident, node)
+    member = node if isinstance(node, Member) else _corosync_member(incident, node)
     return 1 if member is None or member.votes is None else member.votes
 
 
-def _wins_tie(incident: Incident, votes: Votes, others: list[Node]) -> bool | None:
+def _wins_tie(incident: Incident, votes: Votes, survivors: list[Node]) -> bool | None:
     """Return whether the node that breaks a tie is among those that remain."""
     ids = [row.id for row in node_list(incident) if row.id is not None]
     if not ids or votes.tie_breaker not in ("lowest", "highest"):
         return None
-    decides = min(ids) if votes.tie_breaker == "lowest" else max(ids)
-    return any(node.id == str(decides) for node in others)
+    tie_breaker_id = min(ids) if votes.tie_breaker == "lowest" else max(ids)
+    return any(node.id == str(tie_breaker_id) for node in survivors)
 
 
-def _fix(incident: Incident, votes: Votes, absent: list[str], nodes: int) -> Iterator[str]:
+def _fix_steps(incident: Incident, votes: Votes, absent: list[str], node_count: int) -> Iterator[str]:
     if absent:
         yield Phrase("Start the cluster on {node}:", node=listed(absent))
         yield from (start_cluster(incident).on(name) for name in absent)
         return
     if votes.has_device:
         yield Phrase("Repair the quorum device. This must then show its vote on each node:")
-    elif nodes == _TWO_NODES and votes.tie_breaker:
+    elif node_count == _TWO_NODES and votes.tie_breaker:
         yield Phrase(
             "Replace auto_tie_breaker with two_node: 1 or a quorum device in /etc/corosync/corosync.conf on both nodes, and"
             " restart corosync. This must then show the flag 2Node or Qdevice:"
         )
-    elif nodes == _TWO_NODES:
+    elif node_count == _TWO_NODES:
         yield Phrase(
             "Set two_node: 1 in the quorum section of /etc/corosync/corosync.conf on both nodes, or add a quorum device, and"
             " restart corosync. This must then show the flag 2Node or Qdevice:"

@@ -4,16 +4,22 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from ha_report.audit.failover_obstacle import FailoverObstacle, in_cib
+from ha_report.audit.failover_obstacle import FailoverObstacle, cib_sources
 from ha_report.audit.fencing import FencingSetup
 from ha_report.audit.last_success import with_last_run
-from ha_report.audit.problems import ProblemKind, ScenarioOutcome, ServiceProblem, with_problems
+from ha_report.audit.problems import ProblemKind, ScenarioOutcome, ServiceProblem, scenarios_and_problems
 from ha_report.audit.quorum import quorum_after
 from ha_report.audit.resource_components import ResourceComponents
 from ha_report.audit.resource_failures import Reaction, failing_instances, monitor_interval_ms, reaction_to
-from ha_report.audit.simulate_failure import SimulationResult, fate_of, possible_obstacles, simulate, stopped_members
+from ha_report.audit.simulate_failure import (
+    SimulationResult,
+    impact_on_service,
+    possible_obstacles,
+    simulate,
+    stopped_members,
+)
 from ha_report.audit.simulated_cluster import Baseline, Instance
-from ha_report.audit.why_service_is_down import ScenarioExplainer, absent_nodes
+from ha_report.audit.why_service_is_down import ScenarioExplainer, absent_node_obstacles
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.results.audit import (
@@ -32,7 +38,7 @@ from ha_report.placement.cib_at_time import EvaluatedCib, StateFile, latest_conf
 from ha_report.placement.model import Node
 from ha_report.translation import Phrase
 
-_DOWN = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED)
+_DOWN_OUTCOMES = (ServiceOutcome.DOWN, ServiceOutcome.PARTLY_DOWN, ServiceOutcome.UNPROMOTED)
 _MAX_WORK = 300_000  # resources times nodes, over all failures of resources: some seconds
 NO_CIB = Phrase("No failover was rehearsed: that needs the CIB as XML (cib.xml, or the output of `cibadmin --query`).")
 
@@ -49,11 +55,11 @@ def rehearsal_of(incident: Incident, trials: Sequence[FenceTrial] = (), *, with_
     simulator = _Simulator(incident, baseline, state.file, trials)
     outcomes = []
     if any(baseline.running.values()):
-        outcomes = [simulator.loss(node) for node in baseline.cluster.nodes if _can_be_lost(node)]
-        outcomes += simulator.resource_failures() if with_resources else ()
-    services = tuple(_service(name, instances) for name, instances in baseline.running.items())
-    notes = tuple(_notes(baseline, state, simulator.left_out))
-    return Rehearsal(services, *with_problems(incident, outcomes), notes)
+        outcomes = [simulator.node_loss_outcome(node) for node in baseline.cluster.nodes if _can_be_lost(node)]
+        outcomes += simulator.resource_failure_outcomes() if with_resources else ()
+    services = tuple(_audited_service(name, instances) for name, instances in baseline.running.items())
+    notes = tuple(_notes(baseline, state, simulator.skipped_count))
+    return Rehearsal(services, *scenarios_and_problems(incident, outcomes), notes)
 
 
 def _can_be_lost(node: Node) -> bool:
@@ -61,13 +67,13 @@ def _can_be_lost(node: Node) -> bool:
     return node.online and not node.unclean and not node.is_guest
 
 
-def _service(name: str, instances: list[Instance]) -> AuditedService:
+def _audited_service(name: str, instances: list[Instance]) -> AuditedService:
     served = [instance for instance in instances if not instance.resource.is_connection]
     promoted = {instance.host.name for instance in served if instance.promoted}
     return AuditedService(name, tuple(sorted({instance.host.name for instance in served})), tuple(sorted(promoted)))
 
 
-def _notes(baseline: Baseline, state: EvaluatedCib | StateFile, left_out: int) -> Iterator[str]:
+def _notes(baseline: Baseline, state: EvaluatedCib | StateFile, skipped_count: int) -> Iterator[str]:
     if baseline.is_assumed:
         yield Phrase(
             "{file} has no status. The rehearsal assumes that all nodes are online and that nothing has failed.", file=state.file
@@ -84,11 +90,11 @@ def _notes(baseline: Baseline, state: EvaluatedCib | StateFile, left_out: int) -
             " for these are not certain.",
             resources=listed(unsettled),
         )
-    if left_out:
+    if skipped_count:
         yield Phrase.counted(
             "The failure of {count} resource was not rehearsed, as too many resources depend on each other.",
             "The failures of {count} resources were not rehearsed, as too many resources depend on each other.",
-            left_out,
+            skipped_count,
         )
 
 
@@ -106,24 +112,26 @@ class _Simulator:
     def __init__(self, incident: Incident, baseline: Baseline, file: str, trials: Sequence[FenceTrial]) -> None:
         self._incident, self._baseline, self._file = incident, baseline, file
         self._fencing = FencingSetup(incident, baseline, file, trials)
-        self._components, self.left_out = ResourceComponents(baseline), 0
+        self._components, self.skipped_count = ResourceComponents(baseline), 0
 
-    def loss(self, node: Node) -> ScenarioOutcome:
+    def node_loss_outcome(self, node: Node) -> ScenarioOutcome:
         """Return what happens when a node vanishes."""
         baseline = self._baseline
-        quorum, no_quorum = (None, []) if node.is_remote else quorum_after(self._incident, baseline, node)
-        fencing, no_fencing = self._fencing.after_loss(node)
+        quorum, quorum_obstacles = (None, []) if node.is_remote else quorum_after(self._incident, baseline, node)
+        fencing, fencing_obstacles = self._fencing.after_loss(node)
         scenario = Scenario(node.name, (), quorum=quorum, fencing=fencing)
         if [node] == baseline.members:
-            fates = [
+            impacts = [
                 ServiceImpact(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances
             ]
-            causes = tuple(absent_nodes(self._incident, self._file, baseline.cluster))
-            return _outcome(scenario, fates, [ServiceProblem(ProblemKind.NO_NODE, fate, causes) for fate in fates])
-        if no_quorum:
-            return self._without_quorum(scenario, node, no_quorum)
+            causes = tuple(absent_node_obstacles(self._incident, self._file, baseline.cluster))
+            return _outcome(
+                scenario, impacts, [ServiceProblem(ProblemKind.NO_NODE, impact, causes) for impact in impacts]
+            )
+        if quorum_obstacles:
+            return self._outcome_without_quorum(scenario, node, quorum_obstacles)
         outcome = self._evaluate(scenario, self._simulate_loss(node))
-        return self._unfenced(outcome, node, no_fencing) if no_fencing else outcome
+        return self._outcome_without_fencing(outcome, node, fencing_obstacles) if fencing_obstacles else outcome
 
     def _simulate_loss(self, node: Node, *, keeps_quorum: bool = True) -> SimulationResult:
         """Simulate the loss of a node; for a remote node, its connection fails and cannot start anywhere."""
@@ -138,60 +146,72 @@ class _Simulator:
                 root = what_if.with_failure(root, failure)
         return simulate(self._baseline, self._incident, root, partial(self._components.decide, names))
 
-    def _without_quorum(self, scenario: Scenario, node: Node, causes: list[FailoverObstacle]) -> ScenarioOutcome:
+    def _outcome_without_quorum(
+        self, scenario: Scenario, node: Node, causes: list[FailoverObstacle]
+    ) -> ScenarioOutcome:
         baseline = self._baseline
         if baseline.cluster.no_quorum_policy == "fence":  # the other nodes reset themselves
-            fates = [
+            impacts = [
                 ServiceImpact(name, ServiceOutcome.DOWN) for name, instances in baseline.running.items() if instances
             ]
         else:
             result = self._simulate_loss(node, keeps_quorum=False)
-            fates = [*filter(None, (fate_of(baseline, self._incident, result, service) for service in result.running))]
-        hit = [fate for fate in fates if fate.ending in _DOWN]
-        return _outcome(scenario, fates, [ServiceProblem(ProblemKind.QUORUM, fate, tuple(causes)) for fate in hit])
+            impacts = [
+                *filter(
+                    None, (impact_on_service(baseline, self._incident, result, service) for service in result.running)
+                )
+            ]
+        outages = [impact for impact in impacts if impact.ending in _DOWN_OUTCOMES]
+        return _outcome(
+            scenario, impacts, [ServiceProblem(ProblemKind.QUORUM, impact, tuple(causes)) for impact in outages]
+        )
 
-    def _unfenced(self, outcome: ScenarioOutcome, node: Node, causes: list[FailoverObstacle]) -> ScenarioOutcome:
+    def _outcome_without_fencing(
+        self, outcome: ScenarioOutcome, node: Node, causes: list[FailoverObstacle]
+    ) -> ScenarioOutcome:
         """Return the outcome if the lost node is not fenced, or may not be: what ran there is not recovered."""
         is_certain = outcome.scenario.fencing is not None and outcome.scenario.fencing.holds is PreconditionState.NO
-        fates, troubles = [], list(outcome.troubles)
-        for fate in outcome.scenario.fates:
-            there = [instance for instance in self._baseline.running[fate.service] if instance.host is node]
-            waits = fate.ending is not ServiceOutcome.CONTINUES and any(
-                instance.resource.needs_fencing for instance in there
+        impacts, troubles = [], list(outcome.troubles)
+        for impact in outcome.scenario.fates:
+            on_lost_node = [instance for instance in self._baseline.running[impact.service] if instance.host is node]
+            waits = impact.ending is not ServiceOutcome.CONTINUES and any(
+                instance.resource.needs_fencing for instance in on_lost_node
             )
-            fates.append(ServiceImpact(fate.service, ServiceOutcome.WAITS) if waits and is_certain else fate)
-            troubles += [ServiceProblem(ProblemKind.FENCING, fates[-1], tuple(causes))] if waits else []
+            impacts.append(ServiceImpact(impact.service, ServiceOutcome.WAITS) if waits and is_certain else impact)
+            troubles += [ServiceProblem(ProblemKind.FENCING, impacts[-1], tuple(causes))] if waits else []
         if len(troubles) == len(outcome.troubles):
             troubles.append(ServiceProblem(ProblemKind.FENCING, None, tuple(causes)))
-        return _outcome(outcome.scenario, fates, troubles)
+        return _outcome(outcome.scenario, impacts, troubles)
 
     def _evaluate(self, scenario: Scenario, result: SimulationResult) -> ScenarioOutcome:
         baseline, incident = self._baseline, self._incident
         explanation = ScenarioExplainer(self._incident, self._file, result, scenario.node)
-        fates = [*filter(None, (fate_of(baseline, incident, result, service) for service in result.running))]
-        fates, troubles = [with_last_run(incident, fate) for fate in fates], []
-        for fate in fates:
-            if fate.ending in _DOWN:
-                stopped = stopped_members(baseline.running[fate.service], result.running[fate.service])
-                causes = explanation.causes(fate, stopped[0] if stopped else None)
+        impacts = [
+            *filter(None, (impact_on_service(baseline, incident, result, service) for service in result.running))
+        ]
+        impacts, troubles = [with_last_run(incident, impact) for impact in impacts], []
+        for impact in impacts:
+            if impact.ending in _DOWN_OUTCOMES:
+                stopped = stopped_members(baseline.running[impact.service], result.running[impact.service])
+                causes = explanation.causes(impact, stopped[0] if stopped else None)
                 if baseline.is_assumed and all(cause.kind == "promoted-max" for cause in causes):
-                    fates[fates.index(fate)] = ServiceImpact(
-                        fate.service, ServiceOutcome.NOT_KNOWN
+                    impacts[impacts.index(impact)] = ServiceImpact(
+                        impact.service, ServiceOutcome.NOT_KNOWN
                     )  # the scores are only assumed
                     continue
                 kind = ProblemKind.START if any(cause.rc is not None for cause in causes) else ProblemKind.NO_NODE
-                troubles.append(ServiceProblem(kind, fate, tuple(causes)))
-                others = [cause for cause in result.other_obstacles.get(fate.service, ()) if cause not in causes]
+                troubles.append(ServiceProblem(kind, impact, tuple(causes)))
+                others = [cause for cause in result.other_obstacles.get(impact.service, ()) if cause not in causes]
             else:
-                if causes := result.failed.get(fate.service, []):
-                    troubles.append(ServiceProblem(ProblemKind.START, fate, tuple(causes)))
-                others = [*possible_obstacles(baseline, incident, result, fate.service)]
+                if causes := result.failed.get(impact.service, []):
+                    troubles.append(ServiceProblem(ProblemKind.START, impact, tuple(causes)))
+                others = [*possible_obstacles(baseline, incident, result, impact.service)]
             troubles += [
-                ServiceProblem(ProblemKind.START, fate, (cause,)) for cause in others
+                ServiceProblem(ProblemKind.START, impact, (cause,)) for cause in others
             ]  # each is a problem of its own
-        return _outcome(scenario, fates, troubles)
+        return _outcome(scenario, impacts, troubles)
 
-    def resource_failures(self) -> list[ScenarioOutcome]:
+    def resource_failure_outcomes(self) -> list[ScenarioOutcome]:
         """Return what happens when each resource fails, and does not start on its node again."""
         waiting: dict[str, list[_PlannedFailure]] = {}
         for service, instance in failing_instances(self._baseline):
@@ -200,31 +220,33 @@ class _Simulator:
         outcomes: dict[str, list[ScenarioOutcome]] = {service: [] for service in waiting}
         work = 0
         while waiting and work < _MAX_WORK:
-            batch = self._batch([queue[0] for queue in waiting.values()])
+            batch = self._next_batch([queue[0] for queue in waiting.values()])
             names = {name for failing, part in batch if failing.reaction.ending is None for name in part}
             work += self._components.size(names)
-            for (failing, _), outcome in zip(batch, self._failures(batch, names), strict=True):
+            for (failing, _), outcome in zip(batch, self._simulate_batch(batch, names), strict=True):
                 outcomes[failing.service].append(_with_equivalent_failures(outcome, waiting[failing.service]))
             waiting = {service: queue for service, queue in waiting.items() if queue}
-        self.left_out = sum(map(len, waiting.values()))
-        return [outcome for found in outcomes.values() for outcome in found]
+        self.skipped_count = sum(map(len, waiting.values()))
+        return [outcome for service_outcomes in outcomes.values() for outcome in service_outcomes]
 
-    def _batch(self, candidates: list[_PlannedFailure]) -> list[tuple[_PlannedFailure, set[str]]]:
+    def _next_batch(self, candidates: list[_PlannedFailure]) -> list[tuple[_PlannedFailure, set[str]]]:
         """Return the failures to simulate together, each with its resources: one, or all independent ones in a large cluster."""
-        parts, taken = self._components, set[str]()
+        components, taken = self._components, set[str]()
         batch: list[tuple[_PlannedFailure, set[str]]] = []
-        for failing in candidates[:1] if parts.is_small else candidates:
+        for failing in candidates[:1] if components.is_small else candidates:
             top = failing.instance.resource.outermost
             if top.id in taken:
                 continue
-            is_for_node = failing.reaction.on_fail in (OnFail.FENCE_NODE, OnFail.STANDBY_NODE)
-            names = parts.whole() if is_for_node else parts.around(top)
+            affects_whole_node = failing.reaction.on_fail in (OnFail.FENCE_NODE, OnFail.STANDBY_NODE)
+            names = components.whole() if affects_whole_node else components.around(top)
             if taken.isdisjoint(names):
                 batch.append((failing, names))
-                taken |= parts.affected(top, names)
+                taken |= components.affected(top, names)
         return batch
 
-    def _failures(self, batch: list[tuple[_PlannedFailure, set[str]]], names: set[str]) -> Iterator[ScenarioOutcome]:
+    def _simulate_batch(
+        self, batch: list[tuple[_PlannedFailure, set[str]]], names: set[str]
+    ) -> Iterator[ScenarioOutcome]:
         root, result = self._components.cib_of(names), None
         for instance in (failing.instance for failing, _ in batch if failing.reaction.ending is None):
             interval_ms = monitor_interval_ms(instance)
@@ -239,15 +261,15 @@ class _Simulator:
                     self._baseline, self._incident, root, partial(self._components.decide, names)
                 )
                 affected = self._components.affected(instance.resource.outermost, part)
-                running = {name: found for name, found in result.running.items() if name in affected}
+                running = {name: instances for name, instances in result.running.items() if name in affected}
                 yield self._evaluate(scenario, result._replace(running=running))
             else:
-                fate = ServiceImpact(service, reaction.ending)
-                cause = FailoverObstacle(reaction.kind, reaction.sentence, in_cib(self._file, reaction.line), reaction.fix, resource=instance.name)  # fmt: skip
+                impact = ServiceImpact(service, reaction.ending)
+                cause = FailoverObstacle(reaction.kind, reaction.sentence, cib_sources(self._file, reaction.line), reaction.fix, resource=instance.name)  # fmt: skip
                 yield _outcome(
                     scenario,
-                    [fate],
-                    [ServiceProblem(ProblemKind.NO_RECOVERY, fate, (cause,))] if reaction.sentence else [],
+                    [impact],
+                    [ServiceProblem(ProblemKind.NO_RECOVERY, impact, (cause,))] if reaction.sentence else [],
                 )
 
 
@@ -259,5 +281,5 @@ def _with_equivalent_failures(outcome: ScenarioOutcome, queue: list[_PlannedFail
     return outcome._replace(scenario=outcome.scenario._replace(resources=tuple(names)))
 
 
-def _outcome(scenario: Scenario, fates: list[ServiceImpact], troubles: list[ServiceProblem]) -> ScenarioOutcome:
-    return ScenarioOutcome(scenario._replace(fates=tuple(fates)), tuple(troubles))
+def _outcome(scenario: Scenario, impacts: list[ServiceImpact], troubles: list[ServiceProblem]) -> ScenarioOutcome:
+    return ScenarioOutcome(scenario._replace(fates=tuple(impacts)), tuple(troubles))

@@ -20,7 +20,7 @@ from ha_report.placement.schedule import assign_all, scheduler_result
 
 _SMALL_CLUSTER_WORK = 100_000  # resources times nodes, over the losses of all nodes: about two seconds
 _FEW_RESOURCES = 20  # outermost resources, up to which each failure is decided for the whole cluster
-_REFERENCES = ("rsc", "with-rsc", "first", "then")
+_RESOURCE_ATTRIBUTES = ("rsc", "with-rsc", "first", "then")
 
 
 class ResourceComponents:
@@ -28,24 +28,26 @@ class ResourceComponents:
 
     def __init__(self, baseline: Baseline) -> None:
         self._baseline, cluster = baseline, baseline.cluster
-        self._tops = {top.id: top for top in cluster.resources}
+        self._top_level = {top.id: top for top in cluster.resources}
         self._top_of = {base_name(part.id): top.id for top in cluster.resources for part in top.walk()}
         constraints = baseline.document.section("configuration", "constraints")
-        self._constraints = [(entry, self._named_in(entry)) for entry in (constraints.children if constraints else ())]
-        self._ties: dict[str, set[str]] = defaultdict(set)
+        self._constraints = [
+            (entry, self._resources_named_in(entry)) for entry in (constraints.children if constraints else ())
+        ]
+        self._neighbours: dict[str, set[str]] = defaultdict(set)
         for _, names in self._constraints:
             for name in names:
-                self._ties[name] |= names
+                self._neighbours[name] |= names
         self._node_providers = {
             top.id for top in cluster.resources if top.kind != ResourceKind.BUNDLE and _provides_node(top)
         }
-        self._everywhere = {top.id for top in cluster.resources if fills_all_nodes(cluster, top)}
-        self._in_sets = {name for entry, names in self._constraints if _has_sets(entry) for name in names}
+        self._clones_on_all_nodes = {top.id for top in cluster.resources if fills_all_nodes(cluster, top)}
+        self._set_members = {name for entry, names in self._constraints if _has_sets(entry) for name in names}
         self.is_small = self.size(self.whole()) * len(cluster.nodes) <= _SMALL_CLUSTER_WORK
 
-    def _named_in(self, constraint: Element) -> set[str]:
+    def _resources_named_in(self, constraint: Element) -> set[str]:
         cluster = self._baseline.cluster
-        names = [constraint.attrib[name] for name in _REFERENCES if name in constraint.attrib]
+        names = [constraint.attrib[name] for name in _RESOURCE_ATTRIBUTES if name in constraint.attrib]
         names += [entry.attrib["id"] for inner in constraint.children for entry in children(inner, "resource_ref")]
         members = (
             member for name in names for member in cluster.tags.get(name) or cluster.templates.get(name) or [name]
@@ -54,73 +56,81 @@ class ResourceComponents:
 
     def whole(self) -> set[str]:
         """Return all resources."""
-        return set(self._tops)
+        return set(self._top_level)
 
     def around(self, top: Resource) -> set[str]:
         """Return the resources that a failure of `top` can affect, and those that influence their placement."""
-        if self.is_small and len(self._tops) <= _FEW_RESOURCES:
+        if self.is_small and len(self._top_level) <= _FEW_RESOURCES:
             return self.whole()
-        return self._tied_to({top.id}, through_clones=top.id in self._everywhere)
+        return self._connected_to({top.id}, through_clones=top.id in self._clones_on_all_nodes)
 
     def around_node(self, node: Node) -> set[str]:
         """Return the resources that the loss of a node can affect; of a small cluster, all."""
         if self.is_small:
             return self.whole()
-        tops = self._tops.values()
-        return self._tied_to({top.id for top in tops if node in top.nodes(current=True) or node in top.nodes()})
+        tops = self._top_level.values()
+        return self._connected_to({top.id for top in tops if node in top.nodes(current=True) or node in top.nodes()})
 
-    def _tied_to(self, names: set[str], *, through_clones: bool = False) -> set[str]:
+    def _connected_to(self, names: set[str], *, through_clones: bool = False) -> set[str]:
         if placement_strategy(self._baseline.cluster) != "default" or names & self._node_providers:
             return self.whole()
-        found = names | self._node_providers
-        waiting = list(found)
+        reached = names | self._node_providers
+        waiting = list(reached)
         while waiting:
             name = waiting.pop()
-            passes_on = through_clones or name not in self._everywhere or name in self._in_sets
-            new = (self._ties[name] if passes_on else self._ties[name] & self._everywhere) - found
-            found |= new
+            follows_all_edges = through_clones or name not in self._clones_on_all_nodes or name in self._set_members
+            new = (
+                self._neighbours[name] if follows_all_edges else self._neighbours[name] & self._clones_on_all_nodes
+            ) - reached
+            reached |= new
             waiting += new
-        return found
+        return reached
 
     def affected(self, top: Resource, names: set[str]) -> set[str]:
         """Return those of `names` whose placement a failure of `top` can change."""
-        return names if top.id in self._everywhere or len(names) == len(self._tops) else names - self._everywhere
+        return (
+            names
+            if top.id in self._clones_on_all_nodes or len(names) == len(self._top_level)
+            else names - self._clones_on_all_nodes
+        )
 
     def size(self, names: set[str]) -> int:
         """Estimate the work of scheduling `names`: their number, members included, times the number of nodes."""
-        return sum(1 for name in names for _ in self._tops[name].walk()) * len(self._baseline.cluster.nodes)
+        return sum(1 for name in names for _ in self._top_level[name].walk()) * len(self._baseline.cluster.nodes)
 
     def cib_of(self, names: set[str]) -> Element:
         """Return the CIB with only some resources."""
         root = self._baseline.root
-        if len(names) == len(self._tops):
+        if len(names) == len(self._top_level):
             return root
 
         def resources(section: Element) -> Element:
             kept = (entry for entry in section.children if entry.tag not in KINDS or entry.attrib.get("id") in names)
-            return what_if.changed(section, kept)
+            return what_if.copy_with(section, kept)
 
         def is_kept(history: Element) -> bool:
             return self._top_of.get(base_name(history.attrib.get("id", ""))) in names
 
         constraints = [entry for entry, named in self._constraints if named <= names]
-        root = what_if.changed_at(root, ("configuration", "resources"), resources)
-        root = what_if.changed_at(root, ("configuration", "constraints"), lambda old: what_if.changed(old, constraints))
-        return what_if.with_states(root, lambda state: what_if.with_histories(state, is_kept))
+        root = what_if.copy_with_change_at(root, ("configuration", "resources"), resources)
+        root = what_if.copy_with_change_at(
+            root, ("configuration", "constraints"), lambda old: what_if.copy_with(old, constraints)
+        )
+        return what_if.map_node_states(root, lambda state: what_if.filter_histories(state, is_kept))
 
     def decide(self, names: set[str], root: Element) -> SchedulerResult:
         """Run the scheduler on a CIB reduced to `names`; the omitted resources still count as load on their nodes."""
         cluster = self._baseline.read(root)
-        if len(names) < len(self._tops):
+        if len(names) < len(self._top_level):
             cluster.has_fencing = self._baseline.cluster.has_fencing
-            loads = min(self._loads(names - self._everywhere), key=lambda load: sum(load.values()), default={})
+            loads = min(self._loads(names - self._clones_on_all_nodes), key=lambda load: sum(load.values()), default={})
             for node in cluster.nodes:
                 node.assigned = loads.get(node.id, 0)
         return scheduler_result(cluster, assign_all(cluster, with_all_scores=False))
 
     def _loads(self, names: set[str]) -> Iterator[dict[str, int]]:
         loads = self._baseline.before.assigner.loads
-        return (loads[part] for name in names for part in self._tops[name].walk() if part in loads)
+        return (loads[part] for name in names for part in self._top_level[name].walk() if part in loads)
 
 
 def _provides_node(top: Resource) -> bool:

@@ -44,12 +44,14 @@ def failing_instances(baseline: Baseline) -> Iterator[tuple[str, Instance]]:
     hosts_of_uncloned = [
         instances[0].host for instances in baseline.running.values() if instances and instances[0].resource.unique
     ]
-    for service, decided in baseline.running.items():
-        instances = [instance for instance in decided if instance.node in instance.resource.active_on]
+    for service, assigned in baseline.running.items():
+        instances = [instance for instance in assigned if instance.node in instance.resource.active_on]
         if instances and instances[0].resource.is_bundled:
             promoted = [instance.host for instance in instances if instance.promoted]
             containers = [instance for instance in instances if instance.resource.is_container]
-            yield from ((service, found) for found in sorted(containers, key=lambda row: row.host not in promoted)[:1])
+            yield from (
+                (service, container) for container in sorted(containers, key=lambda row: row.host not in promoted)[:1]
+            )
             continue
         by_name: dict[str, list[Instance]] = {}
         for instance in instances:
@@ -68,11 +70,11 @@ def monitor_interval_ms(instance: Instance) -> int:
     """Return the interval of the monitor that watches an instance; 0 if none does."""
     if instance.resource.is_container:
         return _CONTAINER_MONITOR_INTERVAL_MS
-    monitor = _monitor(instance)
+    monitor = _recurring_monitor(instance)
     return milliseconds(monitor.attrib.get("interval")) if monitor is not None else 0
 
 
-def _monitor(instance: Instance) -> Element | None:
+def _recurring_monitor(instance: Instance) -> Element | None:
     for operation in instance.resource.operations:
         attributes, role = operation.attrib, role_of(operation.attrib.get("role"))
         repeats = attributes.get("name") in ("monitor", "status") and milliseconds(attributes.get("interval")) > 0
@@ -88,7 +90,7 @@ def reaction_to(incident: Incident, cluster: ClusterModel, instance: Instance) -
     if not resource.managed:
         reasons = (*setting_reasons(cluster, resource), *node_reasons(cluster, instance.node))
         for reason in reasons:
-            return _not_recovered(
+            return _no_recovery_reaction(
                 reason.kind, Phrase("{sentence}.", sentence=reason.text), reason.line, remedies(incident, reason)
             )
     if not interval_ms:
@@ -97,25 +99,25 @@ def reaction_to(incident: Incident, cluster: ClusterModel, instance: Instance) -
     if on_fail in _NO_RECOVERY:
         sentence = Phrase("The monitor of {resource} has on-fail={value}.", resource=name, value=_NO_RECOVERY[on_fail])
         fix = Phrase("Remove on-fail from the monitor unless it is intended:"), show_resource(incident, name)
-        return _not_recovered("on-fail", sentence, (_monitor(instance) or resource.element).line, fix)
+        return _no_recovery_reaction("on-fail", sentence, (_recurring_monitor(instance) or resource.element).line, fix)
     if on_fail <= OnFail.RESTART and not moves_after_failures(cluster, resource):
         could_move = resource.outermost.kind < ResourceKind.CLONE or instance.promoted
         return (
-            _without_threshold(incident, cluster, instance)
+            _reaction_without_threshold(incident, cluster, instance)
             if could_move
             else Reaction(ending=ServiceOutcome.NOT_RECOVERED)
         )
     return Reaction(on_fail, resource.critical)
 
 
-def _without_threshold(incident: Incident, cluster: ClusterModel, instance: Instance) -> Reaction:
+def _reaction_without_threshold(incident: Incident, cluster: ClusterModel, instance: Instance) -> Reaction:
     threshold, advice = instance.resource.meta.get("migration-threshold"), Phrase("Let it move after some failures:")
     if threshold is None:
         sentence = Phrase(
             "With start-failure-is-fatal=false and no migration-threshold, it is started on the same node again and again."
         )
         line = line_of(option(cluster.options, "start-failure-is-fatal"))
-        return _not_recovered(
+        return _no_recovery_reaction(
             "no-threshold", sentence, line, (advice, *set_default(incident, "migration-threshold", "3"))
         )
     sentence = Phrase(
@@ -124,8 +126,8 @@ def _without_threshold(incident: Incident, cluster: ClusterModel, instance: Inst
         resource=instance.name,
     )
     fix = advice, *set_meta(incident, instance.name, "migration-threshold", "3")
-    return _not_recovered("no-threshold", sentence, line_of(threshold), fix)
+    return _no_recovery_reaction("no-threshold", sentence, line_of(threshold), fix)
 
 
-def _not_recovered(kind: str, sentence: str, line: int | None, fix: tuple[str, ...]) -> Reaction:
+def _no_recovery_reaction(kind: str, sentence: str, line: int | None, fix: tuple[str, ...]) -> Reaction:
     return Reaction(ending=ServiceOutcome.NOT_RECOVERED, kind=kind, sentence=sentence, line=line, fix=fix)

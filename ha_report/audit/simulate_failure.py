@@ -46,10 +46,10 @@ def simulate(
     for _ in range(_MAX_ROUNDS):
         after = decide(root)
         running = {top.id: instances_of(after, top) for top in after.cluster.resources if baseline.running.get(top.id)}
-        known = len(start_obstacles)
+        previous_count = len(start_obstacles)
         for service, instances in running.items():
             for instance in _newly_started(baseline.running[service], instances):
-                obstacle = _first_certain(obstacles(incident, instance, instance.node))
+                obstacle = _first_certain_obstacle(obstacles_to_start(incident, instance, instance.node))
                 if obstacle is not None and obstacle not in start_obstacles:
                     failed.setdefault(service, []).append(obstacle)
                     other_obstacles.setdefault(service, []).extend(
@@ -57,7 +57,7 @@ def simulate(
                     )
                     root = _with_failed_starts(root, after.cluster, incident, instance, start_obstacles)
                     break
-        if len(start_obstacles) == known:
+        if len(start_obstacles) == previous_count:
             break
     return SimulationResult(after, running, failed, start_obstacles, other_obstacles)
 
@@ -66,20 +66,23 @@ def _other_obstacles(
     incident: Incident, instances: list[Instance], node: Node, fatal: FailoverObstacle
 ) -> Iterator[FailoverObstacle]:
     """Yield the other obstacles of a service on a node."""
-    found = (
-        cause for instance in instances if instance.node is node for cause in obstacles(incident, instance, node) or ()
+    causes = (
+        cause
+        for instance in instances
+        if instance.node is node
+        for cause in obstacles_to_start(incident, instance, node) or ()
     )
-    return (cause for cause in found if cause != fatal)
+    return (cause for cause in causes if cause != fatal)
 
 
-def _first_certain(found: tuple[FailoverObstacle, ...] | None) -> FailoverObstacle | None:
-    return next((obstacle for obstacle in found or () if obstacle.is_certain), None)
+def _first_certain_obstacle(causes: tuple[FailoverObstacle, ...] | None) -> FailoverObstacle | None:
+    return next((obstacle for obstacle in causes or () if obstacle.is_certain), None)
 
 
 def _newly_started(before: list[Instance], after: list[Instance]) -> list[Instance]:
     """Return the instances that start on a node where none of their resource ran."""
-    known = {(instance.name, instance.node.name) for instance in before}
-    return [instance for instance in after if (instance.name, instance.node.name) not in known]
+    already_running = {(instance.name, instance.node.name) for instance in before}
+    return [instance for instance in after if (instance.name, instance.node.name) not in already_running]
 
 
 def _with_failed_starts(
@@ -90,13 +93,13 @@ def _with_failed_starts(
     To save a round for each, the other nodes where it would fail in the same way get their failure at once.
     """
     resource = tried.resource
-    stays = not moves_after_failures(cluster, resource) or on_fail_of(cluster, resource, "start", 0) in (OnFail.BLOCK, OnFail.STOP)  # fmt: skip
+    never_moves = not moves_after_failures(cluster, resource) or on_fail_of(cluster, resource, "start", 0) in (OnFail.BLOCK, OnFail.STOP)  # fmt: skip
     for node in cluster.nodes:
-        obstacle = _first_certain(obstacles(incident, tried, node)) if node.is_available else None
+        obstacle = _first_certain_obstacle(obstacles_to_start(incident, tried, node)) if node.is_available else None
         if obstacle is None or obstacle in start_obstacles or obstacle.rc is None:
             continue
         is_blocked = obstacle.kind == "no-agent" and on_fail_of(cluster, resource, "stop", 0) == OnFail.BLOCK
-        rc = OcfRc.NOT_CONFIGURED if stays or is_blocked else obstacle.rc  # each keeps it from all nodes
+        rc = OcfRc.NOT_CONFIGURED if never_moves or is_blocked else obstacle.rc  # each keeps it from all nodes
         if node is tried.node or (rc != OcfRc.NOT_CONFIGURED and node not in resource.top.nodes(current=True)):
             root = what_if.with_failure(root, what_if.SimulatedFailure(resource, node, "start", int(rc)))
             start_obstacles.append(obstacle)
@@ -109,19 +112,23 @@ def moves_after_failures(cluster: ClusterModel, resource: Resource) -> bool:
     return threshold > 0 and (threshold < INFINITY or is_on(cluster.options, "start-failure-is-fatal"))
 
 
-def fate_of(baseline: Baseline, incident: Incident, result: SimulationResult, service: str) -> ServiceImpact | None:
+def impact_on_service(
+    baseline: Baseline, incident: Incident, result: SimulationResult, service: str
+) -> ServiceImpact | None:
     """Return the outcome for a service; None if it is unaffected."""
     before, after = baseline.running[service], result.running[service]
-    if _places(before) == _places(after):
+    if _placement_counts(before) == _placement_counts(after):
         return None
     new = _newly_started(before, after)
-    start = StartPrediction.FAILS if service in result.failed else _start(incident, new)
+    start = StartPrediction.FAILS if service in result.failed else _predict_start(incident, new)
     stopped = stopped_members(before, after)
     if not after:
         return ServiceImpact(service, ServiceOutcome.DOWN, start=start)
     if stopped:
         return ServiceImpact(service, ServiceOutcome.PARTLY_DOWN, _hosts(after), stopped, start)
-    promoted, was_promoted = ([instance for instance in found if instance.promoted] for found in (after, before))
+    promoted, was_promoted = (
+        [instance for instance in instances if instance.promoted] for instances in (after, before)
+    )
     if was_promoted and not promoted:
         return ServiceImpact(service, ServiceOutcome.UNPROMOTED, _hosts(after), start=start)
     if set(_hosts(promoted)) - set(_hosts(was_promoted)):
@@ -133,7 +140,7 @@ def fate_of(baseline: Baseline, incident: Incident, result: SimulationResult, se
     )
 
 
-def _places(instances: list[Instance]) -> Counter[tuple[str, str, bool]]:
+def _placement_counts(instances: list[Instance]) -> Counter[tuple[str, str, bool]]:
     served = (instance for instance in instances if not instance.resource.is_connection)
     return Counter((instance.name, instance.host.name, instance.promoted) for instance in served)
 
@@ -145,18 +152,18 @@ def _hosts(instances: list[Instance]) -> tuple[str, ...]:
 
 def stopped_members(before: list[Instance], after: list[Instance]) -> tuple[str, ...]:
     """Return the primitives of a service that no longer run anywhere; the containers of a bundle replace each other."""
-    left = {instance.name for instance in after}
+    still_running = {instance.name for instance in after}
     names = (instance.name for instance in before if not instance.resource.is_bundled)
-    return tuple(name for name in dict.fromkeys(names) if name not in left)
+    return tuple(name for name in dict.fromkeys(names) if name not in still_running)
 
 
-def _start(incident: Incident, new: list[Instance]) -> StartPrediction | None:
-    found = [obstacles(incident, instance, instance.node) for instance in new]
-    if any(found):
+def _predict_start(incident: Incident, new: list[Instance]) -> StartPrediction | None:
+    per_instance = [obstacles_to_start(incident, instance, instance.node) for instance in new]
+    if any(per_instance):
         return StartPrediction.MAY_FAIL
-    if None in found:
+    if None in per_instance:
         return StartPrediction.NOT_KNOWN
-    return StartPrediction.NO_OBSTACLE if found else None
+    return StartPrediction.NO_OBSTACLE if per_instance else None
 
 
 def possible_obstacles(
@@ -164,7 +171,7 @@ def possible_obstacles(
 ) -> Iterator[FailoverObstacle]:
     """Yield what may keep a service from starting where it ends up."""
     for instance in _newly_started(baseline.running[service], result.running[service]):
-        yield from obstacles(incident, instance, instance.node) or ()
+        yield from obstacles_to_start(incident, instance, instance.node) or ()
 
 
 def is_tie(after: SchedulerResult, instance: Instance) -> bool:
@@ -174,12 +181,12 @@ def is_tie(after: SchedulerResult, instance: Instance) -> bool:
     return any(after.score(instance.resource, node) == best for node in others)
 
 
-def obstacles(incident: Incident, instance: Instance, node: Node) -> tuple[FailoverObstacle, ...] | None:
+def obstacles_to_start(incident: Incident, instance: Instance, node: Node) -> tuple[FailoverObstacle, ...] | None:
     """Return the certain and possible obstacles to starting a primitive on a node; None if the files cannot show them."""
     if instance.resource.is_bundled:
         return None
     name, is_address = instance.name, instance.resource.element.attrib.get("type") in ("IPaddr2", "IPaddr")
-    found = tuple(
+    causes = tuple(
         FailoverObstacle(
             fault.kind,
             fault.parts[0].sentence,
@@ -193,4 +200,4 @@ def obstacles(incident: Incident, instance: Instance, node: Node) -> tuple[Failo
         for fault in spare_faults(incident, name, node.name)
     )
     has_facts = network_at(incident, node.name, None) if is_address else system_of(incident, node.name).agents
-    return found if found or (has_facts and (name, node.name) not in untested_takeovers(incident)) else None
+    return causes if causes or (has_facts and (name, node.name) not in untested_takeovers(incident)) else None

@@ -78,7 +78,7 @@ class Baseline:
     def of(cls, root: Element, now: datetime | None) -> Baseline:
         """Return the cluster that a CIB describes."""
         is_assumed = not any(children(child(root, "status"), "node_state"))
-        before = scheduler_result(*evaluate(_started(root, now) if is_assumed else root, now))
+        before = scheduler_result(*evaluate(_with_assumed_status(root, now) if is_assumed else root, now))
         return cls.at(before, is_assumed=is_assumed)
 
     @classmethod
@@ -111,15 +111,15 @@ class Baseline:
 
 def _is_settled(top: Resource, instances: list[Instance]) -> bool:
     primitives = [part for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
-    now = {(part, node, part.role == Role.PROMOTED) for part in primitives for node in part.active_on}
+    current = {(part, node, part.role == Role.PROMOTED) for part in primitives for node in part.active_on}
     connections = [instance.node.connection for instance in instances if instance.node.connection is not None]
     is_busy = any(part.failed or part.pending_action or part.migration_target for part in (*primitives, *connections))
-    return now == set(instances) and not is_busy
+    return current == set(instances) and not is_busy
 
 
-def _started(root: Element, now: datetime | None) -> Element:
+def _with_assumed_status(root: Element, now: datetime | None) -> Element:
     """Add a status to a CIB that has none, as if all nodes had joined and started their resources."""
-    online = what_if.all_online(root, evaluate(root, now)[0])
+    online = what_if.with_all_nodes_online(root, evaluate(root, now)[0])
     placement = scheduler_result(*evaluate(online, now))
     started = (instance.resource for top in placement.cluster.resources for instance in instances_of(placement, top))
     return what_if.with_started(online, started)

@@ -20,10 +20,13 @@ def margins_of(incident: Incident) -> tuple[Margin, ...]:
     """Return the operations and the nodes whose times were nearest to their limits; none without pandas."""
     if not has_pandas():
         return ()
-    return (*_nearest(durations_of(incident), "resource", "operation"), *_nearest(pauses_of(incident), "node"))
+    return (
+        *_tightest_margins(durations_of(incident), "resource", "operation"),
+        *_tightest_margins(pauses_of(incident), "node"),
+    )
 
 
-def _nearest(table: pd.DataFrame, *names: str) -> Iterator[Margin]:
+def _tightest_margins(table: pd.DataFrame, *names: str) -> Iterator[Margin]:
     table = table[table["limit_s"] > 0].sort_values("share", ascending=False, kind="stable")
     groups = table.fillna({"node": "?"}).groupby(list(names), sort=False)
     for _, (_, rows) in zip(range(_MAX_ROWS), groups, strict=False):

@@ -23,14 +23,14 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 # The agents that needs.sh passes over, as they run no service.
-_WITHOUT_NEEDS = lazy_compile(
+_AGENTS_WITHOUT_NEEDS = lazy_compile(
     r"ocf:(?:pacemaker:|linbit:|heartbeat:(?:IP|LVM|Filesystem|Dummy|Delay|Stateful|Route|symlink))|lsb:/|(?!ocf|lsb|systemd|service)"
 )
 # The tests of ports, addresses and free space read these.
 _SUPPORTING_FILES = {"sockets.txt", "ip_addr.txt", "disks.txt"}
 
 
-def records_needs(incident: Incident) -> bool:
+def has_recorded_needs(incident: Incident) -> bool:
     """Return whether the collector of these files tried to record needs."""
     return any(system_of(incident, node).needs for node in known_nodes(incident))
 
@@ -38,7 +38,7 @@ def records_needs(incident: Incident) -> bool:
 @per_incident
 def _takeovers(incident: Incident) -> list[Inquiry]:
     """Return each pair of a running service and a spare node that could take it over."""
-    with_needs = (row for row in services(incident) if not _WITHOUT_NEEDS.match(row.configured.agent or ""))
+    with_needs = (row for row in services(incident) if not _AGENTS_WITHOUT_NEEDS.match(row.configured.agent or ""))
     inquiries = (inquiry_into(incident, row.configured.id, node) for row in with_needs for node in row.spares)
     return [inquiry for inquiry in inquiries if inquiry and runs_elsewhere(inquiry)]
 
@@ -46,10 +46,10 @@ def _takeovers(incident: Incident) -> list[Inquiry]:
 @per_incident
 def untested_takeovers(incident: Incident) -> frozenset[tuple[str, str]]:
     """Return each resource and spare for which a test is missing."""
-    return frozenset((row.resource, row.node) for row in _takeovers(incident) if not _is_covered(row))
+    return frozenset((row.resource, row.node) for row in _takeovers(incident) if not _is_fully_tested(row))
 
 
-def _is_covered(inquiry: Inquiry) -> bool:
+def _is_fully_tested(inquiry: Inquiry) -> bool:
     incident, nodes = inquiry.incident, (inquiry.peers[0], inquiry.node)
     return are_needs_tested(incident, inquiry.resource, *nodes) and all(
         _has_supporting_files(incident, node) and not needs_of(incident, node, inquiry.resource, "cut")
@@ -64,7 +64,7 @@ def _has_supporting_files(incident: Incident, node: str) -> bool:
     return sum(not (file.is_cut_off or file.skipped) for file in files) == len(_SUPPORTING_FILES)
 
 
-def cut_files(incident: Incident) -> tuple[str, ...]:
+def truncated_state_files(incident: Incident) -> tuple[str, ...]:
     """Return the truncated files that describe the nodes' state; truncated logs do not affect the checks."""
     with_facts = {file.file for file in incident.facts}
     return tuple(file.path for file in incident.inputs if file.is_cut_off and file.path in with_facts)
@@ -72,25 +72,25 @@ def cut_files(incident: Incident) -> tuple[str, ...]:
 
 def coverage_notes(incident: Incident) -> Iterator[str]:
     """Yield a note on the tested resources of which no process was found."""
-    tested = (row for row in _takeovers(incident) if _is_covered(row))
+    tested = (row for row in _takeovers(incident) if _is_fully_tested(row))
     if names := [row.resource for row in tested if not needs_of(incident, row.peers[0], row.resource, "process")]:
         yield Phrase("No process of {resources} was found: only declared needs were tested.", resources=listed(names))
 
 
-def differences_of(incident: Incident) -> tuple[str, ...]:
+def harmless_differences(incident: Incident) -> tuple[str, ...]:
     """Return the files, packages and kernel settings that differ harmlessly between a service's node and a spare."""
-    takeovers = [row for row in _takeovers(incident) if _is_covered(row)]
+    takeovers = [row for row in _takeovers(incident) if _is_fully_tested(row)]
     faults = [fault for row in takeovers for fault in spare_faults(incident, row.resource, row.node)]
     faulty = {fault.culprit for fault in faults}
     faulty |= {word for fault in faults for line in fault.parts[0].proof[:1] for word in line.text.split()}
-    names = {name for row in takeovers for name in _differing(SpareComparison(row))}
+    names = {name for row in takeovers for name in _differing_items(SpareComparison(row))}
     return tuple(sorted(names - faulty))
 
 
-def _differing(service: SpareComparison) -> Iterator[str]:
+def _differing_items(service: SpareComparison) -> Iterator[str]:
     yield from filter(service.has_other_settings, service.digests)
     if not spare_faults(service.incident, service.inquiry.resource, service.inquiry.node):  # a fault may hide files
-        yield from _on_one_node(service)
+        yield from _files_on_one_node_only(service)
     yield from (
         name for name, here, there, _ in other_releases(service) if feature_release(here) == feature_release(there)
     )
@@ -100,7 +100,7 @@ def _differing(service: SpareComparison) -> Iterator[str]:
     yield from (name for name, value in spare_values.items() if active_values.get(name, value) != value)
 
 
-def _on_one_node(service: SpareComparison) -> Iterator[str]:
+def _files_on_one_node_only(service: SpareComparison) -> Iterator[str]:
     """Yield the files that only one node has, unless they move with the service or bear a node's name."""
     active_paths, spare_paths = (
         {row.word(0) for row in rows} for rows in (service.on_active("digest"), service.on_spare("digest"))

@@ -116,7 +116,7 @@ def write_report(
 
 
 def _pseudonyms_for(dest: Path, *, force: bool) -> Pseudonyms:
-    """Return an empty set of pseudonyms; raise DestinationInTheWay if their map file may not be written."""
+    """Return an empty set of pseudonyms; raise DestinationExists if their map file may not be written."""
     from collectors.redaction.pseudonyms import Pseudonyms  # noqa: PLC0415 - other reports need not compile its expressions
 
     path = _pseudonym_map_path(dest)

@@ -89,19 +89,19 @@ def audit(
     access = [*(["--user", user] if user else []), *(["--ssh-config", ssh_config] if ssh_config else []), *["--sudo"] * sudo]  # fmt: skip
     if sources and access:
         raise click.UsageError("--user, --ssh-config and --sudo are for gathering: leave them out, or give no SOURCE.")
-    options.refuse_check(form, check=check)
+    options.refuse_check_with_nagios(form, check=check)
     if sources and try_fencing:
         raise click.UsageError("--try-fencing needs the running cluster: run it on a node, and give no SOURCE.")
     page = _writable_page_path(dest, force=force) if dest else None
     deviations = read_deviations(accept, names_of_checks()) if accept else []
     with (
-        _given_or_gathered(sources, access) as (paths, missing),
+        _sources_or_fresh_bundle(sources, access) as (paths, missing),
         read_incident(paths, zone, lambda _line: None, limits=limits, cluster=cluster) as (incident, unread),
     ):
         trials = _query_fence_devices(incident, user, ssh_config, sudo=sudo) if try_fencing else []
         result = Mask(incident, secrets=redact)(audit_of(incident, deviations, trials))
     if page:
-        _write(page, result, language)
+        _write_audit_page(page, result, language)
     if form == "json":
         click.echo(json_and_monitoring.as_json(result), nl=False)
     elif form == "prometheus":
@@ -113,14 +113,14 @@ def audit(
         screen.print_paged("\n".join(terminal.lines(result, options.terminal(language), everything=everything)), pager=pager)  # fmt: skip
     problems = [*missing, *unread, *[_NOT_REHEARSED] * (check and not result.scenarios)]
     if check and result.is_incomplete:
-        problems.append(sentences.not_checked(result))
+        problems.append(sentences.not_checked_sentence(result))
     if check and result.of_level(CheckLevel.WILL_FAIL):
         exit_with_problems(problems, CHECK_FAILED)
     exit_with_problems(problems)
 
 
 @contextmanager
-def _given_or_gathered(sources: Sequence[str], access: list[str]) -> Iterator[tuple[Sequence[str], list[str]]]:
+def _sources_or_fresh_bundle(sources: Sequence[str], access: list[str]) -> Iterator[tuple[Sequence[str], list[str]]]:
     """Yield `sources`, or else a temporary bundle of this cluster, together with what could not be collected."""
     if sources:
         yield sources, []
@@ -175,7 +175,7 @@ def _writable_page_path(dest: Path, *, force: bool) -> Path:
     return page
 
 
-def _write(page: Path, result: Audit, language: str) -> None:
+def _write_audit_page(page: Path, result: Audit, language: str) -> None:
     from reports.audit.page import render  # noqa: PLC0415 - loads Jinja
 
     write_page(page, render(result, language))

@@ -56,16 +56,16 @@ def collect(**options: Any) -> None:
 
 def gather_quickly(dest: Path, arguments: list[str]) -> Manifest:
     """Gather the state and the last hour of all nodes into a directory, without a report; `arguments` are further options."""
-    quickly = ["--from", "1H", "--quick", "--no-compress", "--no-report", "--quiet", *arguments, str(dest)]
-    with collect.make_context("collect", quickly) as context:
+    quick_arguments = ["--from", "1H", "--quick", "--no-compress", "--no-report", "--quiet", *arguments, str(dest)]
+    with collect.make_context("collect", quick_arguments) as context:
         options = CollectOptions(**{name: context.params[name] for name in CollectOptions._fields})
-    with _access(options) as access:
+    with _ssh_access(options) as access:
         return _gather(options, fresh_job(options, access), access)
 
 
 def _collect(options: CollectOptions) -> None:
     """Run a collection: choose the nodes, gather and report, then list what is missing."""
-    with _access(options) as access:
+    with _ssh_access(options) as access:
         job = retry_job(options) if options.retry else fresh_job(options, access)
         if options.dry_run:
             _print_plan(job)
@@ -94,8 +94,8 @@ def _print_next_step(options: CollectOptions, dest: Path, manifest: Manifest) ->
 def _retry_command(options: CollectOptions, dest: Path) -> str:
     """Return the command that completes the bundle, with the options for ssh that were given."""
     words = ["ha-report", "collect", "--retry", str(dest)]
-    given = {"-u": options.user, "-F": options.ssh_config}
-    words += [word for name, value in given.items() if value for word in (name, value)]
+    login_options = {"-u": options.user, "-F": options.ssh_config}
+    words += [word for name, value in login_options.items() if value for word in (name, value)]
     words += [word for option in options.ssh_options for word in ("-X", option)]
     words += ["--ssh-command", options.ssh_command] if options.ssh_command != "ssh" else []
     words += ["--ssh-timeout", str(options.ssh_timeout)] if options.ssh_timeout != Access.timeout_s else []
@@ -105,7 +105,7 @@ def _retry_command(options: CollectOptions, dest: Path) -> str:
 
 
 @contextmanager
-def _access(options: CollectOptions) -> Iterator[Access]:
+def _ssh_access(options: CollectOptions) -> Iterator[Access]:
     """Yield the ssh settings; with --ask-password, the askpass script exists only within the context."""
     access = Access(
         options.ssh_command, options.ssh_config, options.user, options.ssh_options, options.ssh_timeout, options.sudo
@@ -120,13 +120,13 @@ def _access(options: CollectOptions) -> Iterator[Access]:
 
 def _print_plan(job: CollectJob) -> None:
 
-    for node, only in job.wanted.items():
+    for node, item_names in job.wanted.items():
         click.echo(
             f"# {node}: {'here' if node == job.here else 'over ssh'}"
-            + (f", only {', '.join(sorted(only))}" if only else "")
+            + (f", only {', '.join(sorted(item_names))}" if item_names else "")
         )
-        if only:
-            click.echo(program(job.window, only), nl=False)
+        if item_names:
+            click.echo(program(job.window, item_names), nl=False)
     if None in job.wanted.values():
         click.echo(program(job.window), nl=False)
 
@@ -150,7 +150,7 @@ def _gather(options: CollectOptions, job: CollectJob, access: Access) -> Manifes
         if gathering.stopped:
             click.echo(f"Stopped by Ctrl-C. The files received so far will be in {job.dest}.", err=True)
         if options.anonymize:
-            folder = _with_pseudonyms(redactor, scratch, folder, job)
+            folder = _write_anonymized_copy(redactor, scratch, folder, job)
         _load_finish()(options, folder, job.dest, job.manifest)
     return job.manifest
 
@@ -162,7 +162,7 @@ def _load_finish() -> Callable[[CollectOptions, Path, Path, Manifest], None]:
     return finish
 
 
-def _with_pseudonyms(redactor: Redactor | None, scratch: Path, folder: Path, job: CollectJob) -> Path:
+def _write_anonymized_copy(redactor: Redactor | None, scratch: Path, folder: Path, job: CollectJob) -> Path:
     """Write an anonymized copy of the bundle in `folder` to `scratch`, and return its path."""
     pseudonyms = Pseudonyms()
     for node in job.manifest.nodes:

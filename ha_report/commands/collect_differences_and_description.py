@@ -19,7 +19,7 @@ from parsers.text.xml_tree import parse
 CRM_CONFIG = "crm_configure.txt"
 CIB = "cib.xml"
 PCS_CONFIG = "pcs_config.txt"  # a cluster that has pcs needs no text for crm
-COMMAND = f"ha-report, from {CIB}; in this folder the same: CIB_file=$PWD/{CIB} crm configure show"
+MANIFEST_COMMAND = f"ha-report, from {CIB}; in this folder the same: CIB_file=$PWD/{CIB} crm configure show"
 MAX_LINES = 200  # of the difference between two files
 # For each file, the part that must be identical; None means all of it.
 COMPARED_PARTS = {
@@ -39,18 +39,18 @@ def write_configuration(folder: Path, manifest: bundle_format.Manifest) -> None:
     if any((folder / node.name / name).is_file() for node in manifest.nodes for name in (CRM_CONFIG, PCS_CONFIG)):
         return
     for node in sorted(nodes, key=lambda node: not (folder / node.name / "DC").is_file()):
-        text = configuration(folder / node.name / CIB)
+        text = cib_in_crm_syntax(folder / node.name / CIB)
         if text:
             path = folder / node.name / CRM_CONFIG
             write_private(path, text)
             written = path.read_bytes()
             digest = hashlib.sha256(written).hexdigest()
-            record = ItemRecord(CRM_CONFIG, bundle_format.OK, 0, len(written), digest, command=COMMAND)
+            record = ItemRecord(CRM_CONFIG, bundle_format.OK, 0, len(written), digest, command=MANIFEST_COMMAND)
             node.items = sorted([*node.items, record], key=lambda item: item.name)
             return
 
 
-def configuration(cib: Path) -> str:
+def cib_in_crm_syntax(cib: Path) -> str:
     """Return a CIB in crm shell syntax; "" if it is damaged, since partial output would look complete."""
     document = parse(cib.read_bytes())
     if document.root is None or document.error is not None or document.root.tag != "cib":
@@ -70,7 +70,9 @@ def write_differences(folder: Path, manifest: bundle_format.Manifest) -> None:
 
 def _file_differences(folder: Path, name: str, nodes: Sequence[str]) -> Iterator[str]:
     """Yield the lines on one file: each node is compared with the first that has it."""
-    lines_by_node = {node: _lines(folder / node / name, name) for node in nodes if (folder / node / name).is_file()}
+    lines_by_node = {
+        node: _compared_lines(folder / node / name, name) for node in nodes if (folder / node / name).is_file()
+    }
     if len(lines_by_node) < 2:  # noqa: PLR2004 - two can be compared
         return
     first, *others = lines_by_node
@@ -89,7 +91,7 @@ def _file_differences(folder: Path, name: str, nodes: Sequence[str]) -> Iterator
             yield f"    ... {len(lines) - MAX_LINES} more lines\n"
 
 
-def _lines(path: Path, name: str) -> list[str]:
+def _compared_lines(path: Path, name: str) -> list[str]:
     text = path.read_text("utf-8", "replace")
     part = COMPARED_PARTS[name]
     return ("".join(part.findall(text)) if part else text).splitlines()

@@ -63,7 +63,7 @@ class CollectJob:
 def fresh_job(options: CollectOptions, access: Access) -> CollectJob:
     """Return the job of a new bundle."""
     now = datetime.now(timezone.utc).astimezone()
-    begin, end = _window(options, now)
+    begin, end = _parse_window(options, now)
     if options.anonymize and not options.sanitize:
         raise click.UsageError("--anonymize also masks secrets: leave out --no-redact.")
     dest = options.dest or Path(f"ha-report-{now:%Y%m%d-%H%M%S}")
@@ -77,7 +77,7 @@ def fresh_job(options: CollectOptions, access: Access) -> CollectJob:
     destination.check(
         dest, destination.archive_of(dest, options.archive) if options.archive else None, force=options.force
     )
-    cluster, here = _nodes(options, access)
+    cluster, local_node = _choose_nodes(options, access)
     asked = {
         "ha_logs": list(options.ha_logs), "extra_logs": list(options.extra_logs), "quick": options.quick,
         "log_limit": options.log_limit, "secrets": list(options.secrets), "sanitize": options.sanitize,
@@ -86,9 +86,16 @@ def fresh_job(options: CollectOptions, access: Access) -> CollectJob:
     if addresses := {node: address for node, address in cluster.remote.items() if address != node}:
         asked["addresses"] = addresses
     manifest = Manifest(__version__, options.cluster or cluster.name, begin, end, now, asked)
-    wanted = dict.fromkeys(cluster.nodes)
+    items_by_node = dict.fromkeys(cluster.nodes)
     return CollectJob(
-        options, dest, manifest, wanted, here, wait_s=options.wait or 0, is_open=end >= now, hints=cluster.hints
+        options,
+        dest,
+        manifest,
+        items_by_node,
+        local_node,
+        wait_s=options.wait or 0,
+        is_open=end >= now,
+        hints=cluster.hints,
     )
 
 
@@ -98,20 +105,20 @@ def retry_job(options: CollectOptions) -> CollectJob:
     dest = options.retry if options.retry.name not in ("", "..") else options.retry.resolve()  # such as `.`
     refuse_links(dest)
     manifest = bundle_format.load(dest)
-    wanted: dict[str, Collection[str] | None] = {}
+    items_by_node: dict[str, Collection[str] | None] = {}
     for node in manifest.nodes:
         lacking = {item.name for item in node.lacking()}
         if node.state == bundle_format.UNREACHABLE:
-            wanted[node.name] = None
+            items_by_node[node.name] = None
         elif lacking:
-            wanted[node.name] = lacking
-    if not wanted:
+            items_by_node[node.name] = lacking
+    if not items_by_node:
         raise UserError(f"Nothing is missing in {dest}.")
-    here = next((node.name for node in manifest.nodes if node.over == "local"), None) or this_node()
-    return CollectJob(options, dest, manifest, wanted, here if here in wanted else None)
+    local_node = next((node.name for node in manifest.nodes if node.over == "local"), None) or this_node()
+    return CollectJob(options, dest, manifest, items_by_node, local_node if local_node in items_by_node else None)
 
 
-def _window(options: CollectOptions, now: datetime) -> tuple[datetime, datetime]:
+def _parse_window(options: CollectOptions, now: datetime) -> tuple[datetime, datetime]:
 
     zone = options.zone or local_zone()
     moments = []
@@ -128,28 +135,30 @@ def _window(options: CollectOptions, now: datetime) -> tuple[datetime, datetime]
     return begin, min(end, now.astimezone(end.tzinfo))
 
 
-def _nodes(options: CollectOptions, access: Access) -> tuple[cluster_members.ClusterNodes, str | None]:
+def _choose_nodes(options: CollectOptions, access: Access) -> tuple[cluster_members.ClusterNodes, str | None]:
     """Return the nodes to gather from, and which of them is this machine."""
-    here = this_node()
+    local_node = this_node()
     if options.single:
-        return cluster_members.ClusterNodes((here,), None, here), here
-    named = cluster_members.unique(
+        return cluster_members.ClusterNodes((local_node,), None, local_node), local_node
+    named_nodes = cluster_members.unique(
         ssh.check_name(name) for names in options.nodes for name in names.replace(",", " ").split()
     )
-    if named:
-        return cluster_members.ClusterNodes(named, None, here), here if here in named else None
-    asked, begin = options.from_node or here, time.monotonic()
-    display = ProgressDisplay([asked], terminal=False, quiet=options.quiet, verbose=0)
-    found = cluster_members.discover(
+    if named_nodes:
+        return cluster_members.ClusterNodes(
+            named_nodes, None, local_node
+        ), local_node if local_node in named_nodes else None
+    queried_node, begin = options.from_node or local_node, time.monotonic()
+    display = ProgressDisplay([queried_node], terminal=False, quiet=options.quiet, verbose=0)
+    cluster = cluster_members.discover(
         access,
         options.from_node,
-        lambda what: display.update(NodeProgress(asked, "", 0, time.monotonic() - begin, waits_for=what)),
+        lambda what: display.update(NodeProgress(queried_node, "", 0, time.monotonic() - begin, waits_for=what)),
     )
-    if not found.is_member:
+    if not cluster.is_member:
         raise NotANode(
             f"No cluster runs on {options.from_node or 'this machine'}, and it is not configured as a cluster node.\n"
             "Name the nodes with -n, ask one of them with --from-node, or gather from this machine only with -S."
         )
-    for name in found.nodes:
+    for name in cluster.nodes:
         ssh.check_name(name)
-    return found, here if here in found.nodes and not options.from_node else None
+    return cluster, local_node if local_node in cluster.nodes and not options.from_node else None

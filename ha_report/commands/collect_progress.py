@@ -19,7 +19,7 @@ class ProgressDisplay:
         self.terminal = terminal and not quiet and not verbose
         self.quiet = quiet
         self.verbose = verbose
-        self.drawn = False
+        self.is_drawn = False
         self.last_wait_message_s: dict[str, float] = {}  # by node
         self.finished: set[str] = set()
         self.lock = threading.Lock()
@@ -27,13 +27,13 @@ class ProgressDisplay:
     def update(self, progress: NodeProgress) -> None:
         """Show the latest progress of a node."""
         with self.lock:
-            self.lines[progress.node] = line = _line(progress)
+            self.lines[progress.node] = line = _progress_line(progress)
             if self.terminal:
                 self.draw()
-            elif not self.quiet and self.should_print(progress):
+            elif not self.quiet and self.record_if_due(progress):
                 click.echo(line, err=True)
 
-    def should_print(self, progress: NodeProgress) -> bool:
+    def record_if_due(self, progress: NodeProgress) -> bool:
         """Return whether to print a line for this progress, and record it if so."""
         if progress.done:
             is_first = progress.node not in self.finished
@@ -51,27 +51,27 @@ class ProgressDisplay:
 
     def draw(self) -> None:
         """Redraw all lines in place."""
-        up = _UP.format(len(self.lines)) if self.drawn else ""
+        up = _UP.format(len(self.lines)) if self.is_drawn else ""
         click.echo(up + "\n".join(f"\r{_CLEAR}{line[:120]}" for line in self.lines.values()), err=True)
-        self.drawn = True
+        self.is_drawn = True
 
     def end(self) -> None:
         """Leave the lines as they are."""
-        self.drawn = False
+        self.is_drawn = False
 
 
-def _line(progress: NodeProgress) -> str:
-    amount = f"{_size(progress.received_bytes)}, {progress.seconds:.1f} s"
-    done = progress.done
+def _progress_line(progress: NodeProgress) -> str:
+    amount = f"{_size_text(progress.received_bytes)}, {progress.seconds:.1f} s"
+    record = progress.done
     if progress.waits_for:
         return f"{progress.node}: waiting for {progress.waits_for}, {amount}"
-    if done is None:
+    if record is None:
         return f"{progress.node}: {progress.item or 'connecting'}, {amount}"
-    if done.state == UNREACHABLE:
-        return f"{progress.node}: not gathered: {done.problem}"
-    items = sum(1 for item in done.items if item.bytes or item.status == TRUNCATED)
-    return f"{progress.node}: {'done' if done.state == COMPLETE else 'incomplete'}, {items} items, {amount}"
+    if record.state == UNREACHABLE:
+        return f"{progress.node}: not gathered: {record.problem}"
+    items = sum(1 for item in record.items if item.bytes or item.status == TRUNCATED)
+    return f"{progress.node}: {'done' if record.state == COMPLETE else 'incomplete'}, {items} items, {amount}"
 
 
-def _size(count: int) -> str:
+def _size_text(count: int) -> str:
     return f"{count / 1e6:.1f} MB" if count >= 100_000 else f"{count / 1e3:.0f} kB"  # noqa: PLR2004 - from 0.1 MB

@@ -33,42 +33,42 @@ def finish(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest
     """
     with ExitStack() as stack:
         archive = destination.archive_of(dest, options.archive) if options.archive else None
-        packing = BackgroundPacker(folder, dest, archive) if archive else None
-        if packing:
-            stack.callback(packing.drop)
+        packer = BackgroundPacker(folder, dest, archive) if archive else None
+        if packer:
+            stack.callback(packer.drop)
         try:
             if options.report:
                 with on_interrupt(raise_interrupt):
-                    _report(options, folder, dest, manifest)
+                    _write_report(options, folder, dest, manifest)
         except BaseException as error:
             for name in destination.REPORT_FILES:  # leave no partial report
                 (folder / name).unlink(missing_ok=True)
-            if packing:
-                packing.drop()
+            if packer:
+                packer.drop()
             if isinstance(error, KeyboardInterrupt):
                 raise _PartialResult(
                     f"Stopped by Ctrl-C. {dest} has the collected files, but no report. To write one, run: ha-report analyze {dest}"
                 ) from None
             raise
         finally:
-            if packing:
-                packing.wait()
+            if packer:
+                packer.wait()
             destination.move_into_place(folder, dest)
-        if packing:
-            _finish_archive(packing, dest)
+        if packer:
+            _finish_archive(packer, dest)
             if not options.quiet:
                 click.echo(f"Wrote {archive}.")
 
 
-def _finish_archive(packing: BackgroundPacker, dest: Path) -> None:
+def _finish_archive(packer: BackgroundPacker, dest: Path) -> None:
     try:
         with on_interrupt(raise_interrupt):
-            packing.finish()
+            packer.finish()
     except KeyboardInterrupt:
         raise _PartialResult(f"Stopped by Ctrl-C. {dest} is complete, but its archive was not written.") from None
 
 
-def _report(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest) -> None:
+def _write_report(options: CollectOptions, folder: Path, dest: Path, manifest: Manifest) -> None:
     """Print the verdict, then write the report into the bundle in `folder`."""
     try:
         with read_incident([str(folder)], options.zone, lambda _: None) as (incident, _):

@@ -46,38 +46,38 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     ha-report diff monday.tar.xz tuesday.tar.xz --format markdown
     ha-report diff monday.tar.xz tuesday.tar.xz -o changes          writes changes and changes.html
     """  # noqa: D301 - click needs a literal backspace
-    names = _names_of_page(dest) if dest else []
+    names = _page_paths(dest) if dest else []
     refuse_links(dest, *names)
     pages = names if force else _unused_paths(names)
-    difference, problems = _compared(before, after, zone, redact=redact)
+    difference, problems = _compare_sources(before, after, zone, redact=redact)
     if pages:
         text = outputs.render(difference) + (DUPLICATE_MARKER if len(names) > 1 else "")
         for page in pages:
             write_page(page, text)
         click.echo(f"Wrote {' and '.join(map(str, pages))}: {difference.headline}")
     else:
-        click.echo(_formatted(difference, form), nl=False)
+        click.echo(_format_difference(difference, form), nl=False)
     for kept in set(names) - set(pages):
         click.echo(f"ha-report: {kept} is still the earlier page; use -Z/--force to replace it.", err=True)
     exit_with_problems(problems)
 
 
-def _compared(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> tuple[IncidentDiff, list[str]]:
+def _compare_sources(before: str, after: str, zone: tzinfo | None, *, redact: bool) -> tuple[IncidentDiff, list[str]]:
     """Return what differs, and what could not be read."""
     with (
         progress_bar() as progress,
         read_incident([before], zone, progress.opening, on_read=progress.reading) as (first, first_problems),
         read_incident([after], zone, progress.opening, on_read=progress.reading) as (second, second_problems),
     ):
-        found = (first, findings_of(first)), (second, findings_of(second))
+        sides = (first, findings_of(first)), (second, findings_of(second))
         # The proofs of the findings can name a secret that a title repeats.
         difference, *_ = Mask(first, second, secrets=redact)(
-            (compare(*found, version=__version__), found[0][1], found[1][1])
+            (compare(*sides, version=__version__), sides[0][1], sides[1][1])
         )
         return difference, [*first_problems, *second_problems]
 
 
-def _formatted(difference: IncidentDiff, form: str) -> str:
+def _format_difference(difference: IncidentDiff, form: str) -> str:
     if form == "markdown":
         return outputs.markdown(difference)
     if form == "json":
@@ -85,7 +85,7 @@ def _formatted(difference: IncidentDiff, form: str) -> str:
     return "".join(f"{line}\n" for line in outputs.lines(difference, colour=wants_colour()))
 
 
-def _names_of_page(dest: Path) -> list[Path]:
+def _page_paths(dest: Path) -> list[Path]:
     """Return the paths to write: diff.html in a folder, else `dest`, plus `dest`.html if it has no suffix."""
     if dest.is_dir():
         return [dest / "diff.html"]
@@ -93,17 +93,17 @@ def _names_of_page(dest: Path) -> list[Path]:
 
 
 def _unused_paths(names: list[Path]) -> list[Path]:
-    """Return those of `names` that do not exist; raise DestinationInTheWay if an unrelated file is in the way.
+    """Return those of `names` that do not exist; raise DestinationExists if an unrelated file is in the way.
 
     A leftover second copy of an earlier page is tolerated, since a script may have moved only the name that it knows.
     """
-    free = [name for name in names if not name.exists()]
+    unused = [name for name in names if not name.exists()]
     for name in names:
-        if name not in free and not (free and _has_duplicate_marker(name)):
+        if name not in unused and not (unused and _has_duplicate_marker(name)):
             raise DestinationExists(
                 f"{name} already exists.\nChoose another name with -o, or replace it with -Z/--force."
             )
-    return free
+    return unused
 
 
 def _has_duplicate_marker(page: Path) -> bool:

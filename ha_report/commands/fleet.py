@@ -21,7 +21,7 @@ from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.errors import PARTIAL, UserError
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse
 from ha_report.fleet.bundle_sources import find_bundles
-from ha_report.fleet.optional_packages import require
+from ha_report.fleet.optional_packages import require_packages
 from ha_report.knowledge.base import site
 from ha_report.masking.mask import Mask
 from ha_report.times import instant
@@ -80,10 +80,10 @@ def index(
     from ha_report.fleet.index import opened_for_writing  # noqa: PLC0415 - loads pyarrow
     from ha_report.fleet.workers import analyse_all  # noqa: PLC0415 - only this command has workers
 
-    require("pyarrow", "distributed")  # fail before any work is done
+    require_packages("pyarrow", "distributed")  # fail before any work is done
     with opened_for_writing(folder) as fleet_index:
-        found = {bundle.name: bundle for given in sources for bundle in find_bundles(given)}.values()
-        todo = [bundle for bundle in found if again or not fleet_index.is_current(bundle)]
+        bundles = {bundle.name: bundle for source in sources for bundle in find_bundles(source)}.values()
+        todo = [bundle for bundle in bundles if again or not fleet_index.is_current(bundle)]
         tasks = [
             Task(
                 bundle.url,
@@ -95,21 +95,21 @@ def index(
             )
             for bundle in todo
         ]
-        failures = known = 0
-        with _progress(analyse_all(tasks, address=address, processes=processes), len(todo), quiet) as results:
-            for batch in _batches(results, fleet_index.add):
+        failures = already_indexed = 0
+        with _with_progress(analyse_all(tasks, address=address, processes=processes), len(todo), quiet) as results:
+            for batch in _write_in_batches(results, fleet_index.add):
                 failures += sum(bundle.error is not None for bundle in batch)
-                known += sum(bundle.known for bundle in batch)
+                already_indexed += sum(bundle.known for bundle in batch)
     if not quiet:
-        unchanged = len(found) - len(todo) + known
-        left = f", {unchanged:,} unchanged" if unchanged else ""
+        unchanged = len(bundles) - len(todo) + already_indexed
+        unchanged_text = f", {unchanged:,} unchanged" if unchanged else ""
         failed = f", {failures:,} of them could not be read" if failures else ""
-        click.echo(f"{folder}: {len(found) - unchanged:,} analysed{failed}{left}.")
+        click.echo(f"{folder}: {len(bundles) - unchanged:,} analysed{failed}{unchanged_text}.")
     if failures:
         sys.exit(PARTIAL)
 
 
-def _batches(
+def _write_in_batches(
     results: Iterable[AnalysedBundle], write: Callable[[Sequence[AnalysedBundle]], None]
 ) -> Iterator[list[AnalysedBundle]]:
     """Write the results in batches and yield each batch; on Ctrl-C, the results so far are still written."""
@@ -126,7 +126,7 @@ def _batches(
     yield batch
 
 
-def _progress(
+def _with_progress(
     results: Iterable[AnalysedBundle], total: int, quiet: bool
 ) -> AbstractContextManager[Iterable[AnalysedBundle]]:
     """Wrap `results` so that they show progress: a bar on a terminal, occasional lines elsewhere."""
@@ -147,15 +147,22 @@ def _with_progress_lines(results: Iterable[AnalysedBundle], total: int) -> Itera
         yield bundle
 
 
-def _moment(_context: click.Context, parameter: click.Parameter, text: str | None) -> datetime | None:
+def _parse_time_option(_context: click.Context, parameter: click.Parameter, text: str | None) -> datetime | None:
     """Parse a time option; without a zone, it is in local time."""
-    return None if text is None else instant(options.moment_of(parameter.opts[-1], text, None))
+    return None if text is None else instant(options.parse_time_option(parameter.opts[-1], text, None))
 
 
 _from = click.option(
-    "-f", "--from", "begin", metavar="TIME", callback=_moment, help="Only events after this time: 30d, 2026-10-01."
+    "-f",
+    "--from",
+    "begin",
+    metavar="TIME",
+    callback=_parse_time_option,
+    help="Only events after this time: 30d, 2026-10-01.",
 )
-_to = click.option("-t", "--to", "end", metavar="TIME", callback=_moment, help="Only events before this time.")
+_to = click.option(
+    "-t", "--to", "end", metavar="TIME", callback=_parse_time_option, help="Only events before this time."
+)
 
 
 @fleet.command()
@@ -209,12 +216,14 @@ def query(
         raise click.BadParameter(f"{question!r} is not one of: {', '.join(ready_queries())}.", param_hint="QUESTION")
     if (question == "similar") != (bundle is not None):
         raise click.UsageError("The question 'similar' needs a BUNDLE; no other question takes one.")
-    answer = _answer(folder, question, bundle, sql, Filters(cluster, agent, operation, begin, end))
+    answer = _run_question(folder, question, bundle, sql, Filters(cluster, agent, operation, begin, end))
     rows = Mask()(answer.rows[:limit])  # an earlier version may have written the index
     click.echo(format_answer(answer._replace(rows=rows), form, screen.terminal_width()), nl=False)
 
 
-def _answer(folder: Path, question: str | None, bundle: str | None, sql: str | None, filters: Filters) -> QueryResult:
+def _run_question(
+    folder: Path, question: str | None, bundle: str | None, sql: str | None, filters: Filters
+) -> QueryResult:
     from ha_report.fleet.run_query import open_index, ready_queries, run_query  # noqa: PLC0415 - loads duckdb
 
     text = sql or "" if question is None else ready_queries()[question].sql
@@ -227,16 +236,16 @@ def _bundle_parameters(connection: Any, bundle: str) -> dict[str, Any]:
     """Return the parameters of the "similar" query: a bundle's hash and features, from the index or by analysing it."""
     from ha_report.fleet.run_query import bundle_named  # noqa: PLC0415 - loads duckdb
 
-    known = bundle_named(connection, bundle)
-    if known is None and Path(bundle).exists():
-        known = _features_of(bundle)
-    if known is None:
+    hash_and_features = bundle_named(connection, bundle)
+    if hash_and_features is None and Path(bundle).exists():
+        hash_and_features = _features_of(bundle)
+    if hash_and_features is None:
         raise UserError(
             f"{bundle} is neither in the index nor an existing path.\nGive the source or hash of a bundle, or a path."
         )
-    if not known[1]:
+    if not hash_and_features[1]:
         raise UserError(f"{bundle} has no failures to compare.")
-    return {"bundle": known[0], "features": list(known[1])}
+    return {"bundle": hash_and_features[0], "features": list(hash_and_features[1])}
 
 
 def _features_of(bundle: str) -> tuple[str, Sequence[str]]:

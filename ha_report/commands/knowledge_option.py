@@ -23,11 +23,11 @@ def with_knowledge(command: Callable[..., None]) -> Callable[..., None]:
                   type=click.Path(exists=True, readable=False, path_type=Path),
                   help="Also use the symptoms in this file, or in the *.toml files of this directory, besides those in /etc/ha-report/knowledge and ~/.config/ha-report/knowledge.")  # fmt: skip
     @wraps(command)
-    def run(folders: tuple[Path, ...], **given: Any) -> None:
+    def run(folders: tuple[Path, ...], **arguments: Any) -> None:
         files, problems = site_files(folders)
         print_problems(problems)
         with using_files(files):
-            command(**given)
+            command(**arguments)
         if problems:
             sys.exit(PARTIAL)
 

@@ -66,9 +66,9 @@ class _Commands(click.Group):
             return super().invoke(context)
         except click.ClickException as error:
             if context.meta.get("prometheus"):
-                from reports.exports.nagios_and_prometheus import unknown_status  # noqa: PLC0415 - --help loads no report
+                from reports.exports.nagios_and_prometheus import unknown_status_metrics  # noqa: PLC0415 - --help loads no report
 
-                click.echo(unknown_status(context.invoked_subcommand))
+                click.echo(unknown_status_metrics(context.invoked_subcommand))
             if not context.meta.get("nagios"):
                 raise
             # Monitoring would take the usual statuses 1 and 2 for the state of the cluster.

@@ -19,7 +19,7 @@ from ha_report.commands.incomplete_input import print_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
-from ha_report.fleet.optional_packages import MissingExtra, remedy
+from ha_report.fleet.optional_packages import MissingExtra, install_instructions
 
 PACKAGES = ("google-re2>=1.1", "mcp>=2.4,<3")  # as in pyproject.toml, which an installed program does not have
 _OLDEST_PYTHON = (3, 11)  # that both packages support
@@ -63,7 +63,7 @@ def mcp(
     _require_packages()
     _refuse_wrong_patterns(secrets)
     if map_file:
-        _refuse_other_file(map_file)
+        _refuse_non_map_file(map_file)
     pseudonyms = LineKeepingPseudonyms() if anonymize else None
     choices = choices_in(sources, anonymous=anonymize)
     if anonymize and len(choices) > 1:
@@ -87,7 +87,7 @@ def _require_packages() -> None:
         raise MissingExtra("ha-report mcp needs Python 3.11 or later.\nInstall ha-report with a newer Python.")
     for module, package in (("mcp", "mcp"), ("re2", "google-re2")):
         if importlib.util.find_spec(module) is None:
-            raise MissingExtra(f"{package} is not installed. {remedy('what assistants need', PACKAGES)}")
+            raise MissingExtra(f"{package} is not installed. {install_instructions('what assistants need', PACKAGES)}")
 
 
 def _refuse_wrong_patterns(secrets: tuple[str, ...]) -> None:
@@ -98,7 +98,7 @@ def _refuse_wrong_patterns(secrets: tuple[str, ...]) -> None:
         raise click.BadParameter(f"this is not a regular expression: {error}.", param_hint="--secret") from error
 
 
-def _refuse_other_file(path: Path) -> None:
+def _refuse_non_map_file(path: Path) -> None:
     """Raise an error if `path` exists and is not a pseudonym map; a map may be replaced, as servers are often restarted."""
     refuse_links(path)
     with suppress(OSError), path.open("rb") as file:

@@ -20,7 +20,7 @@ from mcp.server.mcpserver.exceptions import ToolError
 from mcp.types import ToolAnnotations
 
 from ha_report import __version__
-from ha_report.assistant.answers import LONG_LINE, cut
+from ha_report.assistant.answers import LONG_LINE, truncate
 from ha_report.assistant.bundle_catalogue import BundleCatalogue
 from ha_report.assistant.prompts import INSTRUCTIONS, INVESTIGATE
 from ha_report.commands.mcp_tools import Tools
@@ -36,13 +36,15 @@ class _Server(MCPServer[None]):  # type: ignore[misc, unused-ignore]  # Python 3
     """Rejects unknown tool arguments, which the SDK would silently ignore."""
 
     async def call_tool(self, name: str, arguments: dict[str, Any], context: Any = None) -> Any:
-        known = {tool.name: tool.input_schema["properties"] for tool in await self.list_tools()}
-        if name not in known:
-            raise ToolError(f"There is no tool {cut(name, 100)!r}. Use one of: {', '.join(known)}.")
-        if wrong := arguments.keys() - known[name].keys():
-            raise ToolError(f"{name} has no argument {cut(min(wrong), 100)!r}. It takes: {', '.join(known[name])}.")
-        given = {key: value for key, value in arguments.items() if value is not None}
-        return await super().call_tool(name, given, context)
+        parameters_by_tool = {tool.name: tool.input_schema["properties"] for tool in await self.list_tools()}
+        if name not in parameters_by_tool:
+            raise ToolError(f"There is no tool {truncate(name, 100)!r}. Use one of: {', '.join(parameters_by_tool)}.")
+        if unknown_names := arguments.keys() - parameters_by_tool[name].keys():
+            raise ToolError(
+                f"{name} has no argument {truncate(min(unknown_names), 100)!r}. It takes: {', '.join(parameters_by_tool[name])}."
+            )
+        non_null_arguments = {key: value for key, value in arguments.items() if value is not None}
+        return await super().call_tool(name, non_null_arguments, context)
 
 
 def serve(catalogue: BundleCatalogue) -> None:
@@ -51,7 +53,9 @@ def serve(catalogue: BundleCatalogue) -> None:
     server = _Server("ha-report", instructions=INSTRUCTIONS, version=__version__, log_level="WARNING")
     for tool in Tools(catalogue).offered():
         description = " ".join(inspect.cleandoc(tool.__doc__ or "").split())
-        server.add_tool(_queued(tool, jobs), description=description, annotations=_READS_ONLY, structured_output=False)
+        server.add_tool(
+            _in_main_thread(tool, jobs), description=description, annotations=_READS_ONLY, structured_output=False
+        )
     server.prompt()(investigate)
     ended: Future[None] = Future()
     ended.add_done_callback(lambda _: jobs.put(None))
@@ -82,7 +86,7 @@ def _run_into_future(call: Callable[[], Any], result: Future[Any]) -> None:
         result.set_exception(error)
 
 
-def _queued(tool: Callable[..., str], jobs: _Jobs) -> Callable[..., str]:
+def _in_main_thread(tool: Callable[..., str], jobs: _Jobs) -> Callable[..., str]:
     """Wrap a tool so that it runs in the main thread.  Only the messages of user errors reach the client."""
 
     @wraps(tool)
@@ -92,6 +96,6 @@ def _queued(tool: Callable[..., str], jobs: _Jobs) -> Callable[..., str]:
         try:
             return answer.result()
         except click.ClickException as error:
-            raise ToolError(cut(one_line(error.message), LONG_LINE)) from error
+            raise ToolError(truncate(one_line(error.message), LONG_LINE)) from error
 
     return call

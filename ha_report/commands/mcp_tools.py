@@ -135,7 +135,14 @@ class Tools:
         moment = instant(opened.moment("at", at)).isoformat() if at else None
         try:
             text = why_answer(
-                opened.incident, opened.mask, analysis_tools.WIDE, real_resource, real_node, moment, None, moves=moves
+                opened.incident,
+                opened.mask,
+                analysis_tools.WIDE_TERMINAL,
+                real_resource,
+                real_node,
+                moment,
+                None,
+                moves=moves,
             )
         except click.ClickException as error:
             raise BadArgument(opened.mask(str(error.message)).replace("--at", "`at`")) from error

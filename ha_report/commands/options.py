@@ -62,7 +62,9 @@ def timezone(default: str, *, by_name: bool = False) -> Decorator:
     )
 
 
-def _limits(_context: click.Context, _parameter: click.Parameter, gigabytes: int | None) -> UnpackLimits | None:
+def _parse_unpack_limit(
+    _context: click.Context, _parameter: click.Parameter, gigabytes: int | None
+) -> UnpackLimits | None:
     return limits_of(gigabytes) if gigabytes else None
 
 
@@ -81,7 +83,7 @@ unpack_limit = click.option(
     "--unpack-limit",
     "limits",
     type=click.IntRange(1),
-    callback=_limits,
+    callback=_parse_unpack_limit,
     metavar="GB",
     help="Unpack at most this much from an archive. [default: 20, and at most 1,000 times its size]",
 )
@@ -124,7 +126,7 @@ cluster = click.option(
 reading = combined(_from, _to, timezone(FROM_FILES), cluster, language, unpack_limit, _jobs)
 
 
-def refuse_check(form: str, *, check: bool) -> None:
+def refuse_check_with_nagios(form: str, *, check: bool) -> None:
     """Raise a usage error if --check is combined with --format nagios; both set the exit status."""
     if check and form == "nagios":
         raise click.UsageError("--format nagios has its own exit status: leave out --check.")
@@ -141,14 +143,14 @@ def window_of(begin: str | None, end: str | None, zone: tzinfo | None) -> AskedW
     """Validate --from and --to, and return the window that they request."""
     for option, text in (("--from", begin), ("--to", end)):
         if text is not None:
-            moment_of(option, text, zone)
+            parse_time_option(option, text, zone)
     window = AskedWindow(begin, end, zone)
     if not window.depends_on_logs and window.today().is_reversed:
         raise ReversedWindow
     return window
 
 
-def moment_of(option: str, text: str, zone: tzinfo | None, now: datetime | None = None) -> int:
+def parse_time_option(option: str, text: str, zone: tzinfo | None, now: datetime | None = None) -> int:
     """Parse a time option to microseconds; a bare time of day refers to the 24 hours before `now`."""
     effective_zone = zone or local_zone()
     try:

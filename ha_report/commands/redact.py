@@ -54,29 +54,29 @@ def redact(
     _refuse_unreadable(source)
     try:
         with temporary_folder() as folder:
-            cleaning = BundleCleaner(Redactor(secrets), pseudonyms, folder, limits or UnpackLimits())
-            _clean(cleaning, source, out)
+            cleaner = BundleCleaner(Redactor(secrets), pseudonyms, folder, limits or UnpackLimits())
+            _write_redacted_copy(cleaner, source, out)
     except OSError as error:
         raise UserError(f"{out} could not be written: {error.strerror or error}.") from error
-    _print_summary(cleaning, out, quiet=quiet)
+    _print_summary(cleaner, out, quiet=quiet)
 
 
-def _clean(cleaning: BundleCleaner, source: Path, out: Path) -> None:
+def _write_redacted_copy(cleaner: BundleCleaner, source: Path, out: Path) -> None:
     """Write the redacted copy to `out`, either completely or not at all."""
     suffix = _archive_suffix(out)
     with destination.staging(out) as staged:
         root = source.resolve()
         if _is_archive(root):
-            root = _unpacked(cleaning, source)
-        _refuse_empty_or_report(source, root, cleaning.left_out)
+            root = _unpack_bundle(cleaner, source)
+        _refuse_empty_or_report(source, root, cleaner.left_out)
         folder = staged / (out.name.removesuffix(suffix))
-        cleaning.clean(root, folder)
-        cleaned = folder if root.is_dir() or suffix else _only_file(folder, source, cleaning.left_out)
+        cleaner.clean(root, folder)
+        cleaned = folder if root.is_dir() or suffix else _only_file(folder, source, cleaner.left_out)
         try:
-            _write_map(cleaning.pseudonyms, out)
+            _write_map(cleaner.pseudonyms, out)
             pack.pack(folder, out) if suffix else destination.move_into_place(cleaned, out)
         except BaseException:
-            if cleaning.pseudonyms:
+            if cleaner.pseudonyms:
                 with suppress(OSError):  # keep the original error
                     pseudonym_map_path(out).unlink()
             raise
@@ -91,16 +91,16 @@ def _is_archive(source: Path) -> bool:
     try:
         return is_archive_file(source)
     except OSError as error:
-        raise _cannot_read(source, error) from error
+        raise _read_error(source, error) from error
 
 
-def _unpacked(cleaning: BundleCleaner, source: Path) -> Path:
+def _unpack_bundle(cleaner: BundleCleaner, source: Path) -> Path:
     """Unpack an archive and return its folder; members that could not be unpacked are recorded."""
     try:
-        unpacked = unpack(source, cleaning.scratch / "bundle", cleaning.limits)
+        unpacked = unpack(source, cleaner.scratch / "bundle", cleaner.limits)
     except OSError as error:
-        raise _cannot_read(source, error) from error
-    cleaning.note_losses(unpacked, source.name, "")
+        raise _read_error(source, error) from error
+    cleaner.note_losses(unpacked, source.name, "")
     return unpacked.root
 
 
@@ -108,7 +108,7 @@ def _only_file(folder: Path, source: Path, left_out: Mapping[str, str]) -> Path:
     """Return the single redacted file in `folder`, ignoring the redaction record."""
     cleaned = [path for path in folder.iterdir() if path.name != RECORD]
     if not cleaned:
-        raise _nothing_readable(source, left_out)
+        raise _nothing_readable_error(source, left_out)
     return cleaned[0]
 
 
@@ -121,10 +121,10 @@ def _refuse_unreadable(source: Path) -> None:
         else:
             raise UserError(f"{source} is neither a directory nor a file.\nGive a bundle's directory or tar archive.")
     except OSError as error:
-        raise _cannot_read(source, error) from error
+        raise _read_error(source, error) from error
 
 
-def _cannot_read(source: Path, error: OSError) -> UserError:
+def _read_error(source: Path, error: OSError) -> UserError:
     return UserError(f"{source} could not be read: {error.strerror or error}.")
 
 
@@ -132,7 +132,7 @@ def _refuse_empty_or_report(source: Path, root: Path, left_out: Mapping[str, str
     """Raise NothingToRead if `root` has no files, or only those of a report."""
     names = {name for path, name in files_of(root) if not path.is_symlink()}
     if not names and left_out:
-        raise _nothing_readable(source, left_out)
+        raise _nothing_readable_error(source, left_out)
     if not names:
         raise NothingToRead(f"{source} contains no files.\nGive a bundle's directory or tar archive.")
     if names <= {*destination.REPORT_FILES}:
@@ -141,7 +141,7 @@ def _refuse_empty_or_report(source: Path, root: Path, left_out: Mapping[str, str
         )
 
 
-def _nothing_readable(source: Path, left_out: Mapping[str, str]) -> NothingToRead:
+def _nothing_readable_error(source: Path, left_out: Mapping[str, str]) -> NothingToRead:
     reasons = "\n".join(list(_left_out_lines(left_out))[:MAX_LISTED_IN_ERROR])
     return NothingToRead(f"Nothing in {source} could be read, so nothing was written.\n{reasons}")
 
@@ -176,17 +176,17 @@ def _left_out_lines(left_out: Mapping[str, str]) -> Iterator[str]:
         yield f"{len(left_out) - MAX_LISTED} more are left out; {RECORD} lists them all"
 
 
-def _print_summary(cleaning: BundleCleaner, out: Path, *, quiet: bool) -> None:
-    masked = sum(sum(counts.values()) for counts in cleaning.redacted.values())
+def _print_summary(cleaner: BundleCleaner, out: Path, *, quiet: bool) -> None:
+    masked = sum(sum(counts.values()) for counts in cleaner.redacted.values())
     if not quiet:
-        lost = sum(why != EARLIER_REPORT for why in cleaning.left_out.values())
+        lost = sum(why != EARLIER_REPORT for why in cleaner.left_out.values())
         rest = f"; {lost} left out" if lost else ""
-        click.echo(f"Wrote {out}: {masked} secrets masked in {len(cleaning.redacted)} files{rest}.")
-        if cleaning.pseudonyms:
+        click.echo(f"Wrote {out}: {masked} secrets masked in {len(cleaner.redacted)} files{rest}.")
+        if cleaner.pseudonyms:
             click.echo(f"Wrote {pseudonym_map_path(out)}: the list of pseudonyms. Do not share it.")
-    for line in _left_out_lines(cleaning.left_out):
+    for line in _left_out_lines(cleaner.left_out):
         click.echo(f"ha-report: {line}", err=True)
-    if cleaning.unread:
+    if cleaner.unread:
         click.echo(UNREAD_WARNING, err=True)
-    if any(why != EARLIER_REPORT for why in cleaning.left_out.values()):
+    if any(why != EARLIER_REPORT for why in cleaner.left_out.values()):
         sys.exit(PARTIAL)

@@ -34,7 +34,9 @@ from ha_report.knowledge.toml_files import rule_texts
 
 _PIPED_WIDTH = 100
 _PLACEHOLDER = lazy_compile(r"'?<([A-Z_0-9]+)>'?")
-_OPTIONAL = lazy_compile(r"\{\w+\|\}")  # an argument that a command can do without, such as the time of a failure
+_OPTIONAL_ARGUMENT = lazy_compile(
+    r"\{\w+\|\}"
+)  # an argument that a command can do without, such as the time of a failure
 
 
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
@@ -61,22 +63,22 @@ def rules(names: tuple[str, ...], check: bool, schema: bool, pager: bool) -> Non
     if schema:
         click.echo(SCHEMA.read_text("utf-8"), nl=False)
     elif not check:
-        screen.print_paged("\n".join(_looked_up(names)), pager=pager)
-    elif _mistakes_under(names):
+        screen.print_paged("\n".join(_lookup_lines(names)), pager=pager)
+    elif _check_paths(names):
         sys.exit(CHECK_FAILED)
 
 
-def _mistakes_under(names: Iterable[str]) -> int:
-    """Check files, and the files in folders; one that would not be used counts as a mistake."""
+def _check_paths(names: Iterable[str]) -> int:
+    """Check symptom files and folders of them. Return the number of mistakes, including unusable files."""
     problems: list[str] = []
     paths = list(symptom_paths(map(Path, names), problems))
     if not (paths or problems):
         raise UserError(f"There is no *.toml file in {', '.join(names)}.")
     print_problems(problems)
-    return len(problems) + sum(_mistakes_in(str(path)) for path in paths)
+    return len(problems) + sum(_check_file(str(path)) for path in paths)
 
 
-def _mistakes_in(name: str) -> int:
+def _check_file(name: str) -> int:
     """Print what the check of a file finds, and return the number of mistakes."""
     try:
         checked = validate_symptom_file.check(SymptomFile(name, Path(name).read_bytes()))
@@ -90,7 +92,7 @@ def _mistakes_in(name: str) -> int:
     return len(checked.mistakes)
 
 
-def _looked_up(words: tuple[str, ...]) -> Iterable[str]:
+def _lookup_lines(words: tuple[str, ...]) -> Iterable[str]:
     """Return the explanation of the rule or symptom that is named, or else the list of those with all the words."""
     known_rules = {entry.id: entry for entry in every()}
     known_symptoms = {symptom.id: symptom for symptom in (*symptoms(), *daemon_symptoms())}
@@ -99,39 +101,41 @@ def _looked_up(words: tuple[str, ...]) -> Iterable[str]:
         return rule_lines(known_rules[name])
     if name in known_symptoms:
         return symptom_lines(known_symptoms[name])
-    found = {key: rule for key, rule in known_rules.items() if _has_all(words, key, rule.find.__doc__ or "")}
+    found_rules = {
+        key: rule for key, rule in known_rules.items() if _has_all_words(words, key, rule.find.__doc__ or "")
+    }
     found_symptoms = {
         key: row
         for key, row in known_symptoms.items()
-        if _has_all(words, key, generic_text(row.title), agents_of(row), *row.anchors)
+        if _has_all_words(words, key, generic_text(row.title), agents_of(row), *row.anchors)
     }
-    if not (found or found_symptoms):
+    if not (found_rules or found_symptoms):
         hint = "".join(
             f" Did you mean {close!r}?" for close in get_close_matches(name, [*known_rules, *known_symptoms], 1)
         )
         raise click.UsageError(f"No rule or symptom matches {name!r}.{hint}")
-    return listed(found, found_symptoms)
+    return listing_lines(found_rules, found_symptoms)
 
 
-def _has_all(words: Iterable[str], *texts: str) -> bool:
+def _has_all_words(words: Iterable[str], *texts: str) -> bool:
     text = " ".join(texts).lower()
     return all(word in text for word in " ".join(words).lower().split())
 
 
-def listed(known_rules: dict[str, Rule], known_symptoms: Mapping[str, Symptom]) -> Iterator[str]:
+def listing_lines(known_rules: dict[str, Rule], known_symptoms: Mapping[str, Symptom]) -> Iterator[str]:
     """Yield a line for each rule, then one for each symptom."""
     column = max(map(len, (*known_rules, *known_symptoms))) + 2
     for name, rule in sorted(known_rules.items()):
-        yield _entry(name, summary(rule), column)
+        yield _listing_entry(name, summary(rule), column)
     if known_rules and known_symptoms:
         yield ""
     if known_symptoms:
         yield "Symptoms: what agents and daemons say, and what it means"
     for name, symptom in sorted(known_symptoms.items()):
-        yield _entry(name, generic_text(symptom.title), column)
+        yield _listing_entry(name, generic_text(symptom.title), column)
 
 
-def _entry(name: str, text: str, column: int) -> str:
+def _listing_entry(name: str, text: str, column: int) -> str:
     """Return a name and its text: on one line in a pipe, wrapped on a terminal."""
     width = screen.terminal_width()
     if width is None:
@@ -140,7 +144,7 @@ def _entry(name: str, text: str, column: int) -> str:
     return textwrap.fill(text, width, initial_indent=f"{name}  ".ljust(column), subsequent_indent=" " * column)
 
 
-def _filled(text: str, first: str = "", later: str = "") -> str:
+def _wrap(text: str, first: str = "", later: str = "") -> str:
     return textwrap.fill(text, screen.terminal_width() or _PIPED_WIDTH, initial_indent=first, subsequent_indent=later)
 
 
@@ -153,14 +157,14 @@ def rule_lines(rule: Rule) -> Iterator[str]:
     """Yield what a terminal shows of one rule."""
     yield rule.id
     yield ""
-    yield _filled(f"{capitalized(summary(rule))}.")
+    yield _wrap(f"{capitalized(summary(rule))}.")
     if rule_details(rule):
         yield ""
-        yield _filled(rule_details(rule))
+        yield _wrap(rule_details(rule))
     yield ""
     yield "Looks at:"
     for subject in rule_texts()[rule.id]["looks_at"]:
-        yield _filled(subject, "  - ", "    ")
+        yield _wrap(subject, "  - ", "    ")
     yield ""
     yield "Example:"
     yield "  " + rule_texts()[rule.id]["example"]
@@ -175,7 +179,7 @@ def symptom_lines(row: Symptom) -> Iterator[str]:
     """Yield what a terminal shows of one symptom."""
     yield row.id
     yield ""
-    yield _filled(f"{capitalized(generic_text(row.title))}. {generic_text(row.cause, is_sentence=True)}")
+    yield _wrap(f"{capitalized(generic_text(row.title))}. {generic_text(row.cause, is_sentence=True)}")
     yield ""
     yield f"{'Daemons' if row.programs else 'Agents'}: {agents_of(row)}"
     yield f"Versions: {row.versions}"
@@ -186,39 +190,39 @@ def symptom_lines(row: Symptom) -> Iterator[str]:
         yield f"Source: {row.source}"
     for candidate in row.candidates:
         yield ""
-        yield _filled(f"Possible cause: {generic_text(candidate.say)}")
+        yield _wrap(f"Possible cause: {generic_text(candidate.say)}")
         yield from (
             f"  {name}: {value}" for name, value in (("Pattern", candidate.words), ("Test", candidate.test)) if value
         )
-        yield from map(_step, steps((*candidate.check, *candidate.fix)))
+        yield from map(_format_step, generic_steps((*candidate.check, *candidate.fix)))
     if row.remedy:
         yield ""
         yield "Remedy:"
-        yield from map(_step, steps(row.remedy))
+        yield from map(_format_step, generic_steps(row.remedy))
     yield ""
     yield "Verify:"
-    yield from map(_step, steps(row.verify))
+    yield from map(_format_step, generic_steps(row.verify))
     yield ""
     yield "Example:"
     yield from (f"  {example.expandtabs(1).strip()}" for example in row.examples)
 
 
-def _step(line: str) -> str:
-    return f"    {line}" if is_command(line) else _filled(line, "  ", "  ")
+def _format_step(line: str) -> str:
+    return f"    {line}" if is_command(line) else _wrap(line, "  ", "  ")
 
 
-def steps(wanted: Iterable[Step]) -> Iterator[str]:
+def generic_steps(remedy: Iterable[Step]) -> Iterator[str]:
     """Yield remedy steps in generic form, with a <NAME> placeholder for each value in a command."""
     incident = build([], Readings())
-    for step in wanted:
+    for step in remedy:
         if isinstance(step, Advice):
-            arguments = tuple(command_synopsis(_OPTIONAL.sub("", argument)) for argument in step.arguments)
+            arguments = tuple(command_synopsis(_OPTIONAL_ARGUMENT.sub("", argument)) for argument in step.arguments)
             for line in expand_steps(incident, [step._replace(arguments=arguments)], {}):
                 if is_command(line):
                     yield _PLACEHOLDER.sub(r"<\1>", line)
                 else:
                     yield generic_text(
-                        _PLACEHOLDER.sub(lambda found: f"{{{found[1].lower()}}}", line), is_sentence=True
+                        _PLACEHOLDER.sub(lambda match: f"{{{match[1].lower()}}}", line), is_sentence=True
                     )
         elif isinstance(step, str) and not is_command(step):
             yield generic_text(step, is_sentence=True)

@@ -12,16 +12,16 @@ from contextlib import ExitStack, contextmanager, suppress
 import click
 
 PIPED_WIDTH = 80
-NARROWEST = 40
+MIN_WIDTH = 40
 PAGER_HELP = "On a terminal, show long output in a pager. [default: yes]"
 # As in git: quit if the text fits, pass colours on, and leave the text on the screen.
-_LESS = "-FRX"
+_LESS_OPTIONS = "-FRX"
 # Typographic characters of reports, and what an old terminal shows instead of them.
 _ASCII_FALLBACKS = {
     "–": "-", "—": "-", "…": "...", "‘": "'", "’": "'", "“": '"', "”": '"', "•": "*", "·": ".", "→": "->", "←": "<-", "×": "x", "≥": ">=",
     "≤": "<=", "\u00a0": " ", "\u202f": " ",
 }  # fmt: skip
-_HANDLER = "ha-report.simpler"
+_ENCODING_ERROR_HANDLER = "ha-report.simpler"
 
 
 def supports_escapes(*, errors: bool = False) -> bool:
@@ -36,8 +36,8 @@ def wants_colour() -> bool:
 
 def terminal_width() -> int | None:
     """Return the columns of the terminal; None if the output goes elsewhere, and COLUMNS does not give them."""
-    is_known = sys.stdout.isatty() or os.environ.get("COLUMNS", "").lstrip("0").isdecimal()
-    return max(shutil.get_terminal_size().columns, NARROWEST) if is_known else None
+    is_width_known = sys.stdout.isatty() or os.environ.get("COLUMNS", "").lstrip("0").isdecimal()
+    return max(shutil.get_terminal_size().columns, MIN_WIDTH) if is_width_known else None
 
 
 def width() -> int:
@@ -59,7 +59,7 @@ def print_paged(text: str, *, pager: bool = True) -> None:
     if not (pager and supports_escapes()) or text.count("\n") + 1 < shutil.get_terminal_size().lines:
         click.echo(text)
         return
-    os.environ.setdefault("LESS", _LESS)
+    os.environ.setdefault("LESS", _LESS_OPTIONS)
     with _stdin_from_terminal():
         click.echo_via_pager(text)
 
@@ -86,7 +86,7 @@ def _ascii_fallback(problem: UnicodeError) -> tuple[str, int]:
 
 def replace_unknown_characters() -> None:
     """Let standard output and standard error replace what their encoding lacks."""
-    codecs.register_error(_HANDLER, _ascii_fallback)
+    codecs.register_error(_ENCODING_ERROR_HANDLER, _ascii_fallback)
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
-            stream.reconfigure(errors=_HANDLER)
+            stream.reconfigure(errors=_ENCODING_ERROR_HANDLER)

@@ -70,7 +70,7 @@ def show(
     views = {"--brief": brief, "--all": everything, "--trace": trace, f"--format {form}": form != "text"}
     if len(chosen := [name for name, is_given in views.items() if is_given]) > 1:
         raise click.UsageError(f"Give {chosen[0]} or {chosen[1]}, not both.")
-    options.refuse_check(form, check=check)
+    options.refuse_check_with_nagios(form, check=check)
     if not (sources or screen.has_piped_input()):
         raise click.UsageError("Give a SOURCE, or pipe a log into the command.")
     window = options.window_of(begin, end, zone)
@@ -82,7 +82,7 @@ def show(
     ):
         diagnosis, mask = diagnosis_of(incident), Mask(incident, secrets=redact)
         if trace:
-            text = _trace(incident, diagnosis, mask)
+            text = _trace_text(incident, diagnosis, mask)
         elif brief or form != "text":
             summary = mask(
                 build_summary(incident, diagnosis.findings, version=__version__, quotes=brief or form == "json")
@@ -130,7 +130,7 @@ def _full_report(incident: Incident, diagnosis: Diagnosis, mask: Mask, language:
     return "\n".join(lines)
 
 
-def _trace(incident: Incident, diagnosis: Diagnosis, mask: Mask) -> str:
+def _trace_text(incident: Incident, diagnosis: Diagnosis, mask: Mask) -> str:
     from ha_report.diagnosis.trace import trace_of  # noqa: PLC0415
 
     encoding = sys.stdout.encoding or "ascii"

@@ -17,10 +17,10 @@ from collectors.watch import installation, one_bundle_per_incident, site_program
 from ha_report.commands.collect import collect
 from ha_report.errors import PARTIAL, UserError
 
-KEEP = 5
+DEFAULT_BUNDLES_KEPT = 5
 SETTLE_S = 30  # wait for the consequences of a failure to be logged
 FAILURE_CHARACTERS = 300
-STATE, GATHERING, BUNDLES = "incidents.json", "gathering", "bundles"
+STATE_FILE, PID_FILE, BUNDLES_FOLDER = "incidents.json", "gathering", "bundles"
 
 _ssh_options = click.option("-X", "--ssh-options", multiple=True, metavar="OPTIONS", help='Additional options for ssh, such as "-p 2222".')  # fmt: skip
 
@@ -34,7 +34,7 @@ def watch() -> None:
 
 
 @watch.command()
-@click.option("--keep", type=click.IntRange(1, 1000), default=KEEP, show_default=True, metavar="N",
+@click.option("--keep", type=click.IntRange(1, 1000), default=DEFAULT_BUNDLES_KEPT, show_default=True, metavar="N",
               help="Keep the last N bundles on each node.")  # fmt: skip
 @click.option("--then", type=click.Path(path_type=Path, readable=False), metavar="PROGRAM",
               help="After each collection, run PROGRAM as root, with the output of show --format json on its input. It must be on all nodes, and only root may be able to change it and its directories.")  # fmt: skip
@@ -47,7 +47,7 @@ def on(keep: int, then: Path | None, ssh_options: tuple[str, ...]) -> None:
     """
     access = Access(options=ssh_options)
     members = _members(access)
-    problems = installation.switch_on(access, members, _program(), keep, then and then.absolute())
+    problems = installation.switch_on(access, members, _ha_report_path(), keep, then and then.absolute())
     for node, problem in problems.items():
         click.echo(f"ha-report: {node}: {problem}", err=True)
     if problems:
@@ -55,7 +55,7 @@ def on(keep: int, then: Path | None, ssh_options: tuple[str, ...]) -> None:
             "Automatic collection was not enabled, because all nodes need it.\nFix the errors above, then run: ha-report watch on"
         )
     click.echo(
-        f"Automatic collection is on. After a failure, {', '.join(members)} will gather a bundle into {installation.HOME / BUNDLES}."
+        f"Automatic collection is on. After a failure, {', '.join(members)} will gather a bundle into {installation.HOME / BUNDLES_FOLDER}."
     )
 
 
@@ -82,12 +82,14 @@ def list_bundles() -> None:
     if not installation.HOME.is_dir():
         click.echo("Automatic collection is off. To enable it, run: ha-report watch on")
         return
-    found = one_bundle_per_incident.bundles_in(installation.HOME / BUNDLES)
-    click.echo("\n".join(map(str, found)) or "Nothing has failed since automatic collection was enabled.")
+    bundles = one_bundle_per_incident.bundles_in(installation.HOME / BUNDLES_FOLDER)
+    click.echo("\n".join(map(str, bundles)) or "Nothing has failed since automatic collection was enabled.")
 
 
 @watch.command(hidden=True)
-@click.option("--keep", type=click.IntRange(1, 1000), default=KEEP, metavar="N", help="Keep the last N bundles.")
+@click.option(
+    "--keep", type=click.IntRange(1, 1000), default=DEFAULT_BUNDLES_KEPT, metavar="N", help="Keep the last N bundles."
+)
 @click.option(
     "--then", type=click.Path(path_type=Path, readable=False), metavar="PROGRAM", help="Run PROGRAM afterwards."
 )
@@ -103,19 +105,19 @@ def gather(keep: int, then: Path | None) -> None:
     if (
         not failure
         or not home.is_dir()
-        or not one_bundle_per_incident.begins_incident(home / STATE, failure, time.time())
+        or not one_bundle_per_incident.begins_incident(home / STATE_FILE, failure, time.time())
     ):
         return
-    (home / GATHERING).write_text(f"{os.getpid()}\n")
+    (home / PID_FILE).write_text(f"{os.getpid()}\n")
     os.nice(10)
     time.sleep(SETTLE_S)
     syslog.openlog("ha-report")
-    dest = home / BUNDLES / time.strftime("%Y%m%d-%H%M%S")
+    dest = home / BUNDLES_FOLDER / time.strftime("%Y%m%d-%H%M%S")
     syslog.syslog(syslog.LOG_NOTICE, f"{failure}: {_gather_bundle(dest)}")
     if then and (problem := _run_site_program(dest, then)):
         syslog.syslog(syslog.LOG_ERR, f"{failure}: {problem}")
-    one_bundle_per_incident.remove_oldest(home / BUNDLES, keep)
-    (home / GATHERING).unlink(missing_ok=True)
+    one_bundle_per_incident.remove_oldest(home / BUNDLES_FOLDER, keep)
+    (home / PID_FILE).unlink(missing_ok=True)
 
 
 def _gather_bundle(dest: Path) -> str:
@@ -148,12 +150,12 @@ def _members(access: Access) -> tuple[str, ...]:
     """Return the nodes of this machine's cluster; remote nodes run no alert agents."""
     if os.geteuid():
         raise UserError("This command needs root.\nRun it with sudo on a node of the cluster.")
-    found = cluster_members.discover(access, None)
-    if not found.is_member:
+    cluster = cluster_members.discover(access, None)
+    if not cluster.is_member:
         raise UserError("No cluster runs on this machine.\nRun it on a node of the cluster.")
-    return found.members
+    return cluster.members
 
 
-def _program() -> str:
+def _ha_report_path() -> str:
     """Return the path of ha-report on this node; other nodes search for it if theirs differs."""
     return str(Path(shutil.which(sys.argv[0]) or "ha-report").absolute())

@@ -81,7 +81,7 @@ def why(
     ha-report why incident.tar.xz r_ip --moves
     """  # noqa: D301 - click needs a literal backspace
     if at is not None:
-        options.moment_of("--at", at, zone)
+        options.parse_time_option("--at", at, zone)
     with (
         progress_bar() as progress,
         read_incident([source], zone, progress.opening, limits=limits, cluster=cluster, on_read=progress.reading) as (
@@ -108,14 +108,14 @@ def why_answer(
     form: str = "text",
 ) -> str:
     """Return what the command prints."""
-    state = None if moves else _state(incident, at, zone)
+    state = None if moves else _evaluated_cib_at(incident, at, zone)
     question = _Question(incident, mask, WhyText(incident, mask, terminal), state, node, at, moves)
-    names = [resource] if resource else _down(incident, state if at else None)
+    names = [resource] if resource else _down_resources(incident, state if at else None)
     if form == "json" and (moves or state or not resource):
         data = [question.data(name, is_named=bool(resource)) for name in names]
         return as_json(data[0] if resource else {"resources": data})
     text = "\n\n".join(question.text(name, is_named=bool(resource)) for name in names)
-    return text or question.page.sentence(Phrase("These files show no resource that is down."))
+    return text or question.formatter.sentence(Phrase("These files show no resource that is down."))
 
 
 class _Question(NamedTuple):
@@ -123,7 +123,7 @@ class _Question(NamedTuple):
 
     incident: Incident
     mask: Mask
-    page: WhyText
+    formatter: WhyText
     state: EvaluatedCib | None  # None: no file has a CIB with a status
     node: str | None
     at: str | None
@@ -132,19 +132,19 @@ class _Question(NamedTuple):
     def text(self, resource: str, *, is_named: bool) -> str:
         """Return the answer for a terminal; raise UserError if nothing is known about a resource that the user named."""
         if self.moves:
-            moves = self.page.moves(resource, self.mask(moves_of(self.incident, resource)))
-            return moves if is_named else f"{self.page.sentence(self.mask(resource))}\n{moves}"
+            moves = self.formatter.moves(resource, self.mask(moves_of(self.incident, resource)))
+            return moves if is_named else f"{self.formatter.sentence(self.mask(resource))}\n{moves}"
         if self.state is not None and (is_named or self._is_configured(resource)):
-            return self.page.answers(self.state, self._answers(self.state, resource), self.node)
+            return self.formatter.answers(self.state, self._answers(self.state, resource), self.node)
         findings = [
             finding for finding in findings_of(self.incident) if resource in affected_resources(self.incident, finding)
         ]
         if findings:
-            return self.page.findings(resource, self.mask(findings))
+            return self.formatter.findings(resource, self.mask(findings))
         unknown = Phrase("These files do not show why {resource} is where it is.", resource=resource)
         if is_named:
             raise UserError(f"{unknown}\n{_NEEDS_CIB}")
-        return self.page.sentence(self.mask(unknown))
+        return self.formatter.sentence(self.mask(unknown))
 
     def data(self, resource: str, *, is_named: bool) -> dict[str, Any]:
         """Return the answer as JSON data; without a CIB its list of nodes is empty."""
@@ -164,7 +164,7 @@ class _Question(NamedTuple):
         return self.mask(with_failure_causes(self.incident, answers, state.time_us))
 
 
-def _down(incident: Incident, earlier: EvaluatedCib | None) -> list[str]:
+def _down_resources(incident: Incident, earlier: EvaluatedCib | None) -> list[str]:
     """Return the resources that are down when the files end, or that run nowhere at an earlier moment."""
     if earlier is None:
         state = present_state(incident)
@@ -176,7 +176,7 @@ def _down(incident: Incident, earlier: EvaluatedCib | None) -> list[str]:
     ]
 
 
-def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> EvaluatedCib | None:
+def _evaluated_cib_at(incident: Incident, at: str | None, zone: tzinfo | None) -> EvaluatedCib | None:
     """Return the evaluation of the moment that the user asks for; None if no file has any state."""
     inputs = scheduler_inputs(incident)
     if at is None:
@@ -187,7 +187,7 @@ def _state(incident: Incident, at: str | None, zone: tzinfo | None) -> Evaluated
             "Give a bundle with its pengine or scheduler folder (pe-input-*.bz2), or leave out --at."
         )
     last_us = max(inputs[-1][0], incident.window_us[1] or 0)
-    state = state_at(incident, options.moment_of("--at", at, zone, instant(last_us)))
+    state = state_at(incident, options.parse_time_option("--at", at, zone, instant(last_us)))
     if state is None:
         first = f"{instant(inputs[0][0]):%Y-%m-%d %H:%M:%S} UTC"
         raise UserError(f"No scheduler input is that old.\nThe first one is from {first}; give a later time with --at.")

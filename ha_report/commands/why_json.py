@@ -12,7 +12,7 @@ from ha_report.placement.cib_at_time import EvaluatedCib
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
 from ha_report.times import utc
-from reports.exports.report_json import iso
+from reports.exports.report_json import iso_or_none
 from reports.text.control_characters import encodable
 
 
@@ -24,14 +24,14 @@ def answers_as_data(
     return {
         "resource": answers[0].resource,
         "file": file,
-        "time": iso(utc(state.time_us)),
+        "time": iso_or_none(utc(state.time_us)),
         "nodes": [
             {
                 "node": answer.node,
                 "verdict": answer.verdict.value,
                 "role": answer.role,
                 "stays": answer.stays,
-                "reasons": [_reason(incident, mask, file, reason) for reason in answer.reasons],
+                "reasons": [_reason_entry(incident, mask, file, reason) for reason in answer.reasons],
             }
             for answer in answers
         ],
@@ -44,26 +44,26 @@ def moves_as_data(incident: Incident, mask: Mask, name: str, moves: Sequence[Mov
         "resource": name,
         "moves": [
             {
-                "time": iso(utc(move.time_us)),
+                "time": iso_or_none(utc(move.time_us)),
                 "from": move.before,
                 "to": move.after,
                 "file": move.source.file,
                 "line": move.source.line,
-                "reasons": [_reason(incident, mask, move.source.file, reason) for reason in move.reasons],
+                "reasons": [_reason_entry(incident, mask, move.source.file, reason) for reason in move.reasons],
             }
             for move in moves
         ],
     }
 
 
-def _reason(incident: Incident, mask: Mask, file: str, reason: Reason) -> dict[str, Any]:
+def _reason_entry(incident: Incident, mask: Mask, file: str, reason: Reason) -> dict[str, Any]:
     return {
         "kind": reason.kind,
         "text": f"{reason.text}.",
         "file": (reason.file or file) if reason.line else None,
         "line": reason.line,
         "constraint": reason.element,
-        "because": [_reason(incident, mask, file, cause) for cause in reason.because],
+        "because": [_reason_entry(incident, mask, file, cause) for cause in reason.because],
         "remedy": [
             {"command": step.text, "effect": step.effect, "node": step.node}
             if isinstance(step, Command)

@@ -15,8 +15,8 @@ from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.times import instant
 from ha_report.translation import Phrase
-from reports.findings.remedy_steps import EFFECTS, all_steps, remedy_steps
-from reports.terminal.finding import command_line, explanation, step_lines
+from reports.findings.remedy_steps import EFFECTS, remedy_and_verification_steps, remedy_steps
+from reports.terminal.finding import command_line, explanation_lines, step_lines
 from reports.terminal.style import Terminal
 from reports.text.control_characters import one_line
 
@@ -41,29 +41,29 @@ class WhyText:
         """The methods expect masked arguments; `mask` is applied to what they look up in `incident`."""
         self._incident, self._mask, self._terminal, self._say = incident, mask, terminal, terminal.say
         self._nodes = mask(tuple(cluster_nodes(incident)))
-        self._shown: set[tuple[str, ...]] = set()  # remedies that were printed already
+        self._printed_remedies: set[tuple[str, ...]] = set()  # remedies that were printed already
 
     def sentence(self, text: str) -> str:
         """Return one sentence, translated and wrapped."""
-        return "\n".join(self._text(text))
+        return "\n".join(self._wrap(text))
 
     def answers(self, state: EvaluatedCib, answers: Sequence[PlacementAnswer], node: str | None) -> str:
         """Return the answers for the nodes; for a single node with the causes of all reasons."""
         name, file = answers[0].resource, self._mask(state.file)
         lines = [
-            *self._text(self._headline(name, answers, node)),
-            *self._text(self._origin(state, file), "  "),
+            *self._wrap(self._headline(name, answers, node)),
+            *self._wrap(self._source_sentence(state, file), "  "),
             "",
         ]
-        common = self._common(answers) if node is None else []
+        common = self._common_reasons(answers) if node is None else []
         if common:
-            lines += [*self._text(Phrase("On all nodes:")), *self._reasons(common, file, "  "), ""]
+            lines += [*self._wrap(Phrase("On all nodes:")), *self._reason_list_lines(common, file, "  "), ""]
         for answer in answers:
             reasons = [reason for reason in answer.reasons if reason not in common]
-            lines += self._answer(answer)
+            lines += self._verdict_lines(answer)
             if common and not reasons:
-                lines += self._text(Phrase("Nothing else keeps it off this node."), "  ")
-            lines += [*self._reasons(reasons, file, "  ", deep=node is not None), ""]
+                lines += self._wrap(Phrase("Nothing else keeps it off this node."), "  ")
+            lines += [*self._reason_list_lines(reasons, file, "  ", deep=node is not None), ""]
         return "\n".join(lines[:-1])
 
     def _headline(self, name: str, answers: Sequence[PlacementAnswer], node: str | None) -> str:
@@ -84,19 +84,19 @@ class WhyText:
             )
         return Phrase("{resource} is not running on any node.", resource=name)
 
-    def _origin(self, state: EvaluatedCib, file: str) -> str:
+    def _source_sentence(self, state: EvaluatedCib, file: str) -> str:
         if state.time_us is None:
             return Phrase("State when the files were gathered ({file})", file=file)
         time = f"{instant(state.time_us):%Y-%m-%d %H:%M:%S} UTC"
         return Phrase("State at {time} ({file})", time=time, file=file)
 
-    def _common(self, answers: Sequence[PlacementAnswer]) -> list[Reason]:
+    def _common_reasons(self, answers: Sequence[PlacementAnswer]) -> list[Reason]:
         """Return the reasons that hold on each node, if the resource runs nowhere."""
         if len(answers) < 2 or any(answer.verdict == NodeVerdict.RUNS or answer.stays for answer in answers):  # noqa: PLR2004
             return []
         return [reason for reason in answers[0].reasons if all(reason in answer.reasons for answer in answers[1:])]
 
-    def _answer(self, answer: PlacementAnswer) -> Iterator[str]:
+    def _verdict_lines(self, answer: PlacementAnswer) -> Iterator[str]:
         text = _VERDICTS[answer.verdict]
         if answer.role is not None:
             text = Phrase("{verdict}, {role}", verdict=text, role=Phrase(answer.role))
@@ -104,53 +104,53 @@ class WhyText:
             text = Phrase("{verdict}, but the cluster is moving it off this node", verdict=text)
         yield from self._terminal.wrapped(f"{answer.node}: {self._say.text(text)}", style=_COLOURS[answer.verdict])
 
-    def _reasons(
+    def _reason_list_lines(
         self, reasons: Iterable[Reason], file: str, indent: str, *, deep: bool = False, with_remedy: bool = True
     ) -> Iterator[str]:
         for number, reason in enumerate(reasons):
-            yield from self._reason(reason, file, indent)
+            yield from self._reason_lines(reason, file, indent)
             if reason.because and (deep or not number):
-                yield from self._causes(reason, file, f"{indent}  ", deep=deep)
+                yield from self._cause_lines(reason, file, f"{indent}  ", deep=deep)
             if with_remedy and (deep or not number):
-                yield from self._remedy(reason, f"{indent}  ")
+                yield from self._remedy_lines(reason, f"{indent}  ")
 
-    def _causes(self, reason: Reason, file: str, indent: str, *, deep: bool) -> Iterator[str]:
+    def _cause_lines(self, reason: Reason, file: str, indent: str, *, deep: bool) -> Iterator[str]:
         for cause in reason.because if deep else reason.because[:1]:
-            yield from self._reason(cause, file, indent, "<- ")
+            yield from self._reason_lines(cause, file, indent, "<- ")
             if cause.because:
-                yield from self._causes(cause, file, f"{indent}  ", deep=deep)
+                yield from self._cause_lines(cause, file, f"{indent}  ", deep=deep)
 
-    def _reason(self, reason: Reason, file: str, indent: str, mark: str = "") -> Iterator[str]:
+    def _reason_lines(self, reason: Reason, file: str, indent: str, mark: str = "") -> Iterator[str]:
         later = indent + " " * len(mark)
         yield from self._terminal.wrapped(reason.text + ".", indent + mark, later)
-        places = [f"{reason.file or file}:{reason.line}"] if reason.line else []
+        references = [f"{reason.file or file}:{reason.line}"] if reason.line else []
         if reason.element and reason.element not in re.findall(r"[\w.:-]*\w", reason.text):
-            places.insert(0, self._say("constraint {id}", id=reason.element))
-        if places:
-            yield self._terminal.paint(later + one_line(", ".join(places)), "soft")
+            references.insert(0, self._say("constraint {id}", id=reason.element))
+        if references:
+            yield self._terminal.paint(later + one_line(", ".join(references)), "soft")
 
-    def _remedy(self, reason: Reason, indent: str) -> Iterator[str]:
+    def _remedy_lines(self, reason: Reason, indent: str) -> Iterator[str]:
         steps = self._mask(remedies(self._incident, reason))
-        if steps in self._shown:
+        if steps in self._printed_remedies:
             return
-        self._shown.add(steps)
+        self._printed_remedies.add(steps)
         for step in steps:
             if isinstance(step, Command):
                 effect = self._say.text(step.side_effect or EFFECTS[step.effect])
                 [command] = remedy_steps([step], self._nodes, resource=reason.resource)[0].commands
                 yield f"{indent}{command_line(command, self._terminal)}   # {effect}"
             else:
-                yield from self._text(step, indent)
+                yield from self._wrap(step, indent)
 
-    def moves(self, name: str, found: Sequence[Move]) -> str:
+    def moves(self, name: str, moves: Sequence[Move]) -> str:
         """Return the moves of a resource in order of time."""
-        if not found:
+        if not moves:
             return self.sentence(Phrase("These files show no start, stop or move of {resource}.", resource=name))
         lines: list[str] = []
-        for move in found:
+        for move in moves:
             lines += [
-                *self._text(_moved(move)),
-                *self._reasons(move.reasons, move.source.file, "  ", with_remedy=False),
+                *self._wrap(_move_sentence(move)),
+                *self._reason_list_lines(move.reasons, move.source.file, "  ", with_remedy=False),
             ]
             if not any(reason.line for reason in move.reasons):
                 lines.append(self._terminal.paint(f"  {one_line(move.source.file)}:{move.source.line}", "soft"))
@@ -160,7 +160,7 @@ class WhyText:
     def findings(self, name: str, findings: Sequence[Finding]) -> str:
         """Return what the rules found on a resource, where no CIB shows the state."""
         lines = [
-            *self._text(
+            *self._wrap(
                 Phrase(
                     "An answer for each node needs a CIB with the cluster's status, which these files lack. They show this"
                     " about {resource}:",
@@ -170,21 +170,21 @@ class WhyText:
             "",
         ]
         for finding in findings:
-            lines += [*self._text(finding.title + "."), *explanation(finding, self._terminal, "  ")]
+            lines += [*self._wrap(finding.title + "."), *explanation_lines(finding, self._terminal, "  ")]
             lines += [
                 self._terminal.paint(f"  {one_line(source.file)}:{source.line}", "soft")
                 for source in finding.evidence[:3]
             ]
-            for number, step in enumerate(all_steps(finding, self._nodes)[0], 1):
+            for number, step in enumerate(remedy_and_verification_steps(finding, self._nodes)[0], 1):
                 lines += step_lines(step._replace(number=number), self._terminal)
             lines.append("")
         return "\n".join(lines[:-1])
 
-    def _text(self, text: str, indent: str = "") -> Iterable[str]:
+    def _wrap(self, text: str, indent: str = "") -> Iterable[str]:
         return self._terminal.wrapped(text, indent)
 
 
-def _moved(move: Move) -> str:
+def _move_sentence(move: Move) -> str:
     time = f"{instant(move.time_us):%Y-%m-%d %H:%M:%S} UTC"
     if move.before is None:
         return Phrase("{time}: started on {after}", time=time, after=move.after or "?")

@@ -13,7 +13,7 @@ from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import UserError
 from ha_report.fleet import incident_rows
-from ha_report.fleet.bundle_sources import BundleDigest, contents_of, local_copy
+from ha_report.fleet.bundle_sources import BundleDigest, digest_of, local_copy
 from ha_report.fleet.remote_bundles import without_login
 from ha_report.fleet.tables import BundleRow
 from ha_report.incident.incident import with_original_lines
@@ -62,12 +62,12 @@ def analyse(task: Task) -> AnalysedBundle:
     contents = None
     try:
         with local_copy(task.url) as path, using_files(task.knowledge):
-            contents = contents_of(path)
+            contents = digest_of(path)
             if contents.sha256 in task.known:
                 return _without_rows(task, contents, known=True)
-            return _rows(task, path, contents)
+            return _analyse_contents(task, path, contents)
     except Exception as problem:  # noqa: BLE001 - a failure in one bundle must not end the run of a thousand others
-        words = _message(problem).replace(task.url, task.name)
+        words = _error_message(problem).replace(task.url, task.name)
         return failed_bundle(task, without_login(words), contents)
 
 
@@ -76,10 +76,10 @@ def failed_bundle(task: Task, error: str, contents: BundleDigest | None = None) 
     failed = _without_rows(task, contents)
     if contents is None:
         failed.stamp = None
-    known = {"bundle": failed.bundle, "size_bytes": failed.size_bytes, "files": failed.files}
+    identity = {"bundle": failed.bundle, "size_bytes": failed.size_bytes, "files": failed.files}
     empty = dict.fromkeys(("nodes", "features", "problems"), ())
     zero = dict.fromkeys(("failed_operations", "errors", "warnings", "events"), 0)
-    row = BundleRow._make((known | empty | zero).get(name) for name in BundleRow._fields)
+    row = BundleRow._make((identity | empty | zero).get(name) for name in BundleRow._fields)
     failed.rows["bundles"] = [row._replace(source=task.name, error=error, program=__version__)]
     return failed
 
@@ -90,7 +90,7 @@ def _without_rows(task: Task, contents: BundleDigest | None, *, known: bool = Fa
     return AnalysedBundle(task.name, task.stamp, contents.sha256, contents.size_bytes, contents.files, known=known)
 
 
-def _rows(task: Task, path: Path, contents: BundleDigest) -> AnalysedBundle:
+def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> AnalysedBundle:
     zone = named_zone(task.zone) if task.zone else None
     # One process, as the other cores analyse other bundles.
     with read_incident([str(path)], zone, lambda _line: None, jobs=1) as (incident, problems):
@@ -119,7 +119,7 @@ def _rows(task: Task, path: Path, contents: BundleDigest) -> AnalysedBundle:
     return analysed
 
 
-def _message(problem: Exception) -> str:
+def _error_message(problem: Exception) -> str:
     """Return the message of an error; for a bug, with its place in the code."""
     if isinstance(problem, UserError):
         return problem.message

@@ -21,7 +21,7 @@ from ha_report.files.destination import temporary_folder
 from ha_report.fleet import remote_bundles
 from ha_report.fleet.remote_bundles import ARCHIVE, BUNDLE_FILES, NODE_FILES
 
-SECRET = re.compile(r"sig|token|key|secret|passw|credential|auth", re.IGNORECASE)
+SECRET_PARAMETER = re.compile(r"sig|token|key|secret|passw|credential|auth", re.IGNORECASE)
 
 
 class FoundBundle(NamedTuple):
@@ -41,20 +41,20 @@ class BundleDigest(NamedTuple):
     files: int
 
 
-def find_bundles(given: str) -> Iterator[FoundBundle]:
+def find_bundles(source: str) -> Iterator[FoundBundle]:
     """Yield the bundles at a path, pattern or URL, sorted by name; raises UserError if there are none."""
-    if "://" in given or "::" in given:
-        yield from _found_remotely(given)
+    if "://" in source or "::" in source:
+        yield from _find_remote_bundles(source)
         return
-    pattern = has_magic(given) and not Path(given).exists()
-    paths = sorted(glob(given, recursive=True)) if pattern else [given]  # noqa: PTH207 - pathlib takes no absolute pattern
-    found = [bundle for path in paths for bundle in bundles_at(Path(path))]
-    if not found:
-        raise NothingToRead(f"{given}: no bundle there.\nGive a bundle, a folder of bundles, a pattern, or a URL.")
-    yield from map(_found, dict.fromkeys(found))
+    is_pattern = has_magic(source) and not Path(source).exists()
+    paths = sorted(glob(source, recursive=True)) if is_pattern else [source]  # noqa: PTH207 - pathlib takes no absolute pattern
+    bundle_paths = [bundle for path in paths for bundle in bundles_at(Path(path))]
+    if not bundle_paths:
+        raise NothingToRead(f"{source}: no bundle there.\nGive a bundle, a folder of bundles, a pattern, or a URL.")
+    yield from map(_describe_bundle, dict.fromkeys(bundle_paths))
 
 
-def _found_remotely(url: str) -> Iterator[FoundBundle]:
+def _find_remote_bundles(url: str) -> Iterator[FoundBundle]:
     bundles = remote_bundles.bundles(url)
     if not bundles:
         raise NothingToRead(
@@ -67,33 +67,35 @@ def _found_remotely(url: str) -> Iterator[FoundBundle]:
 def bundles_at(path: Path) -> Iterator[Path]:
     """Yield the bundles at or below `path`; a file that is named directly always counts as a bundle."""
     if path.is_dir():
-        yield from _in_folder(path)
+        yield from _bundles_in_folder(path)
     elif path.exists():
         yield path
     else:
         raise UserError(f"{path}: no such file or folder.\nGive a bundle, a folder of bundles, a pattern, or a URL.")
 
 
-def _in_folder(folder: Path) -> Iterator[Path]:
+def _bundles_in_folder(folder: Path) -> Iterator[Path]:
     """Yield the folder if it is a bundle, else the archives and bundles in it."""
     entries = _entries(folder)
-    inside = {entry: _entries(Path(entry)) for entry in entries if entry.is_dir(follow_symlinks=False)}
+    subfolders = {entry: _entries(Path(entry)) for entry in entries if entry.is_dir(follow_symlinks=False)}
     names = [entry.name for entry in entries]
-    if is_bundle(names, [[entry.name for entry in below] for below in inside.values()]):
+    if is_bundle(names, [[entry.name for entry in below] for below in subfolders.values()]):
         yield folder
         return
     for entry in entries:
-        if entry in inside:
-            yield from _in_folder(Path(entry))
+        if entry in subfolders:
+            yield from _bundles_in_folder(Path(entry))
         elif ARCHIVE.search(entry.name) and entry.is_file():
             yield Path(entry)
 
 
-def is_bundle(names: list[str], below: list[list[str]]) -> bool:
+def is_bundle(names: list[str], subfolder_listings: list[list[str]]) -> bool:
     """Return whether a folder is a bundle or the folder of a node, from its names and the names in each subfolder."""
     if any(BUNDLE_FILES.match(name) or NODE_FILES.match(name) for name in names):
         return True
-    return any(any(map(NODE_FILES.match, inside)) and not any(map(BUNDLE_FILES.match, inside)) for inside in below)
+    return any(
+        any(map(NODE_FILES.match, inside)) and not any(map(BUNDLE_FILES.match, inside)) for inside in subfolder_listings
+    )
 
 
 def _entries(folder: Path) -> list[os.DirEntry[str]]:
@@ -103,45 +105,45 @@ def _entries(folder: Path) -> list[os.DirEntry[str]]:
         return []  # skip unreadable folders
 
 
-def _found(path: Path) -> FoundBundle:
+def _describe_bundle(path: Path) -> FoundBundle:
     digest = hashlib.blake2b(digest_size=16)
     size = 0
-    for name, status in _files(path):
+    for name, status in _walk_files(path):
         digest.update(f"{name}\0{status.st_size}\0{status.st_mtime_ns}\0".encode("utf-8", "surrogateescape"))
         size += status.st_size if stat.S_ISREG(status.st_mode) else 0
     absolute = os.path.abspath(path)  # noqa: PTH100 - pathlib leaves ".." in
     return FoundBundle(absolute, _encodable(absolute), digest.hexdigest(), size)
 
 
-def _files(path: Path) -> Iterator[tuple[str, os.stat_result]]:
+def _walk_files(path: Path) -> Iterator[tuple[str, os.stat_result]]:
     """Yield name and status of all files below a folder, in a fixed order, without following links; or of a single file."""
     if not path.is_dir():
         yield "", path.stat()
         return
     waiting = [""]
     while waiting:
-        below = waiting.pop()
-        for entry in _entries(path / below):
-            name = f"{below}/{entry.name}" if below else entry.name
+        subfolder = waiting.pop()
+        for entry in _entries(path / subfolder):
+            name = f"{subfolder}/{entry.name}" if subfolder else entry.name
             if entry.is_dir(follow_symlinks=False):
                 waiting.append(name)
             else:
                 yield name, entry.stat(follow_symlinks=False)
 
 
-def contents_of(path: Path) -> BundleDigest:
+def digest_of(path: Path) -> BundleDigest:
     """Return the hash of a file, or of all names and contents in a folder, with size and number of files."""
     if not path.is_dir():
         return BundleDigest(sha256_of([path]), path.stat().st_size, 1)
     digest, size, files = hashlib.sha256(), 0, 0
-    for name, status in _files(path):
-        digest.update(f"{name}\0{_content_of(path / name, status)}\0".encode("utf-8", "surrogateescape"))
+    for name, status in _walk_files(path):
+        digest.update(f"{name}\0{_content_fingerprint(path / name, status)}\0".encode("utf-8", "surrogateescape"))
         if stat.S_ISREG(status.st_mode):
             size, files = size + status.st_size, files + 1
     return BundleDigest(digest.hexdigest(), size, files)
 
 
-def _content_of(path: Path, status: os.stat_result) -> str:
+def _content_fingerprint(path: Path, status: os.stat_result) -> str:
     """Return a hash of a file, the target of a link, or a note on other kinds; a fifo is not opened, as that could block for ever."""
     try:
         if stat.S_ISLNK(status.st_mode):
@@ -171,9 +173,9 @@ def without_password(url: str) -> str:
     login, at, _ = parts.netloc.rpartition("@")
     if ":" in login:
         url = url.replace(login + at, f"{login.partition(':')[0]}:***@", 1)
-    if SECRET.search(parts.query):
+    if SECRET_PARAMETER.search(parts.query):
         pairs = parse_qsl(parts.query, keep_blank_values=True)
-        masked = [(name, "***" if SECRET.search(name) else value) for name, value in pairs]
+        masked = [(name, "***" if SECRET_PARAMETER.search(name) else value) for name, value in pairs]
         url = url.replace(parts.query, urlencode(masked, safe="*", quote_via=quote), 1)
     return _encodable(url)
 

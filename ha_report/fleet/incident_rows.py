@@ -47,11 +47,13 @@ def rows_of(incident: Incident, findings: Sequence[Finding], cluster: str, bundl
     """Return the rows of all tables except `bundles`."""
     return {
         "failed_operations": [
-            _failed_operation(incident, failed, cluster, bundle) for failed in incident.failed_operations
+            _failed_operation_row(incident, failed, cluster, bundle) for failed in incident.failed_operations
         ],
-        "findings": [_finding(incident, finding, rank, cluster, bundle) for rank, finding in enumerate(findings, 1)],
-        "events": list(_events(incident, bundle)),
-        "inputs": list(_inputs(incident, bundle)),
+        "findings": [
+            _finding_row(incident, finding, rank, cluster, bundle) for rank, finding in enumerate(findings, 1)
+        ],
+        "events": list(_event_count_rows(incident, bundle)),
+        "inputs": list(_input_rows(incident, bundle)),
         "versions": [VersionRow(bundle, *version) for version in versions_of(incident)],
     }
 
@@ -60,7 +62,11 @@ def node_loss_rows(rehearsal: Rehearsal, bundle: str) -> list[NamedTuple]:
     """Return a row for each loss of a node that was rehearsed."""
     rows: list[NamedTuple] = []
     for number, loss in enumerate(rehearsal.scenarios):
-        problems = [found for found in rehearsal.problems if number in found.scenarios and found.level is loss.level]
+        problems = [
+            candidate
+            for candidate in rehearsal.problems
+            if number in candidate.scenarios and candidate.level is loss.level
+        ]
         rows.append(
             NodeLossRow(
                 bundle=bundle,
@@ -83,16 +89,16 @@ def cluster_label(incident: Incident) -> str:
         nodes = sorted(known_nodes(incident))
         more = f"+{len(nodes) - MAX_NODES} more" if len(nodes) > MAX_NODES else ""
         name = "+".join(nodes[:MAX_NODES]) + more or "unknown"
-    return _short(name)
+    return _shorten_label(name)
 
 
-def _short(label: str) -> str:
+def _shorten_label(label: str) -> str:
     """Return a label that can be a folder name; a long one is cut and gets a hash, to stay unique."""
     label = label.encode("utf-8", "replace").decode()
     beginning = label
     while len(folder_name(beginning)) > LONGEST_LABEL:
         beginning = beginning[:-1]
-    return label if beginning == label else f"{beginning}~{_identity(label)}"
+    return label if beginning == label else f"{beginning}~{_short_hash(label)}"
 
 
 def month_of(incident: Incident) -> str:
@@ -130,13 +136,13 @@ def bundle_row(incident: Incident, findings: Sequence[Finding], contents: Bundle
     )
 
 
-def _failed_operation(incident: Incident, failed: FailedOperation, cluster: str, bundle: str) -> FailedOperationRow:
+def _failed_operation_row(incident: Incident, failed: FailedOperation, cluster: str, bundle: str) -> FailedOperationRow:
     second = failed.time.replace(microsecond=0) if failed.time else None
-    place = failed.sources[0] if failed.sources else None
+    source = failed.sources[0] if failed.sources else None
     identity = (cluster, failed.node, failed.resource, failed.operation, failed.interval_ms, failed.call, second)
     return FailedOperationRow(
         bundle=bundle,
-        execution=_identity(*identity),
+        execution=_short_hash(*identity),
         resource=failed.resource,
         agent=agent_of(incident, failed.resource, failed.agent),
         operation=failed.operation,
@@ -147,19 +153,19 @@ def _failed_operation(incident: Incident, failed: FailedOperation, cluster: str,
         status=failed.status,
         exit_reason=failed.exit_reason,
         time=failed.time,
-        file=place.file if place else None,
-        line=place.line if place else None,
+        file=source.file if source else None,
+        line=source.line if source else None,
         told_by=len(failed.sources),
     )
 
 
-def _finding(incident: Incident, finding: Finding, rank: int, cluster: str, bundle: str) -> FindingRow:
+def _finding_row(incident: Incident, finding: Finding, rank: int, cluster: str, bundle: str) -> FindingRow:
     # A finding without a time is about a state, which every bundle shows again; it counts once for the cluster.
     second = finding.time.replace(microsecond=0) if finding.time else None
     identity = (cluster, finding.rule, finding.symptom, finding.resource, finding.node, second)
     return FindingRow(
         bundle=bundle,
-        conclusion=_identity(*identity, None if second else finding.title),
+        conclusion=_short_hash(*identity, None if second else finding.title),
         rank=rank,
         rule=finding.rule,
         symptom=finding.symptom,
@@ -175,7 +181,7 @@ def _finding(incident: Incident, finding: Finding, rank: int, cluster: str, bund
     )
 
 
-def _events(incident: Incident, bundle: str) -> Iterator[EventCountRow]:
+def _event_count_rows(incident: Incident, bundle: str) -> Iterator[EventCountRow]:
     times: dict[tuple[str, str | None, str | None], list[int | None]] = defaultdict(list)
     for event in incident.event_rows:
         times[event.kind, event.node, event.level].append(event.time_us)
@@ -190,14 +196,14 @@ def _none_last(entry: tuple[tuple[str | None, ...], object]) -> list[tuple[bool,
     return [(name is None, name) for name in entry[0]]
 
 
-def _inputs(incident: Incident, bundle: str) -> Iterator[InputRow]:
+def _input_rows(incident: Incident, bundle: str) -> Iterator[InputRow]:
     for entry in incident.inputs:
         begin, end = utc(entry.first_time_us), utc(entry.last_time_us)
         yield InputRow(bundle, entry.path, entry.node, entry.format, entry.bytes, entry.lines, entry.events, entry.undecoded_count,
                        entry.skipped, begin, end)  # fmt: skip
 
 
-def _identity(*parts: object) -> str:
+def _short_hash(*parts: object) -> str:
     return hashlib.blake2b("\x1f".join(map(str, parts)).encode("utf-8", "surrogateescape"), digest_size=8).hexdigest()
 
 
@@ -206,7 +212,7 @@ def features_of(incident: Incident, findings: Sequence[Finding]) -> tuple[str, .
 
     A signature omits names, addresses and numbers, so that it is equal in clusters with the same cause.
     """
-    names = _names(incident)
+    names = _names_pattern(incident)
     signatures = {_finding_signature(incident, finding) for finding in findings if finding.severity == "error"}
     signatures |= {_failure_signature(incident, failed, names) for failed in incident.failed_operations}
     return tuple(sorted(signatures))
@@ -226,14 +232,14 @@ def _failure_signature(incident: Incident, failed: FailedOperation, names: re.Pa
     return f"operation {agent} {recurring}{failed.operation} {result}" + (f": {reason}" if reason else "")
 
 
-def _names(incident: Incident) -> re.Pattern[str] | None:
+def _names_pattern(incident: Incident) -> re.Pattern[str] | None:
     """Return an expression for the names of the cluster's nodes and resources."""
     resources = [base_name(resource.id) for resource in incident.resources]
     resources += [base_name(failed.resource) for failed in incident.failed_operations]
-    return any_of([*known_nodes(incident), *resources])
+    return whole_word_pattern([*known_nodes(incident), *resources])
 
 
-def any_of(names: Iterable[str]) -> re.Pattern[str] | None:
+def whole_word_pattern(names: Iterable[str]) -> re.Pattern[str] | None:
     """Return an expression for any of `names` as a whole word, the longest first; None without names."""
     longest_first = sorted({name for name in names if name}, key=lambda name: (-len(name), name))
     if not longest_first:

@@ -1,7 +1,7 @@
 """Writes the index: the rows of new bundles, in place of their old ones.
 
 All changed files are written before the first one replaces an old file, and on an error all old files come back
-(`replacing`).  The list of sources is replaced last.  If a run is killed, the index stays consistent, and the next run
+(`staged_replacement`).  The list of sources is replaced last.  If a run is killed, the index stays consistent, and the next run
 reads the bundles again whose source is not in that list.
 """
 
@@ -18,7 +18,7 @@ from ha_report.errors import DestinationExists, UserError
 from ha_report.files.destination import exchange
 from ha_report.fleet.bundle_analysis import AnalysedBundle
 from ha_report.fleet.bundle_sources import FoundBundle
-from ha_report.fleet.index_layout import MARKER, SCHEMA, SOURCES, IndexPartition, arrow_schema, require
+from ha_report.fleet.index_layout import MARKER, SCHEMA, SOURCES_FILE, IndexPartition, arrow_schema, require_index
 from ha_report.fleet.optional_packages import import_optional
 from ha_report.fleet.tables import TABLES, SourceRow
 
@@ -30,78 +30,82 @@ class Index:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        rows = _table_in(folder / SOURCES, list(SourceRow._fields)).to_pylist() if (folder / SOURCES).exists() else []
+        rows = (
+            _read_table(folder / SOURCES_FILE, list(SourceRow._fields)).to_pylist()
+            if (folder / SOURCES_FILE).exists()
+            else []
+        )
         self.sources: dict[str, SourceRow] = {row["source"]: SourceRow(**row) for row in rows}
         self._by_size: dict[int | None, set[str]] = defaultdict(set)
         for row in self.sources.values():
             if row.stamp is not None:
                 self._by_size[row.size_bytes].add(row.bundle)
 
-    def is_current(self, found: FoundBundle) -> bool:
+    def is_current(self, source: FoundBundle) -> bool:
         """Return whether a source is unchanged since it was indexed."""
-        row = self.sources.get(found.name)
-        return row is not None and row.stamp is not None and row.stamp == found.stamp
+        row = self.sources.get(source.name)
+        return row is not None and row.stamp is not None and row.stamp == source.stamp
 
-    def candidates(self, found: FoundBundle) -> tuple[str, ...]:
+    def candidates(self, source: FoundBundle) -> tuple[str, ...]:
         """Return the indexed bundles that the source may contain, judged by its size."""
-        row = self.sources.get(found.name)
-        same_size = self._by_size.get(found.size_bytes, set()) if found.size_bytes is not None else set()
+        row = self.sources.get(source.name)
+        same_size = self._by_size.get(source.size_bytes, set()) if source.size_bytes is not None else set()
         return tuple(sorted(same_size | ({row.bundle} if row else set())))
 
     def add(self, batch: Sequence[AnalysedBundle]) -> None:
         """Write the rows of some bundles, in place of the old rows of their sources."""
         if not batch:
             return
-        placed = {row.bundle: IndexPartition(row.cluster, row.month) for row in self.sources.values()}
-        before = [self.sources[bundle.name] for bundle in batch if bundle.name in self.sources]
+        partitions = {row.bundle: IndexPartition(row.cluster, row.month) for row in self.sources.values()}
+        old_rows = [self.sources[bundle.name] for bundle in batch if bundle.name in self.sources]
         for bundle in batch:
-            place = placed.get(bundle.bundle) if bundle.known else None
-            self.sources[bundle.name] = _source_row(bundle, place or IndexPartition(bundle.cluster, bundle.month))
+            partition = partitions.get(bundle.bundle) if bundle.known else None
+            self.sources[bundle.name] = _source_row(bundle, partition or IndexPartition(bundle.cluster, bundle.month))
         # A newer version may assign a bundle to another cluster; then its old rows are removed.
-        wanted = {(row.bundle, row.cluster, row.month) for row in self.sources.values()}
-        gone: dict[IndexPartition, set[str]] = defaultdict(set)
-        for row in before:
-            if (row.bundle, row.cluster, row.month) not in wanted:
-                gone[IndexPartition(row.cluster, row.month)].add(row.bundle)
+        still_referenced = {(row.bundle, row.cluster, row.month) for row in self.sources.values()}
+        obsolete: dict[IndexPartition, set[str]] = defaultdict(set)
+        for row in old_rows:
+            if (row.bundle, row.cluster, row.month) not in still_referenced:
+                obsolete[IndexPartition(row.cluster, row.month)].add(row.bundle)
         try:
-            with replacing() as replace:
-                self._merge([bundle for bundle in batch if not bundle.known], gone, replace)
-                replace(self.folder / SOURCES, _table(sorted(self.sources.values()), SourceRow))
+            with staged_replacement() as replace:
+                self._merge([bundle for bundle in batch if not bundle.known], obsolete, replace)
+                replace(self.folder / SOURCES_FILE, _arrow_table(sorted(self.sources.values()), SourceRow))
         except OSError as problem:
-            raise _cannot_write(self.folder, problem) from problem
+            raise _write_error(self.folder, problem) from problem
 
-    def _merge(self, new: Iterable[AnalysedBundle], gone: dict[IndexPartition, set[str]], replace: Replace) -> None:
-        by_place: dict[IndexPartition, dict[str, AnalysedBundle]] = defaultdict(dict)
+    def _merge(self, new: Iterable[AnalysedBundle], obsolete: dict[IndexPartition, set[str]], replace: Replace) -> None:
+        by_partition: dict[IndexPartition, dict[str, AnalysedBundle]] = defaultdict(dict)
         for bundle in new:
-            by_place[IndexPartition(bundle.cluster, bundle.month)][bundle.bundle] = (
+            by_partition[IndexPartition(bundle.cluster, bundle.month)][bundle.bundle] = (
                 bundle  # the last of two copies counts
             )
-        for place in sorted(by_place.keys() | gone.keys()):
-            fresh = by_place[place]
+        for partition in sorted(by_partition.keys() | obsolete.keys()):
+            fresh = by_partition[partition]
             for table, row_type in TABLES.items():
                 rows = [row for bundle in sorted(fresh) for row in fresh[bundle].rows.get(table, [])]
-                path, replaced = place.file(self.folder, table), fresh.keys() | gone.get(place, set())
-                replace(path, _merged(path, _table(rows, row_type), replaced))
+                path, replaced = partition.file(self.folder, table), fresh.keys() | obsolete.get(partition, set())
+                replace(path, _merged_table(path, _arrow_table(rows, row_type), replaced))
 
 
-def _source_row(bundle: AnalysedBundle, place: IndexPartition) -> SourceRow:
+def _source_row(bundle: AnalysedBundle, partition: IndexPartition) -> SourceRow:
     size, files = bundle.size_bytes, bundle.files
-    return SourceRow(bundle.name, bundle.stamp, bundle.bundle, place.cluster, place.month, size, files)
+    return SourceRow(bundle.name, bundle.stamp, bundle.bundle, partition.cluster, partition.month, size, files)
 
 
-def _merged(path: Path, table: Any, replaced: Iterable[str]) -> Any:
+def _merged_table(path: Path, table: Any, replaced: Iterable[str]) -> Any:
     """Return the table of a file with the rows of `table` in place of those of the bundles `replaced`, sorted by bundle."""
     if not path.exists():
         return table
     pa, compute = import_optional("pyarrow"), import_optional("pyarrow.compute")
-    old = _table_in(path)
+    old = _read_table(path)
     kept = old.filter(compute.invert(compute.is_in(old["bundle"], pa.array(sorted(replaced), pa.string()))))
     table = pa.concat_tables([kept.cast(table.schema), table])
     # Sorted, so that the same bundles make the same file in whatever order they were analysed.
     return table.sort_by("bundle").combine_chunks()
 
 
-def _table_in(path: Path, columns: list[str] | None = None) -> Any:
+def _read_table(path: Path, columns: list[str] | None = None) -> Any:
     try:
         return import_optional("pyarrow.parquet").read_table(path, columns=columns, partitioning=None)
     except (OSError, import_optional("pyarrow").ArrowInvalid) as problem:
@@ -110,7 +114,7 @@ def _table_in(path: Path, columns: list[str] | None = None) -> Any:
         ) from problem
 
 
-def _table(rows: Iterable[NamedTuple], row_type: type[NamedTuple]) -> Any:
+def _arrow_table(rows: Iterable[NamedTuple], row_type: type[NamedTuple]) -> Any:
     pa = import_optional("pyarrow")
     schema = arrow_schema(row_type)
     columns = list(zip(*rows, strict=True)) or [()] * len(schema)
@@ -128,7 +132,7 @@ def _storable(value: Any) -> Any:
 @contextmanager
 def opened_for_writing(folder: Path) -> Iterator[Index]:
     """Yield the index in `folder` with an exclusive lock, creating it if needed."""
-    _prepare(folder)
+    _prepare_index_folder(folder)
     with (folder / MARKER).open(encoding="utf-8") as marker:
         try:
             fcntl.flock(marker, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -137,7 +141,7 @@ def opened_for_writing(folder: Path) -> Iterator[Index]:
         yield Index(folder)
 
 
-def _prepare(folder: Path) -> None:
+def _prepare_index_folder(folder: Path) -> None:
     if folder.exists() and not folder.is_dir():
         raise DestinationExists(f"{folder} is a file.\nAn index is a folder: choose another name.")
     try:
@@ -146,19 +150,19 @@ def _prepare(folder: Path) -> None:
             folder.mkdir(parents=True, exist_ok=True, mode=0o700)
             (folder / MARKER).write_text(json.dumps({"schema": SCHEMA}) + "\n", encoding="utf-8")
     except OSError as problem:
-        raise _cannot_write(folder, problem) from problem
-    require(folder)
+        raise _write_error(folder, problem) from problem
+    require_index(folder)
     if not os.access(folder, os.W_OK):
         raise UserError(f"{folder} may not be written to.\nChoose another folder, or make it yours.")
 
 
-def _cannot_write(folder: Path, error: OSError) -> UserError:
+def _write_error(folder: Path, error: OSError) -> UserError:
     reason = os.strerror(error.errno) if error.errno else error  # pyarrow's message is too long
     return UserError(f"{folder} could not be written: {reason}.\nWhat it holds is whole; make room, or choose another.")
 
 
 @contextmanager
-def replacing() -> Iterator[Replace]:
+def staged_replacement() -> Iterator[Replace]:
     """Yield a function that stages a new file; on exit all staged files replace the old ones, or none after an error."""
     drafts: dict[Path, Path] = {}
 

@@ -18,8 +18,8 @@ from ha_report.fleet.optional_packages import import_optional
 
 SCHEMA = "ha-report-fleet/1"
 MARKER = "ha-report-fleet.json"
-SOURCES = "sources.parquet"
-ROWS = "rows.parquet"
+SOURCES_FILE = "sources.parquet"
+ROWS_FILE = "rows.parquet"
 
 
 class IndexPartition(NamedTuple):
@@ -30,7 +30,7 @@ class IndexPartition(NamedTuple):
 
     def file(self, folder: Path, table: str) -> Path:
         """Return the file with the rows of a table."""
-        return folder / table / f"cluster={folder_name(self.cluster)}" / f"month={self.month}" / ROWS
+        return folder / table / f"cluster={folder_name(self.cluster)}" / f"month={self.month}" / ROWS_FILE
 
 
 def folder_name(cluster: str) -> str:
@@ -38,7 +38,7 @@ def folder_name(cluster: str) -> str:
     return quote(cluster, safe="").replace("_", "%5F")
 
 
-def require(folder: Path) -> None:
+def require_index(folder: Path) -> None:
     """Raise UserError unless there is an index of this version in `folder`."""
     try:
         schema = json.loads((folder / MARKER).read_text("utf-8"))["schema"]
@@ -53,14 +53,16 @@ def require(folder: Path) -> None:
 def arrow_schema(row_type: type[NamedTuple]) -> Any:
     """Return the Parquet schema for the annotations of a row."""
     pa = import_optional("pyarrow")
-    known = {
+    arrow_types = {
         str: pa.string(),
         int: pa.int64(),
         float: pa.float64(),
         datetime: pa.timestamp("us", tz="UTC"),
         tuple[str, ...]: pa.list_(pa.string()),
     }
-    return pa.schema([pa.field(name, known[kind], nullable=True) for name, kind in column_types(row_type).items()])
+    return pa.schema(
+        [pa.field(name, arrow_types[kind], nullable=True) for name, kind in column_types(row_type).items()]
+    )
 
 
 def column_types(row_type: type[NamedTuple]) -> dict[str, Any]:

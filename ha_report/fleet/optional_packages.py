@@ -18,19 +18,19 @@ class MissingExtra(UserError):
     """The packages of an extra are not installed."""
 
 
-def require(*modules: str) -> None:
+def require_packages(*modules: str) -> None:
     """Raise MissingExtra for the first of `modules` that is not installed, without loading any."""
     for name in modules:
         if importlib.util.find_spec(name) is None:
-            raise missing(name)
+            raise missing_package_error(name)
 
 
-def missing(name: str) -> MissingExtra:
+def missing_package_error(name: str) -> MissingExtra:
     """Return the error for a package that is not installed."""
-    return MissingExtra(f"{name} is not installed. {remedy('what fleets need', PACKAGES)}")
+    return MissingExtra(f"{name} is not installed. {install_instructions('what fleets need', PACKAGES)}")
 
 
-def remedy(what: str, requirements: Sequence[str]) -> str:
+def install_instructions(what: str, requirements: Sequence[str]) -> str:
     """Return how to add the packages of an extra to this installation.
 
     The commands name the packages, not ha-report[fleet]: that would ask a registry for a program called ha-report.
@@ -64,4 +64,4 @@ def import_optional(module: str) -> Any:
         name = module.partition(".")[0]
         if error.name is None or error.name.partition(".")[0] != name:
             raise  # the module is installed but broken
-        raise missing(name) from error
+        raise missing_package_error(name) from error

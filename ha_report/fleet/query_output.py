@@ -11,9 +11,9 @@ from datetime import datetime
 from itertools import zip_longest
 from typing import Any
 
-from ha_report.fleet.run_query import QueryResult, plain
+from ha_report.fleet.run_query import QueryResult, json_value
 from reports.exports.events_csv import formula_safe
-from reports.terminal.style import columns, padded, wrapped
+from reports.terminal.style import display_width, padded, wrapped
 from reports.text.control_characters import one_line
 
 MAX_CELL_WIDTH = 60  # characters of a cell, where the width of the output is not known
@@ -35,10 +35,10 @@ def table(answer: QueryResult, width: int | None = None) -> str:
         f"{name} (UTC)" if any(isinstance(row[index], datetime) for row in answer.rows) else name
         for index, name in enumerate(answer.columns)
     ]
-    cells = [names, *([cell(value, whole=bool(width)) for value in row] for row in answer.rows)]
-    widths = _fitted([max(map(columns, column)) for column in zip(*cells, strict=True)], width)
+    cells = [names, *([cell_text(value, whole=bool(width)) for value in row] for row in answer.rows)]
+    widths = _fitted_widths([max(map(display_width, column)) for column in zip(*cells, strict=True)], width)
     if widths is None:
-        return _records(cells, width or MAX_CELL_WIDTH)
+        return _as_records(cells, width or MAX_CELL_WIDTH)
     numeric = [
         any(row[index] is not None for row in answer.rows)
         and all(isinstance(row[index], int | float | None) for row in answer.rows)
@@ -47,7 +47,7 @@ def table(answer: QueryResult, width: int | None = None) -> str:
     return "".join(f"{line.rstrip()}\n" for row in cells for line in _row_lines(row, widths, numeric))
 
 
-def _fitted(widths: list[int], width: int | None) -> list[int] | None:
+def _fitted_widths(widths: list[int], width: int | None) -> list[int] | None:
     """Return the widths of the columns, the widest reduced until all fit; None if they cannot."""
     if width is None:
         return widths
@@ -59,7 +59,7 @@ def _fitted(widths: list[int], width: int | None) -> list[int] | None:
 
 def _row_lines(row: Sequence[str], widths: Sequence[int], numeric: Sequence[bool]) -> Iterator[str]:
     parts = [
-        [text] if columns(text) <= width else wrapped(text, width, "", "")
+        [text] if display_width(text) <= width else wrapped(text, width, "", "")
         for text, width in zip(row, widths, strict=True)
     ]
     for texts in zip_longest(*parts, fillvalue=""):
@@ -69,10 +69,10 @@ def _row_lines(row: Sequence[str], widths: Sequence[int], numeric: Sequence[bool
         )
 
 
-def _records(cells: Sequence[Sequence[str]], width: int) -> str:
+def _as_records(cells: Sequence[Sequence[str]], width: int) -> str:
     """Return each row as a block with a line for each column, for tables with too many columns."""
     names, *rows = cells
-    indent = min(max(map(columns, names)), width // 2) + len(GAP)
+    indent = min(max(map(display_width, names)), width // 2) + len(GAP)
     blocks = (
         "".join(
             f"{line}\n"
@@ -84,11 +84,11 @@ def _records(cells: Sequence[Sequence[str]], width: int) -> str:
     return "\n".join(blocks) or "No rows.\n"
 
 
-def cell(value: Any, *, whole: bool = False) -> str:
+def cell_text(value: Any, *, whole: bool = False) -> str:
     """Return a value as text for the terminal."""
     if value is None:
         return "-"
-    text = f"{value:%Y-%m-%d %H:%M:%S}" if isinstance(value, datetime) else one_line(str(plain(value)))
+    text = f"{value:%Y-%m-%d %H:%M:%S}" if isinstance(value, datetime) else one_line(str(json_value(value)))
     return text if whole or len(text) <= MAX_CELL_WIDTH else f"{text[: MAX_CELL_WIDTH - 1]}…"
 
 
@@ -98,7 +98,7 @@ def as_csv(answer: QueryResult) -> str:
     writer = csv.writer(file, lineterminator="\n")
     writer.writerow(map(formula_safe, answer.columns))
     for row in answer.rows:
-        values = map(plain, row)
+        values = map(json_value, row)
         writer.writerow([_csv_cell(value) for value in values])
     return file.getvalue()
 
@@ -111,5 +111,5 @@ def _csv_cell(value: Any) -> str:
 
 def as_json(answer: QueryResult) -> str:
     """Return a JSON list with an object for each row."""
-    rows = [dict(zip(answer.columns, map(plain, row), strict=True)) for row in answer.rows]
+    rows = [dict(zip(answer.columns, map(json_value, row), strict=True)) for row in answer.rows]
     return json.dumps(rows, ensure_ascii=False, indent=1) + "\n"

@@ -44,20 +44,20 @@ def bundles(url: str) -> list[RemoteBundle]:
     filesystem, path = _filesystem_of(url)
     try:
         paths = sorted(filesystem.glob(path)) if re.search(r"[*\[]", path) else [path]
-        found: list[RemoteBundle] = []
+        remote_bundles: list[RemoteBundle] = []
         for top in paths:
             if not filesystem.isdir(top):
-                found.append(_remote_bundle(filesystem, url, top, [_RemoteFile(top, filesystem.info(top))]))
+                remote_bundles.append(_remote_bundle(filesystem, url, top, [_RemoteFile(top, filesystem.info(top))]))
                 continue
-            listed = [_RemoteFile(name, info) for name, info in sorted(filesystem.find(top, detail=True).items())]
-            for root, files in _by_bundle(top, listed).items():
-                found.append(_remote_bundle(filesystem, url, root, files))
+            all_files = [_RemoteFile(name, info) for name, info in sorted(filesystem.find(top, detail=True).items())]
+            for root, files in _group_by_bundle(top, all_files).items():
+                remote_bundles.append(_remote_bundle(filesystem, url, root, files))
     except Exception as problem:  # each file system raises errors of its library: botocore, paramiko, aiohttp, ...
-        raise _cannot_be_read(url, problem) from problem
-    return found
+        raise _read_error(url, problem) from problem
+    return remote_bundles
 
 
-def _by_bundle(top: str, files: list[_RemoteFile]) -> dict[str, list[_RemoteFile]]:
+def _group_by_bundle(top: str, files: list[_RemoteFile]) -> dict[str, list[_RemoteFile]]:
     """Return the files of each bundle, which is an archive or the outermost folder that looks like a bundle."""
     roots: set[PurePosixPath] = set()
     for file in files:
@@ -97,13 +97,13 @@ def _remote_bundle(filesystem: Any, url: str, root: str, files: list[_RemoteFile
     )
 
 
-def _with_login(given: str, found: str) -> str:
-    """Return the URL `found` with user, password and port of the URL `given`."""
-    start, _, rest = given.partition("://")
+def _with_login(source_url: str, bundle_url: str) -> str:
+    """Return the URL `bundle_url` with user, password and port of the URL `source_url`."""
+    start, _, rest = source_url.partition("://")
     host, _, _ = rest.partition("/")
     if "@" not in host:
-        return found
-    bare = found.partition("://")[2]
+        return bundle_url
+    bare = bundle_url.partition("://")[2]
     path = bare.removeprefix(host) if bare.startswith(host) else f"/{bare.lstrip('/')}"
     return f"{start}://{host}{path}"
 
@@ -138,11 +138,11 @@ def _filesystem_of(url: str) -> tuple[Any, str]:
             f"{without_login(url.partition('?')[0])}: {problem}.\nInstall what fsspec needs for this kind of URL."
         ) from problem
     except Exception as problem:  # as above, such as a refused login
-        raise _cannot_be_read(url, problem) from problem
+        raise _read_error(url, problem) from problem
     return filesystem, path
 
 
-def _cannot_be_read(url: str, problem: Exception) -> UserError:
+def _read_error(url: str, problem: Exception) -> UserError:
     words = without_login(str(problem).strip().rstrip(".")) or type(problem).__name__
     return UserError(f"{without_login(url.partition('?')[0])}: {words}.\nGive a URL that can be read.")
 

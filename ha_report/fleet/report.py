@@ -14,7 +14,7 @@ from ha_report.fleet.run_query import Filters
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.reporting import report_on
-from reports.report_folder import cannot_write
+from reports.report_folder import write_error
 from reports.write_report import ReportContents, write_report
 
 MARKER = "fleet.json"
@@ -25,7 +25,7 @@ def write_fleet_report(
 ) -> Path:
     """Write the report to `dest`, which must be new, empty or an earlier fleet report; return the page's path.
 
-    Raises DestinationInTheWay before anything is written.
+    Raises DestinationExists before anything is written.
     """
     check_destination(dest, force=force)
     page = page_of(index, filters)
@@ -40,12 +40,12 @@ def write_fleet_report(
             (folder / MARKER).write_text(as_json(page, version), encoding="utf-8")
             exchange(folder, dest) if dest.exists() else folder.rename(dest)
     except OSError as error:
-        raise cannot_write(dest, error) from error
+        raise write_error(dest, error) from error
     return dest / "index.html"
 
 
 def check_destination(dest: Path, *, force: bool) -> None:
-    """Raise DestinationInTheWay unless `dest` may be written to."""
+    """Raise DestinationExists unless `dest` may be written to."""
     refuse_links(dest)
     if not dest.exists() or (dest.is_dir() and not any(dest.iterdir())):
         return

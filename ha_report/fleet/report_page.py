@@ -9,9 +9,9 @@ from typing import Any, NamedTuple
 
 from ha_report.diagnosis.rule_summaries import cause_in_words
 from ha_report.diagnosis.rules.setup.known_issues import issue_sentence
-from ha_report.fleet.run_query import Filters, QueryResult, open_index, plain, ready_queries, run_query
+from ha_report.fleet.run_query import Filters, QueryResult, json_value, open_index, ready_queries, run_query
 from ha_report.knowledge.affected_versions import issues_of, program_of
-from reports.html.environment import environment, rendered
+from reports.html.environment import environment, render_page
 from reports.text.formatting import count_text
 
 SCHEMA = "ha-report-fleet-page/1"
@@ -21,8 +21,8 @@ STYLES = ("page.css", "cards.css", "tables.css", "print.css", str(TEMPLATES / "f
 MAX_ROWS = 15  # of each table; `fleet query` shows all
 MAX_CLUSTERS = 500  # in the table to which the causes link
 
-UNREADABLE = "SELECT source, error FROM chosen_bundles WHERE error IS NOT NULL ORDER BY source"
-TOTALS = """
+UNREADABLE_SQL = "SELECT source, error FROM chosen_bundles WHERE error IS NOT NULL ORDER BY source"
+TOTALS_SQL = """
 SELECT count(DISTINCT cluster) FILTER (error IS NULL) AS clusters,
        count(*) FILTER (error IS NULL) AS bundles,
        count(*) FILTER (error IS NOT NULL) AS unreadable,
@@ -32,13 +32,13 @@ SELECT count(DISTINCT cluster) FILTER (error IS NULL) AS clusters,
 FROM chosen_bundles
 """
 # For each cluster the latest bundle with an error finding; or else with a failed operation; or else the latest.
-WORST_BUNDLES = """
+WORST_BUNDLES_SQL = """
 SELECT cluster, arg_max(source, (errors > 0, failed_operations > 0, last_time, bundle)) AS source,
        arg_max(verdict, (errors > 0, failed_operations > 0, last_time, bundle)) AS verdict
 FROM chosen_bundles WHERE error IS NULL GROUP BY cluster
 """
 # The clusters in which each cause was found.
-CLUSTERS_OF_CAUSES = """
+CLUSTERS_OF_CAUSES_SQL = """
 SELECT rule, symptom, list_sort(list(DISTINCT cluster)) AS names
 FROM chosen_findings WHERE severity = 'error' GROUP BY rule, symptom
 """
@@ -88,19 +88,19 @@ def page_of(index: Path, filters: Filters) -> FleetPage:
     with open_index(index, filters) as connection:
 
         def rows(name: str) -> list[dict[str, Any]]:
-            return by_column(run_query(connection, ready_queries()[name].sql, {"failing": True}))
+            return rows_as_dicts(run_query(connection, ready_queries()[name].sql, {"failing": True}))
 
-        bundles = {name: (verdict, source) for name, source, verdict in run_query(connection, WORST_BUNDLES).rows}
-        found = by_column(run_query(connection, CLUSTERS_OF_CAUSES))
-        names = {(row["rule"], row["symptom"]): row["names"] for row in found}
-        [totals] = by_column(run_query(connection, TOTALS))
+        bundles = {name: (verdict, source) for name, source, verdict in run_query(connection, WORST_BUNDLES_SQL).rows}
+        cause_rows = rows_as_dicts(run_query(connection, CLUSTERS_OF_CAUSES_SQL))
+        names = {(row["rule"], row["symptom"]): row["names"] for row in cause_rows}
+        [totals] = rows_as_dicts(run_query(connection, TOTALS_SQL))
         return FleetPage(
             totals=totals,
-            trend=[{**row, "cause": words_of(row["usual_cause"])} for row in rows("trend")],
+            trend=[{**row, "cause": cause_text(row["usual_cause"])} for row in rows("trend")],
             causes=[
                 {
                     **row,
-                    "cause": words_of(row["rule"], row["symptom"]),
+                    "cause": cause_text(row["rule"], row["symptom"]),
                     "cluster_names": names[row["rule"], row["symptom"]],
                 }
                 for row in rows("top-causes")
@@ -109,16 +109,16 @@ def page_of(index: Path, filters: Filters) -> FleetPage:
             versions=[{**row, "issues": known_bugs(row["package"], row["version"])} for row in rows("by-version")],
             updates=rows("after-update"),
             worst=[WorstCluster(row, *bundles.get(row["cluster"], (None, None))) for row in rows("by-cluster")],
-            unreadable=by_column(run_query(connection, UNREADABLE)),
+            unreadable=rows_as_dicts(run_query(connection, UNREADABLE_SQL)),
         )
 
 
-def words_of(rule: str | None, symptom: str | None = None) -> str | None:
+def cause_text(rule: str | None, symptom: str | None = None) -> str | None:
     """Return a cause in words; None if there is none."""
     return cause_in_words(rule, symptom) if rule else None
 
 
-def by_column(answer: QueryResult) -> list[dict[str, Any]]:
+def rows_as_dicts(answer: QueryResult) -> list[dict[str, Any]]:
     """Return rows as dicts by column; times are aware."""
     return [
         {name: value.replace(tzinfo=timezone.utc) if isinstance(value, datetime) else value for name, value in pairs}
@@ -136,7 +136,7 @@ def render(page: FleetPage, version: str) -> str:
     templates = environment(TEMPLATES)
     templates.filters |= {"day": day, "counted": count_text}
     names = [cluster.row["cluster"] for cluster in page.worst]
-    return rendered(
+    return render_page(
         templates.get_template("fleet.html.j2"),
         STYLES,
         page=page,
@@ -170,19 +170,19 @@ def as_json(page: FleetPage, version: str) -> str:
         ],
         "unreadable": page.unreadable,
     }
-    return json.dumps(plain(document), ensure_ascii=False, indent=1) + "\n"
+    return json.dumps(json_value(document), ensure_ascii=False, indent=1) + "\n"
 
 
 def short_names(labels: Iterable[str]) -> dict[str, str]:
     """Return the shortest unambiguous form of each cluster label."""
-    forms = {label: list(dict.fromkeys(_forms(label))) for label in labels}
+    forms = {label: list(dict.fromkeys(_label_abbreviations(label))) for label in labels}
     counts = Counter(form for candidates in forms.values() for form in candidates)
     return {
         label: next((form for form in candidates if counts[form] == 1), label) for label, candidates in forms.items()
     }
 
 
-def _forms(label: str) -> Iterator[str]:
+def _label_abbreviations(label: str) -> Iterator[str]:
     """Yield a label's forms, the shortest first: "db01 +3", "db01+db02+2 more", then all of it."""
     if "+" in label and len(label) > LONGEST_NODES:
         first, *others = label.split("+")

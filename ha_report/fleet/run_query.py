@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ha_report.errors import UserError
-from ha_report.fleet.index_layout import ROWS, column_types, require
+from ha_report.fleet.index_layout import ROWS_FILE, column_types, require_index
 from ha_report.fleet.optional_packages import import_optional
 from ha_report.fleet.tables import TABLES
 
@@ -48,7 +48,7 @@ _AGENT_FILTER = "(getvariable('agent') IS NULL OR agent = getvariable('agent') O
 _OPERATION_FILTER = "(getvariable('operation') IS NULL OR operation = getvariable('operation'))"
 _CLUSTER_FILTER = "(getvariable('cluster') IS NULL OR cluster GLOB getvariable('cluster'))"
 # By table: the name of the view with the filtered rows, and its condition.
-FILTERED = {
+FILTERED_VIEWS = {
     "failed_operations": (
         "chosen_failures",
         f"{_CLUSTER_FILTER} AND {_AGENT_FILTER} AND {_OPERATION_FILTER} AND {_TIME_FILTER.format(time='time')}",
@@ -82,7 +82,7 @@ def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> It
 
     DuckDB searches the files of each view, so with `sql` there are only the views whose names are in it.
     """
-    require(folder)
+    require_index(folder)
     duckdb = import_optional("duckdb")
     connection = duckdb.connect(config={"autoinstall_known_extensions": "false", "autoload_known_extensions": "false"})
     try:
@@ -90,10 +90,10 @@ def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> It
         for name, value in filters._asdict().items():
             # DuckDB 1 takes a NULL without a type for a number.
             kind = SQL_TYPES[datetime if name in ("since", "until") else str]
-            connection.execute(f"SET VARIABLE {name} = ?::{kind}", [_naive(value)])
+            connection.execute(f"SET VARIABLE {name} = ?::{kind}", [_naive_utc(value)])
         for table in tables_in(sql):
             _create_views(connection, folder, table)
-        # DuckDB compares these paths with the patterns of `_select` as text.
+        # DuckDB compares these paths with the patterns of `_select_statement` as text.
         allowed = [str(folder.absolute()), _glob_escaped(str(folder.absolute()))]
         connection.execute("SET allowed_directories = ?", [allowed])
         connection.execute("SET enable_external_access = false")
@@ -105,9 +105,9 @@ def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> It
 
 def _create_views(connection: Any, folder: Path, table: str) -> None:
     try:
-        connection.execute(f"CREATE VIEW {table} AS {_select(folder.absolute(), table)}")
-        if table in FILTERED:
-            view, condition = FILTERED[table]
+        connection.execute(f"CREATE VIEW {table} AS {_select_statement(folder.absolute(), table)}")
+        if table in FILTERED_VIEWS:
+            view, condition = FILTERED_VIEWS[table]
             connection.execute(f"CREATE VIEW {view} AS SELECT * FROM {table} WHERE {condition}")  # noqa: S608 - of constants of this module
     except import_optional("duckdb").Error as problem:
         message = str(problem).partition("\n")[0]
@@ -120,24 +120,24 @@ def _create_views(connection: Any, folder: Path, table: str) -> None:
 def tables_in(sql: str) -> list[str]:
     """Return the tables whose names, or those of their filtered views, are in an SQL text; all if there are none."""
     words = set(re.findall(r"\w+", sql.lower()))
-    named = [table for table in TABLES if words.intersection((table, *FILTERED.get(table, ())))]
+    named = [table for table in TABLES if words.intersection((table, *FILTERED_VIEWS.get(table, ())))]
     return named or list(TABLES)
 
 
-def _naive(value: Any) -> Any:
+def _naive_utc(value: Any) -> Any:
     """Return a time in UTC without its zone, as the views have it; any other value as it is."""
     return value.astimezone(timezone.utc).replace(tzinfo=None) if isinstance(value, datetime) else value
 
 
-def _select(folder: Path, table: str) -> str:
+def _select_statement(folder: Path, table: str) -> str:
     """Return the SELECT that reads a table; an empty table has its columns, too."""
     types = column_types(TABLES[table])
-    if next((folder / table).glob(f"*/*/{ROWS}"), None) is None:
+    if next((folder / table).glob(f"*/*/{ROWS_FILE}"), None) is None:
         columns = ", ".join(f'NULL::{SQL_TYPES[kind]} AS "{name}"' for name, kind in types.items())
         return f"SELECT {columns}, NULL::VARCHAR AS cluster, NULL::VARCHAR AS month WHERE false"
     times = [f'"{name}" AT TIME ZONE \'UTC\' AS "{name}"' for name, kind in types.items() if kind is datetime]
     replaced = f" REPLACE ({', '.join(times)})" if times else ""
-    files = _literal(f"{_glob_escaped(str(folder))}/{table}/*/*/{ROWS}")
+    files = _sql_literal(f"{_glob_escaped(str(folder))}/{table}/*/*/{ROWS_FILE}")
     return f"SELECT *{replaced} FROM read_parquet({files}, hive_partitioning = true, hive_types_autocast = false)"  # noqa: S608 - the path is quoted
 
 
@@ -146,7 +146,7 @@ def _glob_escaped(path: str) -> str:
     return "".join(f"[{letter}]" if letter in "*?[" else letter for letter in path)
 
 
-def _literal(text: str) -> str:
+def _sql_literal(text: str) -> str:
     return "'" + text.replace("'", "''") + "'"
 
 
@@ -162,7 +162,7 @@ def run_query(connection: Any, sql: str, parameters: dict[str, Any] | None = Non
             )
         if kinds == {"EXPLAIN"}:
             return QueryResult(("kind", "plan"), connection.execute(sql).fetchall())
-        relation = connection.sql(sql, params=_used(sql, parameters or {}))
+        relation = connection.sql(sql, params=_used_parameters(sql, parameters or {}))
         columns = tuple(relation.columns)
         return QueryResult(columns, _naive_times(relation).fetchall())
     except duckdb.Error as problem:
@@ -171,7 +171,7 @@ def run_query(connection: Any, sql: str, parameters: dict[str, Any] | None = Non
         ) from problem
 
 
-def _used(sql: str, parameters: dict[str, Any]) -> dict[str, Any] | None:
+def _used_parameters(sql: str, parameters: dict[str, Any]) -> dict[str, Any] | None:
     """Return the parameters that a query uses; DuckDB refuses others."""
     return {name: value for name, value in parameters.items() if f"${name}" in sql} or None
 
@@ -181,33 +181,35 @@ def _naive_times(relation: Any) -> Any:
     if not any("TIME ZONE" in str(kind) for kind in relation.types):
         return relation
     names = [f"c{number}" for number in range(len(relation.columns))]
-    listed = ", ".join(
+    select_list = ", ".join(
         f"{name}::TIMESTAMP" if "TIME ZONE" in str(kind) else name
         for name, kind in zip(names, relation.types, strict=True)
     )
-    return relation.query("aware", f"SELECT {listed} FROM aware AS renamed({', '.join(names)})")  # noqa: S608 - of names made here
+    return relation.query("aware", f"SELECT {select_list} FROM aware AS renamed({', '.join(names)})")  # noqa: S608 - of names made here
 
 
-def plain(value: Any) -> Any:
+def json_value(value: Any) -> Any:
     """Return a value that JSON can hold; times are in ISO 8601, in UTC."""
     if isinstance(value, datetime):
         return value.replace(tzinfo=timezone.utc).isoformat()
     if isinstance(value, Decimal):
         return float(value)
     if isinstance(value, list | tuple):
-        return [plain(item) for item in value]
+        return [json_value(item) for item in value]
     if isinstance(value, dict):
-        return {str(key): plain(item) for key, item in value.items()}
+        return {str(key): json_value(item) for key, item in value.items()}
     return value if value is None or isinstance(value, bool | int | float | str) else str(value)
 
 
-def bundle_named(connection: Any, given: str) -> tuple[str, Sequence[str]] | None:
-    """Return the hash and features of the bundle whose hash starts with `given`, or whose source ends with it."""
-    found = connection.execute(
+def bundle_named(connection: Any, hash_or_source: str) -> tuple[str, Sequence[str]] | None:
+    """Return the hash and features of the bundle whose hash starts with `hash_or_source`, or whose source ends with it."""
+    rows = connection.execute(
         "SELECT bundle, features, source FROM bundles"
         " WHERE starts_with(bundle, $given) OR source = $given OR ends_with(source, '/' || $given) ORDER BY bundle",
-        {"given": given},
+        {"given": hash_or_source},
     ).fetchall()
-    if len(found) > 1:
-        raise UserError(f"{given!r} is any of {len(found)} bundles of the index: {found[0][2]}, {found[1][2]}, ...")
-    return (found[0][0], found[0][1]) if found else None
+    if len(rows) > 1:
+        raise UserError(
+            f"{hash_or_source!r} is any of {len(rows)} bundles of the index: {rows[0][2]}, {rows[1][2]}, ..."
+        )
+    return (rows[0][0], rows[0][1]) if rows else None

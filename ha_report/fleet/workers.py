@@ -44,21 +44,21 @@ def analyse_all(tasks: Iterable[Task], *, address: str | None, processes: int | 
         return  # without starting workers
     with _client(address, processes) as client:
         suspects: list[Task] = []
-        yield from _few_at_a_time(client, chain([first], waiting), suspects)
-        yield from _one_by_one(client, suspects)
+        yield from _run_in_batches(client, chain([first], waiting), suspects)
+        yield from _retry_one_by_one(client, suspects)
 
 
-def _few_at_a_time(client: Any, waiting: Iterator[Task], suspects: list[Task]) -> Iterator[AnalysedBundle]:
+def _run_in_batches(client: Any, waiting: Iterator[Task], suspects: list[Task]) -> Iterator[AnalysedBundle]:
     """Yield the results of `waiting`; tasks with which workers died are added to `suspects` instead."""
     batches: dict[str, list[Task]] = {}
 
-    def submit(room: int, size: int) -> Iterator[Any]:
-        while len(batches) < room and (batch := list(islice(waiting, size))):
+    def submit(max_pending: int, size: int) -> Iterator[Any]:
+        while len(batches) < max_pending and (batch := list(islice(waiting, size))):
             future = _submit(client, batch)
             batches[future.key] = batch
             yield future
 
-    began, done, threads = time.monotonic(), 0, _threads(client)
+    began, done, threads = time.monotonic(), 0, _thread_count(client)
     under_way = import_optional("distributed").as_completed(
         list(submit(TASKS_PER_THREAD * threads, 1)), raise_errors=False
     )
@@ -66,25 +66,25 @@ def _few_at_a_time(client: Any, waiting: Iterator[Task], suspects: list[Task]) -
         batch = batches.pop(future.key)
         done += len(batch)
         if number % RECOUNT_INTERVAL == 0:
-            threads = _threads(client)
+            threads = _thread_count(client)
         size = batch_size(done, (time.monotonic() - began) * threads)
         for following in submit(
             TASKS_PER_THREAD * threads, size
         ):  # before the results are written, so that no worker waits for that
             under_way.add(following)
-        if _killed(future):
+        if _was_worker_killed(future):
             suspects += batch
         else:
             yield from _results(future, batch)
         future.release()
 
 
-def _one_by_one(client: Any, suspects: Iterable[Task]) -> Iterator[AnalysedBundle]:
+def _retry_one_by_one(client: Any, suspects: Iterable[Task]) -> Iterator[AnalysedBundle]:
     """Rerun the tasks whose workers died, one at a time, to identify the one that kills its worker."""
     for task in suspects:
         future = _submit(client, [task])
         import_optional("distributed").wait(future)
-        if _killed(future):
+        if _was_worker_killed(future):
             yield failed_bundle(task, "every worker that read it died; it may need more memory than a worker has")
         else:
             yield from _results(future, [task])
@@ -103,11 +103,11 @@ def _run_batch(function: Callable[[Task], AnalysedBundle], batch: list[Task]) ->
     return [function(task) for task in batch]
 
 
-def _threads(client: Any) -> int:
+def _thread_count(client: Any) -> int:
     return max(1, int(sum(client.ncores().values())))
 
 
-def _killed(future: Any) -> bool:
+def _was_worker_killed(future: Any) -> bool:
     return future.status == "error" and type(future.exception()).__name__ == "KilledWorker"
 
 
@@ -126,7 +126,7 @@ def _client(address: str | None, processes: int | None) -> Iterator[Any]:
     for name in ("distributed", "distributed.client"):
         logging.getLogger(name).setLevel(logging.CRITICAL)  # the index reports workers that died
     if address is not None:
-        with _connected(distributed, address) as client:
+        with _connect(distributed, address) as client:
             _require_workers(client, address)
             yield client
         return
@@ -154,7 +154,7 @@ def _local_cluster(distributed: Any, processes: int, folder: str) -> Any:
         ) from problem
 
 
-def _connected(distributed: Any, address: str) -> Any:
+def _connect(distributed: Any, address: str) -> Any:
     try:
         return distributed.Client(address, timeout=CONNECT_TIMEOUT_S)
     except (OSError, ValueError) as problem:

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from ha_report.placement.cluster_model import ClusterModel
     from ha_report.placement.reasons.explain import Explainer
 
-_VERSION = ("admin_epoch", "epoch", "num_updates")
+_VERSION_ATTRIBUTES = ("admin_epoch", "epoch", "num_updates")
 
 
 class StateFile(NamedTuple):
@@ -50,46 +50,46 @@ class EvaluatedCib(NamedTuple):
 @per_incident
 def scheduler_inputs(incident: Incident) -> list[tuple[int, str]]:
     """Return the times and files of the scheduler's inputs, in order; of copies on several nodes the first."""
-    found: dict[int, str] = {}
+    file_by_time: dict[int, str] = {}
     for snapshot in incident.snapshots:
         if snapshot.format == "cib" and snapshot.time_us is not None and snapshot.file in incident.cibs:
-            found.setdefault(snapshot.time_us, snapshot.file)
-            if _number(snapshot.file) > _number(found[snapshot.time_us]):
-                found[snapshot.time_us] = snapshot.file  # of the same second the later decision
-    return sorted(found.items())
+            file_by_time.setdefault(snapshot.time_us, snapshot.file)
+            if _sequence_number(snapshot.file) > _sequence_number(file_by_time[snapshot.time_us]):
+                file_by_time[snapshot.time_us] = snapshot.file  # of the same second the later decision
+    return sorted(file_by_time.items())
 
 
-def _number(file: str) -> int:
+def _sequence_number(file: str) -> int:
     """Return the number in a name such as pe-input-12.bz2."""
     return whole_number("".join(filter(str.isdigit, file.rpartition("/")[2].partition(".")[0]))) or 0
 
 
 def latest_state(incident: Incident) -> StateFile | None:
     """Return the newest CIB with a status section: a collected one, or else the scheduler's last input."""
-    gathered = [state for state in _gathered(incident) if _has_state(state.root)]
+    gathered = [state for state in _collected_cibs(incident) if _has_node_states(state.root)]
     if gathered:
-        return max(gathered, key=lambda state: _version(state.root))
+        return max(gathered, key=lambda state: _cib_version(state.root))
     inputs = scheduler_inputs(incident)
     return state_at(incident, inputs[-1][0]) if inputs else None
 
 
 def latest_configuration(incident: Incident) -> StateFile | None:
     """Return the newest CIB that names nodes, with or without their state."""
-    found = (state for state in _gathered(incident) if any(children(child(child(state.root, "configuration"), "nodes"), "node")))  # fmt: skip
-    return max(found, key=lambda state: _version(state.root), default=None)
+    candidates = (state for state in _collected_cibs(incident) if any(children(child(child(state.root, "configuration"), "nodes"), "node")))  # fmt: skip
+    return max(candidates, key=lambda state: _cib_version(state.root), default=None)
 
 
 def state_at(incident: Incident, time_us: int) -> StateFile | None:
     """Return the scheduler's last input up to a time."""
     before = [entry for entry in scheduler_inputs(incident) if entry[0] <= time_us]
-    for found_us, file in reversed(before):
+    for input_us, file in reversed(before):
         root = incident.cibs[file]()
-        if root is not None and _has_state(root):
-            return StateFile(file, found_us, root)
+        if root is not None and _has_node_states(root):
+            return StateFile(file, input_us, root)
     return None
 
 
-def _gathered(incident: Incident) -> Iterator[StateFile]:
+def _collected_cibs(incident: Incident) -> Iterator[StateFile]:
     for snapshot in incident.snapshots:
         if snapshot.format == "cib" and snapshot.time_us is None and snapshot.file in incident.cibs:
             root = incident.cibs[snapshot.file]()
@@ -97,12 +97,12 @@ def _gathered(incident: Incident) -> Iterator[StateFile]:
                 yield StateFile(snapshot.file, None, root)
 
 
-def _has_state(root: Element) -> bool:
+def _has_node_states(root: Element) -> bool:
     return any(children(child(root, "status"), "node_state"))
 
 
-def _version(root: Element) -> tuple[int, ...]:
-    return tuple(whole_number(root.attrib.get(name)) or 0 for name in _VERSION)
+def _cib_version(root: Element) -> tuple[int, ...]:
+    return tuple(whole_number(root.attrib.get(name)) or 0 for name in _VERSION_ATTRIBUTES)
 
 
 def evaluate_cib(incident: Incident, state: StateFile) -> EvaluatedCib:
@@ -152,9 +152,9 @@ def latest_cib(incident: Incident) -> LatestCib | None:
     return None
 
 
-def up_to_date(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
+def with_later_stops(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
     """Return the answers for the newest CIB, corrected where the history shows that a resource has stopped since."""
-    return [_stopped(answer) if _has_stopped(incident, answer) else answer for answer in answers]
+    return [_as_stopped_answer(answer) if _has_stopped(incident, answer) else answer for answer in answers]
 
 
 def _has_stopped(incident: Incident, answer: PlacementAnswer) -> bool:
@@ -164,7 +164,7 @@ def _has_stopped(incident: Incident, answer: PlacementAnswer) -> bool:
     )
 
 
-def _stopped(answer: PlacementAnswer) -> PlacementAnswer:
+def _as_stopped_answer(answer: PlacementAnswer) -> PlacementAnswer:
     if not answer.stays:  # the reasons for which the cluster took it away
         return answer._replace(verdict=NodeVerdict.MAY_NOT_RUN, role=None)
     reason = Reason("stopped-since", Phrase("It has stopped there since the last CIB in these files was saved"))

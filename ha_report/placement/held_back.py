@@ -9,22 +9,22 @@ from ha_report.placement.model import Resource, ResourceKind, with_ancestors
 from ha_report.placement.reasons.reason import configured_id
 from ha_report.placement.reasons.stopped_everywhere import setting_reasons
 
-_FOR_ALL_RESOURCES = ("stop-all", "maintenance-mode", "no-fence-device")
+_CLUSTER_WIDE_REASONS = ("stop-all", "maintenance-mode", "no-fence-device")
 
 
 def instances_by_name(cluster: ClusterModel) -> dict[str, list[Resource]]:
     """Return the configured primitives and bundles by name, each with its instances."""
-    found: dict[str, list[Resource]] = {}
-    for resource in _running_parts(cluster.resources):
+    by_name: dict[str, list[Resource]] = {}
+    for resource in _primitives_and_bundles(cluster.resources):
         if not resource.removed and not is_true(resource.meta.get("internal_rsc")):
-            found.setdefault(configured_id(resource), []).append(resource)
-    return found
+            by_name.setdefault(configured_id(resource), []).append(resource)
+    return by_name
 
 
-def _running_parts(resources: Iterable[Resource]) -> Iterator[Resource]:
+def _primitives_and_bundles(resources: Iterable[Resource]) -> Iterator[Resource]:
     for resource in resources:
         if resource.children and resource.kind != ResourceKind.BUNDLE:
-            yield from _running_parts(resource.children)
+            yield from _primitives_and_bundles(resource.children)
         elif resource.kind in (ResourceKind.PRIMITIVE, ResourceKind.BUNDLE):
             yield resource
 
@@ -40,7 +40,7 @@ def _is_restricted(cluster: ClusterModel, resource: Resource) -> bool:
     return (
         bool(resource.bans)
         or resource.lock_node is not None
-        or any(reason.kind not in _FOR_ALL_RESOURCES for reason in setting_reasons(cluster, resource))
+        or any(reason.kind not in _CLUSTER_WIDE_REASONS for reason in setting_reasons(cluster, resource))
         or any(_bans_nodes(ancestor) for ancestor in with_ancestors(resource))
         or _failed_too_often(cluster, resource)
     )

@@ -35,26 +35,26 @@ def stopped_as_configured(incident: Incident) -> dict[str, Reason]:
     cluster = state.placement.cluster
     if not (any(entry.rule for entry in cluster.locations) or any(entry.tickets for entry in cluster.by_id.values())):
         return {}
-    explainer, unpromoted, found = state.explainer(), promoted_nowhere(incident), {}
+    explainer, unpromoted, reasons = state.explainer(), promoted_nowhere(incident), {}
     for name in sorted(impaired_resources(incident))[:_MAX_RESOURCES]:
         answers = explainer.answers(name) if name in unpromoted or is_down_now(incident, name) else []
         running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS and name in unpromoted]
         if reason := _intended_reason(incident, name, running or answers):
-            found[name] = reason
-    return found
+            reasons[name] = reason
+    return reasons
 
 
 def _intended_reason(incident: Incident, name: str, answers: list[PlacementAnswer]) -> Reason | None:
     """Return the schedule or ticket that keeps a resource from each node on which it could ever run."""
-    found = None
+    first_reason = None
     for answer in answers:
         intended = next((reason for reason in answer.reasons if _is_intended(incident, name, reason)), None)
         roots = (root for reason in answer.reasons for root in roots_of_reason(reason))
         is_excluded = any(root.kind in _PERMANENT_EXCLUSIONS or root.kind.startswith("node-") for root in roots)
         if intended is None and (not is_excluded or _is_scheduled_for(answer, answers)):
             return None
-        found = found or intended
-    return found
+        first_reason = first_reason or intended
+    return first_reason
 
 
 def _is_scheduled_for(answer: PlacementAnswer, answers: list[PlacementAnswer]) -> bool:
@@ -84,15 +84,15 @@ def _was_interrupted(incident: Incident, name: str, reason: Reason) -> bool:
 def _is_passive_site(incident: Incident, name: str, ticket: str) -> bool:
     """Return whether booth handed a ticket to another site without an error, or this site never had it."""
     state = latest_evaluation(incident)
-    recorded = state.placement.cluster.tickets.get(ticket) if state else None
-    if recorded is None or is_true(recorded.get("granted")):  # unknown to the cluster, or in standby
+    ticket_state = state.placement.cluster.tickets.get(ticket) if state else None
+    if ticket_state is None or is_true(ticket_state.get("granted")):  # unknown to the cluster, or in standby
         return False
-    if "owner" in recorded:
-        return recorded["owner"] not in NO_OWNER and not _was_lost(incident, ticket)
-    return "last-granted" not in recorded and not facts_of_resource(incident, name, FactKind.RAN)
+    if "owner" in ticket_state:
+        return ticket_state["owner"] not in NO_OWNER and not _was_ticket_lost(incident, ticket)
+    return "last-granted" not in ticket_state and not facts_of_resource(incident, name, FactKind.RAN)
 
 
-def _was_lost(incident: Incident, ticket: str) -> bool:
+def _was_ticket_lost(incident: Incident, ticket: str) -> bool:
     """Return whether this site held a ticket until booth reported an error, or until somebody ran crm_ticket."""
     held = [fact for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket]
     changes = [change for change in changes_of(incident) if (change.kind, change.subject) == (TICKET, ticket)]

@@ -223,10 +223,10 @@ class Resource:
     @property
     def top(self) -> Resource:
         """The topmost ancestor that is not a bundle; the resource itself if there is none."""
-        found = self
-        while found.parent is not None and found.parent.kind != ResourceKind.BUNDLE:
-            found = found.parent
-        return found
+        ancestor = self
+        while ancestor.parent is not None and ancestor.parent.kind != ResourceKind.BUNDLE:
+            ancestor = ancestor.parent
+        return ancestor
 
     @property
     def outermost(self) -> Resource:
@@ -252,14 +252,14 @@ class Resource:
     @property
     def current_node(self) -> Node | None:
         """The node on which it is active; if there are several, a migration's source is preferred."""
-        found: Node | None = None
+        first_active: Node | None = None
         if self.migration_source is not None and self.migration_source in self.active_on:
             return self.migration_source
         for node in self.active_on:
             if not self.needs_fencing and node.online and not node.unclean:
                 return node
-            found = found or node
-        return found
+            first_active = first_active or node
+        return first_active
 
     def nodes(self, *, current: bool = False) -> list[Node]:
         """Return the nodes to which its primitives are assigned; with `current`, those on which they are active."""
@@ -267,10 +267,10 @@ class Resource:
             if current:
                 return list(self.active_on)
             return [self.assigned_to] if self.assigned_to is not None else []
-        found: list[Node] = []
+        all_nodes: list[Node] = []
         for inner in self.children:
-            found += [node for node in inner.nodes(current=current) if node not in found]
-        return found
+            all_nodes += [node for node in inner.nodes(current=current) if node not in all_nodes]
+        return all_nodes
 
     def only_node(self, *, current: bool = False) -> Node | None:
         """Return the single node of `nodes()`; None if there are none or several."""
@@ -299,10 +299,10 @@ class Resource:
 
 def with_ancestors(resource: Resource) -> list[Resource]:
     """Return a resource, followed by its group, clone and bundle."""
-    found = [resource]
-    while found[-1].parent is not None:
-        found.append(found[-1].parent)
-    return found
+    lineage = [resource]
+    while lineage[-1].parent is not None:
+        lineage.append(lineage[-1].parent)
+    return lineage
 
 
 class Ban(NamedTuple):

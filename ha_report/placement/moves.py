@@ -23,7 +23,7 @@ from ha_report.translation import Phrase
 
 _NODE_UNAVAILABLE_KINDS = (FactKind.ABSENT, FactKind.FENCED, FactKind.STANDBY)  # after which a node runs nothing
 _MAX_INPUTS = 200  # only the latest scheduler inputs are evaluated
-_CHANGES = ("Start", "Stop", "Move", "Migrate", "Recover")
+_PLACEMENT_ACTIONS = ("Start", "Stop", "Move", "Migrate", "Recover")
 _NO_DECISION = Phrase("The DC's log and the scheduler's input for this time are missing")
 _ROLES = lazy_compile(r"\b(?:Started|Stopped|Master|Slave|Promoted|Unpromoted|FAILED|blocked)\b|->")
 
@@ -40,62 +40,64 @@ class Move(NamedTuple):
 
 def moves(incident: Incident, name: str) -> list[Move]:
     """Return the moves of a resource in order of time: from scheduler inputs if possible, else from the logs."""
-    planned = _planned(incident, name)
+    planned = _planned_actions(incident, name)
     inputs = [time_us for time_us, _ in scheduler_inputs(incident)]
     if planned:
         times = [event.time_us or 0 for event in planned]
         inputs = [
             input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= INPUT_SAVED for time_us in times)
         ]
-    found = [move for time_us in inputs[-_MAX_INPUTS:] for move in _decided(incident, name, time_us)]
-    found += [
+    all_moves = [move for time_us in inputs[-_MAX_INPUTS:] for move in _moves_from_input(incident, name, time_us)]
+    all_moves += [
         move
         for event in planned
-        if (move := _from_log(incident, name, event))
-        and not any(abs(move.time_us - known.time_us) <= INPUT_SAVED for known in found)
+        if (move := _move_from_log(incident, name, event))
+        and not any(abs(move.time_us - known.time_us) <= INPUT_SAVED for known in all_moves)
     ]
-    found += _unplanned(incident, name, found)
-    return sorted(found, key=lambda move: move.time_us)
+    all_moves += _moves_without_decision(incident, name, all_moves)
+    return sorted(all_moves, key=lambda move: move.time_us)
 
 
-def _unplanned(incident: Incident, name: str, decided: Sequence[Move]) -> list[Move]:
+def _moves_without_decision(incident: Incident, name: str, decided: Sequence[Move]) -> list[Move]:
     """Return the moves that the history has and no decision explains, as the DC's files are missing."""
     first = next(iter(primitives_in(incident, name)), name)
-    found = []
+    unexplained = []
     for before, after in moves_of_history(incident, first):
         end_us = before.end_us or before.begin_us
         if not any(
             move.after == after.node and before.begin_us <= move.time_us <= after.begin_us + INPUT_SAVED
             for move in decided
         ):
-            cause = _cause(incident, {name, first}, before.node, end_us + INPUT_SAVED)
+            cause = _preceding_event(incident, {name, first}, before.node, end_us + INPUT_SAVED)
             reason = Reason("event", cause.text) if cause else Reason("log", _NO_DECISION)
             source = (cause and cause.sources[0]) or after.source
-            found.append(
+            unexplained.append(
                 Move(end_us if after.first.is_exact else after.begin_us, before.node, after.node, (reason,), source)
             )
-    return found
+    return unexplained
 
 
-def _planned(incident: Incident, name: str) -> list[Event]:
+def _planned_actions(incident: Incident, name: str) -> list[Event]:
     """Return the logged scheduler actions that start, stop or move a resource or its members."""
     names = {name, *primitives_in(incident, name)}
     events = distinct_events(events_of(incident, "action-planned"))
     return [
         event
         for event in events
-        if event.time_us is not None and event.operation in _CHANGES and base_name(event.resource or "") in names
+        if event.time_us is not None
+        and event.operation in _PLACEMENT_ACTIONS
+        and base_name(event.resource or "") in names
     ]
 
 
-def _decided(incident: Incident, name: str, time_us: int) -> Iterator[Move]:
+def _moves_from_input(incident: Incident, name: str, time_us: int) -> Iterator[Move]:
     """Yield the moves of a resource that result from the scheduler input at `time_us`."""
     state = state_at(incident, time_us)
     if state is None or state.time_us != time_us:
         return
     placement = evaluate_cib(incident, state).placement
     for unit in units_of(placement.cluster.resources, name):
-        before, after = unit[0].current_node, _target(placement, unit)
+        before, after = unit[0].current_node, _target_node(placement, unit)
         if before is after or (before is None and unit[0].removed):
             continue
         if before is not None:
@@ -106,7 +108,7 @@ def _decided(incident: Incident, name: str, time_us: int) -> Iterator[Move]:
         yield Move(time_us, before.name if before else None, after.name if after else None, reasons, source)
 
 
-def _target(placement: SchedulerResult, unit: list[Resource]) -> Node | None:
+def _target_node(placement: SchedulerResult, unit: list[Resource]) -> Node | None:
     """Return the node to which all of a unit goes; None if a part of it cannot run."""
     blocks = placement.blocks.starts
     if any(member in blocks or member.next_role == Role.STOPPED for member in unit):
@@ -133,7 +135,7 @@ def _lifted_obstacle(incident: Incident, name: str, node: Node | None, time_us: 
     return (Reason("no-longer", text),)
 
 
-def _from_log(incident: Incident, name: str, event: Event) -> Move | None:
+def _move_from_log(incident: Incident, name: str, event: Event) -> Move | None:
     """Return a move as the log has it, such as "Move r_ip (node01 -> node02) due to node availability"."""
     nodes = _ROLES.sub(" ", event.value or "").split()
     if not nodes or event.time_us is None:
@@ -142,7 +144,7 @@ def _from_log(incident: Incident, name: str, event: Event) -> Move | None:
     after = None if event.operation == "Stop" else nodes[-1]
     if before == after:
         return None
-    cause = _cause(incident, {name, base_name(event.resource or "")}, before, event.time_us)
+    cause = _preceding_event(incident, {name, base_name(event.resource or "")}, before, event.time_us)
     if cause is not None:
         reason = Reason("event", cause.text, cause.sources[0].line)
         return Move(event.time_us, before, after, (reason,), cause.sources[0])
@@ -155,15 +157,15 @@ def _from_log(incident: Incident, name: str, event: Event) -> Move | None:
     return Move(event.time_us, before, after, (Reason("log", text),), source)
 
 
-def _cause(incident: Incident, names: set[str], node: str | None, time_us: int) -> Statement | None:
+def _preceding_event(incident: Incident, names: set[str], node: str | None, time_us: int) -> Statement | None:
     """Return what happened to a resource or its node just before the scheduler's decision."""
-    found = [
+    facts = [
         fact
         for fact in facts_of_node(incident, node or "", FactKind.FAILED, *_NODE_UNAVAILABLE_KINDS)
         if fact.time_us is not None and 0 <= time_us - fact.time_us <= DECISION_AFTER_FENCING
         if fact.sources and (fact.kind in _NODE_UNAVAILABLE_KINDS or fact.resource in names)
     ]
-    if not found:
+    if not facts:
         return None
-    statement, reason = describe_start(incident, found[-1:], None), common_reason(incident, found[-1:])
+    statement, reason = describe_start(incident, facts[-1:], None), common_reason(incident, facts[-1:])
     return statement._replace(text=Phrase("{what} ({why})", what=statement.text, why=reason)) if reason else statement

@@ -11,13 +11,13 @@ from ha_report.placement.assignment.assign import Assigner, is_banned_by_fail_co
 from ha_report.placement.assignment.blocked import find_blocks
 from ha_report.placement.assignment.capacity import placement_strategy
 from ha_report.placement.assignment.choose_node import best_nodes_first
-from ha_report.placement.assignment.colocated_scores import Selection, add_scores
+from ha_report.placement.assignment.colocated_scores import ScoreOptions, with_colocated_scores
 from ha_report.placement.cib.colocations import add_implied_colocations, read_colocation
 from ha_report.placement.cib.constraints import add_location, read_location, read_tags, read_ticket
 from ha_report.placement.cib.container_bundles import read_bundle
 from ha_report.placement.cib.elements import ImplicitElement, IndexedCib, add_settings, children, implied_settings
 from ha_report.placement.cib.history import read_status
-from ha_report.placement.cib.nodes import add_node, connect, read_nodes
+from ha_report.placement.cib.nodes import add_node, link_remote_connection, read_nodes
 from ha_report.placement.cib.options import health_scores, is_on, option, quorum_policy
 from ha_report.placement.cib.orders import read_order
 from ha_report.placement.cib.resources import KINDS, is_connection, read_resource
@@ -27,16 +27,16 @@ from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Location, Node, NodeScore, Probes, Resource, ResourceKind, Role
 from ha_report.placement.reasons.reason import SchedulerResult
 
-_LAST_TIME = 253_402_300_800  # the year 10000, in seconds since 1970
+_MAX_TIMESTAMP = 253_402_300_800  # the year 10000, in seconds since 1970
 _LARGE_CLUSTER = 10_000  # resources times nodes: from here, the scores that decide nothing take seconds
 _GUEST_META_ATTRIBUTES = {"remote-allow-migrate": "allow-migrate", "is-managed": "is-managed"}
 
 
 def evaluate(root: Element, now: datetime | None = None) -> tuple[ClusterModel, Assigner]:
     """Run the scheduler on a CIB, at the time of its execution-date or else at `now`."""
-    recorded = whole_number(root.attrib.get("execution-date"))
-    if recorded is not None and 0 <= recorded < _LAST_TIME:
-        now = datetime.fromtimestamp(recorded, now.tzinfo if now else timezone.utc)
+    execution_date = whole_number(root.attrib.get("execution-date"))
+    if execution_date is not None and 0 <= execution_date < _MAX_TIMESTAMP:
+        now = datetime.fromtimestamp(execution_date, now.tzinfo if now else timezone.utc)
     cluster = read_cluster(IndexedCib(root), now or datetime.now(timezone.utc))
     return cluster, assign_all(cluster, with_all_scores=len(cluster.by_id) * len(cluster.nodes) < _LARGE_CLUSTER)
 
@@ -83,7 +83,7 @@ def read_cluster(document: IndexedCib, now: datetime) -> ClusterModel:
 
 def _read_resources(cluster: ClusterModel) -> None:
     elements = list(children(cluster.document.section("configuration", "resources"), *KINDS))
-    elements += [guest for element in elements for guest in _guests(element)]
+    elements += [guest for element in elements for guest in _guest_connections(element)]
     for element in elements:
         if is_connection(element) and cluster.node(element.attrib.get("id")) is None:
             add_node(cluster, element.attrib["id"], element.attrib["id"], is_remote=True)
@@ -93,13 +93,13 @@ def _read_resources(cluster: ClusterModel) -> None:
             cluster.resources.append(read(cluster, element))
     for resource in cluster.resources:
         _link_to_launcher(cluster, resource)
-        connect(cluster, resource)
+        link_remote_connection(cluster, resource)
     cluster.resources.sort(key=lambda resource: -resource.priority)
 
 
-def _guests(element: Element) -> list[Element]:
+def _guest_connections(element: Element) -> list[Element]:
     """Return the connections to guest nodes that resources start (the meta attribute remote-node)."""
-    found: list[Element] = []
+    connections: list[Element] = []
     for candidate in (element, *(children(element, "primitive") if element.tag == "group" else ())):
         pairs = [pair for sets in children(candidate, "meta_attributes") for pair in children(sets, "nvpair")]
         values = {pair.attrib.get("name", ""): pair.attrib.get("value", "") for pair in pairs}
@@ -110,8 +110,8 @@ def _guests(element: Element) -> list[Element]:
         meta |= {new: values[old] for old, new in _GUEST_META_ATTRIBUTES.items() if old in values}
         attributes = {"id": name, "class": "ocf", "provider": "pacemaker", "type": "remote"}
         settings = implied_settings("meta_attributes", meta, candidate.line)
-        found.append(ImplicitElement("primitive", attributes, candidate.line, [settings]))
-    return found
+        connections.append(ImplicitElement("primitive", attributes, candidate.line, [settings]))
+    return connections
 
 
 def _link_to_launcher(cluster: ClusterModel, resource: Resource) -> None:
@@ -125,7 +125,7 @@ def _link_to_launcher(cluster: ClusterModel, resource: Resource) -> None:
 
 def _apply_constraints(cluster: ClusterModel) -> None:
     """Apply node health, constraints, stickiness and fail counts to the node scores, before any assignment."""
-    _read_health(cluster)
+    _add_health_locations(cluster)
     readers = {
         "rsc_location": read_location,
         "rsc_colocation": read_colocation,
@@ -137,7 +137,7 @@ def _apply_constraints(cluster: ClusterModel) -> None:
             readers[constraint.tag](cluster, constraint)
     if is_on(cluster.options, "shutdown-lock"):
         for resource in cluster.resources:
-            _lock(cluster, resource)
+            _apply_shutdown_lock(cluster, resource)
     for location in list(cluster.locations):
         _apply_location(location.resource, location)
     for resource in cluster.resources:
@@ -150,7 +150,7 @@ def _apply_constraints(cluster: ClusterModel) -> None:
             _apply_exclusive_discovery(resource, node)
 
 
-def _read_health(cluster: ClusterModel) -> None:
+def _add_health_locations(cluster: ClusterModel) -> None:
     """Add the health of nodes to the scores of all resources."""
     colours = health_scores(cluster.options)
     if colours is None:
@@ -167,11 +167,11 @@ def _read_health(cluster: ClusterModel) -> None:
                 add_location(cluster, Location("node-health", resource, {node.id: health}, {node.id: node}))
 
 
-def _lock(cluster: ClusterModel, resource: Resource) -> None:
+def _apply_shutdown_lock(cluster: ClusterModel, resource: Resource) -> None:
     """Keep a resource for the node that was shut down while it ran there (shutdown-lock)."""
     if resource.kind == ResourceKind.GROUP:
         for member in resource.children:
-            _lock(cluster, member)
+            _apply_shutdown_lock(cluster, member)
     if resource.kind != ResourceKind.PRIMITIVE or resource.is_fence_device or resource.is_connection:
         return
     if resource.lock_node is not None and resource.active_on:
@@ -246,7 +246,7 @@ def _sort_resources(cluster: ClusterModel) -> None:
     nodes = [node_score.node.id for node_score in best_nodes_first(initial_scores, None, placement_strategy(cluster))]
 
     def key(resource: Resource) -> tuple[int, ...]:
-        node_scores = add_scores(resource, None, None, None, 1, Selection(upwards=True))
+        node_scores = with_colocated_scores(resource, None, None, None, 1, ScoreOptions(upwards=True))
         scores = {name: node_score.score for name, node_score in node_scores.items()}
         current = resource.current_node
         first = scores.get(current.id, -INFINITY) if current is not None else -INFINITY

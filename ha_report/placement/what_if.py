@@ -28,49 +28,51 @@ class SimulatedFailure(NamedTuple):
     interval_ms: int = 0
 
 
-def changed(element: Element, inner: Iterable[Element] | None = None, **attributes: str) -> Element:
+def copy_with(element: Element, inner: Iterable[Element] | None = None, **attributes: str) -> Element:
     """Return a copy of an element with other children or attributes."""
     kept = element.children if inner is None else inner
     return ImplicitElement(element.tag, {**element.attrib, **attributes}, element.line, list(kept))
 
 
-def changed_at(element: Element, path: tuple[str, ...], change: Callable[[Element], Element]) -> Element:
+def copy_with_change_at(element: Element, path: tuple[str, ...], change: Callable[[Element], Element]) -> Element:
     """Return a copy of `element` with `change` applied to the descendant at `path`; missing elements are created."""
     if not path:
         return change(element)
     old = child(element, path[0])
-    new = changed_at(old or ImplicitElement(path[0], {}, NO_LINE), path[1:], change)
-    return changed(element, [*(inner for inner in element.children if inner is not old), new])
+    new = copy_with_change_at(old or ImplicitElement(path[0], {}, NO_LINE), path[1:], change)
+    return copy_with(element, [*(inner for inner in element.children if inner is not old), new])
 
 
-def with_states(root: Element, change: Callable[[Element], Element]) -> Element:
+def map_node_states(root: Element, change: Callable[[Element], Element]) -> Element:
     """Return a CIB with each node_state changed."""
 
     def change_states(status: Element) -> Element:
-        return changed(status, (change(state) if state.tag == "node_state" else state for state in status.children))
+        return copy_with(status, (change(state) if state.tag == "node_state" else state for state in status.children))
 
-    return changed_at(root, ("status",), change_states)
-
-
-def with_histories(state: Element, keep: Callable[[Element], bool]) -> Element:
-    """Return a node_state with only some of its lrm_resource."""
-    return changed_at(state, ("lrm", "lrm_resources"), lambda parent: changed(parent, filter(keep, parent.children)))
+    return copy_with_change_at(root, ("status",), change_states)
 
 
-def _with_state(root: Element, node: Node, change: Callable[[Element], Element]) -> Element:
+def filter_histories(state: Element, keep: Callable[[Element], bool]) -> Element:
+    """Return a copy of a node_state with only the lrm_resource elements for which `keep` is true."""
+    return copy_with_change_at(
+        state, ("lrm", "lrm_resources"), lambda parent: copy_with(parent, filter(keep, parent.children))
+    )
+
+
+def _map_node_state(root: Element, node: Node, change: Callable[[Element], Element]) -> Element:
     def is_of_node(state: Element) -> bool:
         return state.attrib.get("id") == node.id or state.attrib.get("uname", "").lower() == node.key
 
     if not any(map(is_of_node, children(child(root, "status"), "node_state"))):
         new = ImplicitElement("node_state", {"id": node.id, "uname": node.name}, NO_LINE)
-        root = changed_at(root, ("status",), lambda status: changed(status, [*status.children, new]))
-    return with_states(root, lambda state: change(state) if is_of_node(state) else state)
+        root = copy_with_change_at(root, ("status",), lambda status: copy_with(status, [*status.children, new]))
+    return map_node_states(root, lambda state: change(state) if is_of_node(state) else state)
 
 
 def without_node(root: Element, node: Node, *, keeps_quorum: bool = True) -> Element:
     """Return the CIB after a cluster node has vanished."""
-    after = _with_state(root, node, lambda state: changed(state, None, **_LOST))
-    return after if keeps_quorum else changed(after, None, **{"have-quorum": "0", "no-quorum-panic": "1"})
+    after = _map_node_state(root, node, lambda state: copy_with(state, None, **_LOST))
+    return after if keeps_quorum else copy_with(after, None, **{"have-quorum": "0", "no-quorum-panic": "1"})
 
 
 def with_failure(root: Element, failure: SimulatedFailure) -> Element:
@@ -78,7 +80,9 @@ def with_failure(root: Element, failure: SimulatedFailure) -> Element:
     name = failure.resource.history_id or failure.resource.id
     results = [(failure.task, failure.interval_ms, failure.rc), *([("stop", 0, 0)] if failure.task == "start" else [])]
     count = {f"fail-count-{name}#{failure.task}_{failure.interval_ms}": "INFINITY"}
-    return _with_state(root, failure.node, lambda state: _with_attributes(_with_results(state, name, results), count))
+    return _map_node_state(
+        root, failure.node, lambda state: _with_attributes(_with_results(state, name, results), count)
+    )
 
 
 def _with_results(state: Element, name: str, results: list[tuple[str, int, int]]) -> Element:
@@ -86,14 +90,14 @@ def _with_results(state: Element, name: str, results: list[tuple[str, int, int]]
         old = next((entry for entry in parent.children if entry.attrib.get("id") == name), None)
         before = list(old.children) if old is not None else []
         last = max((whole_number(entry.attrib.get("call-id")) or 0 for entry in before), default=0)
-        new = [_result(name, call, *result) for call, result in enumerate(results, last + 1)]
-        entry = changed(old or ImplicitElement("lrm_resource", {"id": name}, NO_LINE), before + new)
-        return changed(parent, [*(other for other in parent.children if other is not old), entry])
+        new = [_lrm_rsc_op(name, call, *result) for call, result in enumerate(results, last + 1)]
+        entry = copy_with(old or ImplicitElement("lrm_resource", {"id": name}, NO_LINE), before + new)
+        return copy_with(parent, [*(other for other in parent.children if other is not old), entry])
 
-    return changed_at(state, ("lrm", "lrm_resources"), add)
+    return copy_with_change_at(state, ("lrm", "lrm_resources"), add)
 
 
-def _result(name: str, call: int, task: str, interval_ms: int, rc: int) -> Element:
+def _lrm_rsc_op(name: str, call: int, task: str, interval_ms: int, rc: int) -> Element:
     attributes = {
         "id": f"{name}_{task}_{interval_ms}_{call}", "operation": task, "interval": str(interval_ms), "call-id": str(call),
         "rc-code": f"{rc:d}", "op-status": "0", "transition-key": "1:1:0:0",
@@ -104,10 +108,14 @@ def _result(name: str, call: int, task: str, interval_ms: int, rc: int) -> Eleme
 def _with_attributes(state: Element, values: dict[str, str]) -> Element:
     pairs = implied_settings("instance_attributes", values, NO_LINE).children
     path = ("transient_attributes", "instance_attributes")
-    return changed_at(state, path, lambda parent: changed(parent, [*pairs, *parent.children])) if pairs else state
+    return (
+        copy_with_change_at(state, path, lambda parent: copy_with(parent, [*pairs, *parent.children]))
+        if pairs
+        else state
+    )
 
 
-def all_online(root: Element, cluster: ClusterModel) -> Element:
+def with_all_nodes_online(root: Element, cluster: ClusterModel) -> Element:
     """Add a status to a CIB in which all nodes are online and every instance has a promotion score."""
     promotable = (part for top in cluster.resources for part in top.walk() if part.promotable and not part.children)
     scores = {f"master-{part.element.attrib['id']}": "1" for part in promotable}
@@ -115,7 +123,9 @@ def all_online(root: Element, cluster: ClusterModel) -> Element:
         _with_attributes(ImplicitElement("node_state", {"id": node.id, "uname": node.name, **_ONLINE}, NO_LINE), scores)
         for node in cluster.nodes
     ]
-    return changed(changed_at(root, ("status",), lambda status: changed(status, states)), None, **{"have-quorum": "1"})
+    return copy_with(
+        copy_with_change_at(root, ("status",), lambda status: copy_with(status, states)), None, **{"have-quorum": "1"}
+    )
 
 
 def with_started(root: Element, resources: Iterable[Resource]) -> Element:
@@ -128,7 +138,7 @@ def with_started(root: Element, resources: Iterable[Resource]) -> Element:
 
 def _with_start(root: Element, resource: Resource, node: Node) -> Element:
     results = [("start", 0, 0), *([("promote", 0, 0)] if resource.next_role == Role.PROMOTED else [])]
-    return _with_state(root, node, lambda state: _with_results(state, resource.id, results))
+    return _map_node_state(root, node, lambda state: _with_results(state, resource.id, results))
 
 
 def without_idle_probes(root: Element, cluster: ClusterModel) -> Element:
@@ -138,17 +148,17 @@ def without_idle_probes(root: Element, cluster: ClusterModel) -> Element:
     """
     if any(node.pending for node in cluster.nodes):
         return root
-    single = {
+    uncloned_ids = {
         part.id for top in cluster.resources if top.kind < ResourceKind.CLONE and not top.removed for part in top.walk()
     }
 
     def is_relevant(entry: Element) -> bool:
-        is_plain = entry.attrib.get("id") in single and "shutdown-lock" not in entry.attrib
-        return not (is_plain and all(map(_found_stopped, entry.children)))
+        is_plain = entry.attrib.get("id") in uncloned_ids and "shutdown-lock" not in entry.attrib
+        return not (is_plain and all(map(_is_not_running_probe, entry.children)))
 
-    return with_states(root, lambda state: with_histories(state, is_relevant))
+    return map_node_states(root, lambda state: filter_histories(state, is_relevant))
 
 
-def _found_stopped(result: Element) -> bool:
-    found = tuple(result.attrib.get(name) for name in ("operation", "interval", "rc-code", "op-status"))
-    return found == ("monitor", "0", str(_NOT_RUNNING), "0")
+def _is_not_running_probe(result: Element) -> bool:
+    values = tuple(result.attrib.get(name) for name in ("operation", "interval", "rc-code", "op-status"))
+    return values == ("monitor", "0", str(_NOT_RUNNING), "0")

@@ -9,10 +9,10 @@ from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.translation import Phrase
 from reports.audit import sentences as words
 from reports.findings.remedy_steps import RemedyStep, remedy_steps
-from reports.terminal.finding import command_line, place_of
-from reports.terminal.style import Terminal, columns, wrapped
+from reports.terminal.finding import command_line, file_and_line
+from reports.terminal.style import Terminal, display_width, wrapped
 
-PROBLEM_LINES, HEALTHY_LINES = 6, 10
+MAX_PROBLEM_LINES, MAX_HEALTHY_LINES = 6, 10
 _MAX_NAMED_RESOURCES = 3  # if more share the same advice, they are only counted
 _MAX_SUMMARY_LINES = 24  # below the problems
 
@@ -25,28 +25,30 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
         lines += ["", *_problem_lines(audit, problem, terminal)]
     if problems:
         lines.append("")
-    refusals = words.skipped_trials(audit)
-    for text in filter(None, (words.not_checked(audit), *refusals, *audit.notes, words.untried(audit))):
+    refusals = words.skipped_trial_sentences(audit)
+    for text in filter(
+        None, (words.not_checked_sentence(audit), *refusals, *audit.notes, words.not_tried_sentence(audit))
+    ):
         lines += terminal.wrapped(text, "", "  ")
     hint = Phrase("{option} shows the details.", option=terminal.full_view_option)
-    last = Phrase.joined((words.counts(audit), words.passed(audit), hint))
-    footer = terminal.wrapped(last, "", "  ", "soft")
-    room = _MAX_SUMMARY_LINES if problems else HEALTHY_LINES - len(lines) - len(footer)
-    for text in _summary(audit):
+    footer_text = Phrase.joined((words.problem_counts_text(audit), words.check_counts_text(audit), hint))
+    footer = terminal.wrapped(footer_text, "", "  ", "soft")
+    room = _MAX_SUMMARY_LINES if problems else MAX_HEALTHY_LINES - len(lines) - len(footer)
+    for text in _informational_sentences(audit):
         paragraph = terminal.wrapped(text, "", "  ")
-        if len(paragraph) <= min(room, PROBLEM_LINES):
+        if len(paragraph) <= min(room, MAX_PROBLEM_LINES):
             lines += paragraph
             room -= len(paragraph)
     return lines + footer
 
 
-def _summary(audit: Audit) -> Iterator[str]:
+def _informational_sentences(audit: Audit) -> Iterator[str]:
     """Yield the informational sentences (differences, node losses, advice), the most useful first."""
     losses = [
         row for row in audit.scenarios if not row.resources and row.fates and row.level in (None, CheckLevel.ADVICE)
     ]
     if audit.differences:
-        yield words.differences(abbreviated_list(audit.differences))
+        yield words.differences_sentence(abbreviated_list(audit.differences))
     yield from map(_node_loss_text, losses[:1])
     for rule, (first, *others) in grouped(audit.of_level(CheckLevel.ADVICE), lambda problem: problem.rule).items():
         resources = {name for problem in (first, *others) for name in problem.resources}
@@ -64,10 +66,10 @@ def _node_loss_text(scenario: Scenario) -> str:
     sentences = [
         row.sentence for row in (scenario.quorum, scenario.fencing) if row and row.holds is PreconditionState.NOT_KNOWN
     ]
-    for ending, fates in grouped(scenario.fates, words.ending).items():
+    for ending, fates in grouped(scenario.fates, words.outcome_text).items():
         subject = fates[0].service if len(fates) == 1 else Phrase("each of {count} services", count=str(len(fates)))
         sentences.append(Phrase("{service} {ending}.", service=subject, ending=ending))
-    return Phrase("{label}: {text}", label=words.condition(scenario), text=Phrase.joined(sentences))
+    return Phrase("{label}: {text}", label=words.condition_text(scenario), text=Phrase.joined(sentences))
 
 
 def _problem_lines(audit: Audit, problem: Problem, terminal: Terminal) -> list[str]:
@@ -75,27 +77,29 @@ def _problem_lines(audit: Audit, problem: Problem, terminal: Terminal) -> list[s
     name, style = f"[{problem.rule}]", words.STYLES[problem.level]
     title = terminal.wrapped(words.title(problem), "", "  ", style)
     named_title = terminal.wrapped(Phrase.joined((words.title(problem), name)), "", "  ", style)
-    why, room = terminal.wrapped(Phrase.joined((problem.why, name)), "  "), max(PROBLEM_LINES - len(title), 2)
+    why, room = terminal.wrapped(Phrase.joined((problem.why, name)), "  "), max(MAX_PROBLEM_LINES - len(title), 2)
     steps = [_step_lines(step, terminal) for step in remedy_steps(problem.fix, audit.nodes, problem.place)]
-    if not problem.scenarios and steps and room - len(why) < len(steps[0]) <= PROBLEM_LINES - len(named_title):
-        return _with_steps(named_title, steps, problem, terminal)  # a check's general reason gives way to its fix
+    if not problem.scenarios and steps and room - len(why) < len(steps[0]) <= MAX_PROBLEM_LINES - len(named_title):
+        return _with_steps_and_proof(
+            named_title, steps, problem, terminal
+        )  # a check's general reason gives way to its fix
     if len(why) > room:
         end = f" ... {name}"
         why[room - 1 :] = [wrapped(why[room - 1].strip(), max(terminal.width - len(end), 10), "  ", "")[0] + end]
-    return _with_steps(title + why, steps, problem, terminal)
+    return _with_steps_and_proof(title + why, steps, problem, terminal)
 
 
-def _with_steps(lines: list[str], steps: list[list[str]], problem: Problem, terminal: Terminal) -> list[str]:
+def _with_steps_and_proof(lines: list[str], steps: list[list[str]], problem: Problem, terminal: Terminal) -> list[str]:
     for step_lines in steps:  # no command without its warning, or without the steps before it
-        if len(lines) + len(step_lines) > PROBLEM_LINES:
+        if len(lines) + len(step_lines) > MAX_PROBLEM_LINES:
             hint = Phrase("{option} shows the whole fix.", option=terminal.full_view_option)
-            room = max(PROBLEM_LINES - len(lines), 0)
+            room = max(MAX_PROBLEM_LINES - len(lines), 0)
             return lines + terminal.wrapped(hint, "  ", style="soft")[:room]
         lines += step_lines
     proof = terminal.wrapped(
-        Phrase("Proof: {places}", places=listed(map(place_of, problem.proof[:2]))), "  ", style="soft"
+        Phrase("Proof: {places}", places=listed(map(file_and_line, problem.proof[:2]))), "  ", style="soft"
     )
-    return lines + proof if problem.proof and len(lines) + len(proof) <= PROBLEM_LINES else lines
+    return lines + proof if problem.proof and len(lines) + len(proof) <= MAX_PROBLEM_LINES else lines
 
 
 def _step_lines(step: RemedyStep, terminal: Terminal) -> list[str]:
@@ -109,7 +113,7 @@ def _step_lines(step: RemedyStep, terminal: Terminal) -> list[str]:
         line = f"  {command_line(command, terminal)}"
         if label == shared_comment:
             lines.append(line)
-        elif columns(line + label) <= terminal.width:
+        elif display_width(line + label) <= terminal.width:
             lines.append(line + comment)
         else:
             lines += [comment, line]

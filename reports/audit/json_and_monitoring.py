@@ -8,7 +8,7 @@ from typing import Any
 from ha_report.incident.results.audit import Audit, Precondition, Problem, Scenario, ServiceImpact
 from ha_report.incident.results.check_result import CheckLevel
 from reports.audit import sentences
-from reports.exports.nagios_and_prometheus import AUDIT_STATUS_HELP, Gauge, PluginStatus, exposition, plugin_line
+from reports.exports.nagios_and_prometheus import AUDIT_STATUS_HELP, Gauge, PluginStatus, format_gauges, plugin_line
 
 SCHEMA = "ha-report-audit/1"
 _MARGIN_FIELDS = ("subject", "operation", "times", "longest_s", "limit_s")
@@ -23,14 +23,14 @@ def as_json(audit: Audit) -> str:
         "cluster": audit.cluster,
         "time": audit.time.isoformat() if audit.time else None,
         "sources": audit.sources,
-        "verdict": _value(sentences.verdict(audit)),
+        "verdict": _enum_value(sentences.worst_level(audit)),
         "headline": sentences.headline(audit),
-        "not_tried": sentences.untried(audit) or None,
+        "not_tried": sentences.not_tried_sentence(audit) or None,
         "fencing_trials": [{**trial._asdict(), "answer": trial.answer.value} for trial in audit.trials],
-        "problems": [*map(_problem, audit.problems)],
-        "accepted": [{**_problem(problem), "reason": problem.accepted} for problem in audit.accepted],
+        "problems": [*map(_problem_entry, audit.problems)],
+        "accepted": [{**_problem_entry(problem), "reason": problem.accepted} for problem in audit.accepted],
         "services": [service._asdict() for service in audit.services],
-        "scenarios": [*map(_scenario, audit.scenarios)],
+        "scenarios": [*map(_scenario_entry, audit.scenarios)],
         "passed": [{"check": result.id, "title": result.title} for result in audit.passed],
         "not_checked": [
             {"check": result.id, "title": result.title, "lacks": result.lacks} for result in audit.not_made
@@ -43,11 +43,11 @@ def as_json(audit: Audit) -> str:
     return json.dumps(document, indent=1) + "\n"
 
 
-def _value(member: Enum | None) -> Any:
+def _enum_value(member: Enum | None) -> Any:
     return None if member is None else member.value
 
 
-def _problem(problem: Problem) -> dict[str, Any]:
+def _problem_entry(problem: Problem) -> dict[str, Any]:
     return {
         "check": problem.rule,
         "level": problem.level.value,
@@ -62,44 +62,44 @@ def _problem(problem: Problem) -> dict[str, Any]:
     }
 
 
-def _scenario(scenario: Scenario) -> dict[str, Any]:
+def _scenario_entry(scenario: Scenario) -> dict[str, Any]:
     return {
         "kind": "resource failure" if scenario.resources else "node loss",
         "node": scenario.node,
         "resources": scenario.resources,
-        "level": _value(scenario.level),
-        "quorum": _precondition(scenario.quorum),
-        "fencing": _fencing(scenario.fencing),
-        "services": [*map(_fate, scenario.fates)],
+        "level": _enum_value(scenario.level),
+        "quorum": _precondition_entry(scenario.quorum),
+        "fencing": _fencing_entry(scenario.fencing),
+        "services": [*map(_impact_entry, scenario.fates)],
     }
 
 
-def _precondition(precondition: Precondition | None) -> dict[str, str] | None:
+def _precondition_entry(precondition: Precondition | None) -> dict[str, str] | None:
     return None if precondition is None else {"holds": precondition.holds.value, "why": precondition.sentence}
 
 
-def _fencing(fencing: Precondition | None) -> dict[str, Any] | None:
-    common = _precondition(fencing)
+def _fencing_entry(fencing: Precondition | None) -> dict[str, Any] | None:
+    common = _precondition_entry(fencing)
     return {**common, "tried": fencing.is_tried, "last_proof": fencing.proof or None} if fencing and common else None
 
 
-def _fate(fate: ServiceImpact) -> dict[str, Any]:
+def _impact_entry(impact: ServiceImpact) -> dict[str, Any]:
     return {
-        "name": fate.service,
-        "ending": fate.ending.value,
-        "nodes": fate.nodes,
-        "tie": fate.is_tie,
-        "stopped": fate.stopped,
-        "start": _value(fate.start),
-        "level": _value(fate.level),
-        "last_ran": fate.last_ran.isoformat() if fate.last_ran else None,
+        "name": impact.service,
+        "ending": impact.ending.value,
+        "nodes": impact.nodes,
+        "tie": impact.is_tie,
+        "stopped": impact.stopped,
+        "start": _enum_value(impact.start),
+        "level": _enum_value(impact.level),
+        "last_ran": impact.last_ran.isoformat() if impact.last_ran else None,
     }
 
 
 def status_of(audit: Audit) -> PluginStatus:
     """Return the status of the worst unaccepted problem; OK requires that all failure scenarios were simulated."""
     return _STATUSES.get(
-        sentences.verdict(audit) or CheckLevel.ADVICE,
+        sentences.worst_level(audit) or CheckLevel.ADVICE,
         PluginStatus.OK if audit.scenarios and not audit.is_incomplete else PluginStatus.UNKNOWN,
     )
 
@@ -125,4 +125,4 @@ def prometheus(audit: Audit) -> str:
     ]
     if audit.time:
         gauges.append(Gauge("audit_timestamp_seconds", "When the files end.", [({}, int(audit.time.timestamp()))]))
-    return exposition(gauges, audit.cluster)
+    return format_gauges(gauges, audit.cluster)

@@ -9,8 +9,8 @@ from ha_report.incident.results.audit import Audit, AuditedService, Problem, Ser
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.translation import Phrase
 from reports.audit import sentences
-from reports.findings.remedy_steps import RemedyStep, has_alternatives, remedy_steps
-from reports.html.environment import environment, rendered
+from reports.findings.remedy_steps import RemedyStep, has_shell_alternatives, remedy_steps
+from reports.html.environment import environment, render_page
 from reports.text.language import language_of
 
 STYLES = ("page.css", "answer.css", "cards.css", "tables.css", "evidence.css", "sections.css", "audit.css")
@@ -41,19 +41,19 @@ class ServiceRow(NamedTuple):
     resource_failure: Cell | None
 
 
-def rows_of(audit: Audit) -> list[ServiceRow]:
+def service_rows(audit: Audit) -> list[ServiceRow]:
     """Return the services that run, those with problems first."""
     numbered = list(enumerate(audit.scenarios))
     problems: dict[tuple[int, str], int] = {}
     for number, problem in enumerate((*audit.problems, *audit.accepted), 1):
         problems = {(scenario, name): number for scenario in problem.scenarios for name in problem.resources} | problems
 
-    def cell(index: int, fate: ServiceImpact) -> Cell:
-        number = problems.get((index, fate.service))
-        return _cell(fate, number, is_accepted=number is not None and number > len(audit.problems))
+    def cell(index: int, impact: ServiceImpact) -> Cell:
+        number = problems.get((index, impact.service))
+        return _cell(impact, number, is_accepted=number is not None and number > len(audit.problems))
 
     losses = [
-        {fate.service: cell(index, fate) for fate in simulated.fates}
+        {impact.service: cell(index, impact) for impact in simulated.fates}
         for index, simulated in numbered
         if not simulated.resources
     ]
@@ -61,34 +61,34 @@ def rows_of(audit: Audit) -> list[ServiceRow]:
     for index, simulated in numbered:
         if simulated.service is not None:
             failure_cells.setdefault(simulated.service, []).extend(
-                cell(index, fate) for fate in simulated.fates if fate.service == simulated.service
+                cell(index, impact) for impact in simulated.fates if impact.service == simulated.service
             )
     rows = [
         ServiceRow(
             service,
             [loss.get(service.name) for loss in losses],
-            min(failure_cells.get(service.name, ()), key=_rank, default=None),
+            min(failure_cells.get(service.name, ()), key=_cell_rank, default=None),
         )
         for service in audit.services
         if service.nodes
     ]
     return sorted(
-        rows, key=lambda row: min(min(map(_rank, filter(None, (*row.losses, row.resource_failure))), default=2), 2)
+        rows, key=lambda row: min(min(map(_cell_rank, filter(None, (*row.losses, row.resource_failure))), default=2), 2)
     )
 
 
-def _rank(cell: Cell) -> int:
+def _cell_rank(cell: Cell) -> int:
     return list(_SIGNS).index(cell.style)
 
 
-def _cell(fate: ServiceImpact, problem: int | None, *, is_accepted: bool) -> Cell:
+def _cell(impact: ServiceImpact, problem: int | None, *, is_accepted: bool) -> Cell:
     if is_accepted:
-        return Cell("soft", sentences.ending(fate), Phrase("accepted"), problem)
-    if fate.level in (CheckLevel.WILL_FAIL, CheckLevel.AT_RISK) or fate.ending is ServiceOutcome.NOT_NOTICED:
-        style = "bad" if fate.level is CheckLevel.WILL_FAIL else "warn"
+        return Cell("soft", sentences.outcome_text(impact), Phrase("accepted"), problem)
+    if impact.level in (CheckLevel.WILL_FAIL, CheckLevel.AT_RISK) or impact.ending is ServiceOutcome.NOT_NOTICED:
+        style = "bad" if impact.level is CheckLevel.WILL_FAIL else "warn"
     else:  # only what runs already gets a tick
-        style = "good" if fate.ending is ServiceOutcome.CONTINUES and fate.start is None else "soft"
-    return Cell(style, sentences.ending(fate), sentences.remark(fate), problem, fate.proof)
+        style = "good" if impact.ending is ServiceOutcome.CONTINUES and impact.start is None else "soft"
+    return Cell(style, sentences.outcome_text(impact), sentences.start_remark(impact), problem, impact.proof)
 
 
 def render(audit: Audit, language: str = "en") -> str:
@@ -97,7 +97,7 @@ def render(audit: Audit, language: str = "en") -> str:
     def steps_of(problem: Problem) -> list[RemedyStep]:
         return remedy_steps(problem.fix, audit.nodes, problem.place)
 
-    return rendered(
+    return render_page(
         environment(say=language_of(language)).get_template("audit.html.j2"),
         STYLES,
         SCRIPTS,
@@ -105,7 +105,7 @@ def render(audit: Audit, language: str = "en") -> str:
         words=sentences,
         steps_of=steps_of,
         levels=list(CheckLevel),
-        rows=rows_of(audit),
+        rows=service_rows(audit),
         losses=[scenario for scenario in audit.scenarios if not scenario.resources],
-        has_shells=any(has_alternatives(steps_of(problem)) for problem in (*audit.problems, *audit.accepted)),
+        has_shells=any(has_shell_alternatives(steps_of(problem)) for problem in (*audit.problems, *audit.accepted)),
     )

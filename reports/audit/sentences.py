@@ -26,7 +26,7 @@ LEVELS = {
 }
 STYLES = {CheckLevel.WILL_FAIL: "error", CheckLevel.AT_RISK: "warning", CheckLevel.ADVICE: "notice"}
 _MAX_NAMED_NODES = 3
-_ENDINGS = {
+_OUTCOME_TEXTS = {
     ServiceOutcome.DOWN: Phrase("stays down"),
     ServiceOutcome.UNPROMOTED: Phrase("is promoted nowhere"),
     ServiceOutcome.WAITS: Phrase("waits for fencing"),
@@ -34,7 +34,7 @@ _ENDINGS = {
     ServiceOutcome.NOT_KNOWN: Phrase("depends on promotion scores that are not in the files"),
     ServiceOutcome.NOT_NOTICED: Phrase("has no monitor to notice it"),
 }
-_STARTS = {
+_START_REMARKS = {
     StartPrediction.FAILS: Phrase("after a failed start"),
     StartPrediction.MAY_FAIL: Phrase("it may fail there"),
     StartPrediction.NOT_KNOWN: Phrase("start not checked"),
@@ -45,7 +45,7 @@ START_NOT_CHECKED = Phrase(
 )
 
 
-def verdict(audit: Audit) -> CheckLevel | None:
+def worst_level(audit: Audit) -> CheckLevel | None:
     """Return the level of the worst problem that is not accepted."""
     return worst(problem.level for problem in audit.problems)
 
@@ -53,19 +53,23 @@ def verdict(audit: Audit) -> CheckLevel | None:
 def headline(audit: Audit) -> str:
     """Return the answer to: will the next failover work?"""
     if not audit.scenarios or not (audit.untested or audit.cut_files):
-        return _answer(audit)
-    if verdict(audit) in (None, CheckLevel.ADVICE) and not any(scenario.level for scenario in audit.scenarios):
+        return _failover_verdict(audit)
+    if worst_level(audit) in (None, CheckLevel.ADVICE) and not any(scenario.level for scenario in audit.scenarios):
         return Phrase("No obstacle to a failover was found, but not everything was checked")
-    return Phrase("{answer}; not everything was checked", answer=_answer(audit))
+    return Phrase("{answer}; not everything was checked", answer=_failover_verdict(audit))
 
 
 def headline_style(audit: Audit) -> str:
     """Return the style of the headline; it is "notice" only if everything was checked and no problem was found."""
-    level = verdict(audit) or CheckLevel.ADVICE
-    return "warning" if level is CheckLevel.ADVICE and (not audit.scenarios or not_checked(audit)) else STYLES[level]
+    level = worst_level(audit) or CheckLevel.ADVICE
+    return (
+        "warning"
+        if level is CheckLevel.ADVICE and (not audit.scenarios or not_checked_sentence(audit))
+        else STYLES[level]
+    )
 
 
-def not_checked(audit: Audit) -> str:
+def not_checked_sentence(audit: Audit) -> str:
     """Return a sentence on what could not be checked; "" if everything was."""
     parts = []
     if audit.untested:
@@ -75,7 +79,7 @@ def not_checked(audit: Audit) -> str:
     return Phrase("Not checked: {things}.", things=listed(parts)) if parts else ""
 
 
-def differences(names: str) -> str:
+def differences_sentence(names: str) -> str:
     """Return the sentence on what differs between the nodes without being a problem."""
     return Phrase("Differences that raise no alarm: {names}.", names=names)
 
@@ -85,13 +89,15 @@ def title(problem: Problem) -> str:
     return Phrase("{label}: {text}", label=LEVELS[problem.level], text=problem.sentence)
 
 
-def skipped_trials(audit: Audit) -> list[str]:
+def skipped_trial_sentences(audit: Audit) -> list[str]:
     """Return why --try-fencing skipped some fence devices."""
-    return list(dict.fromkeys(_trial(trial) for trial in audit.trials if trial.answer is FenceTrialResult.NOT_ASKED))
+    return list(
+        dict.fromkeys(_trial_sentence(trial) for trial in audit.trials if trial.answer is FenceTrialResult.NOT_ASKED)
+    )
 
 
-def _answer(audit: Audit) -> str:
-    level = verdict(audit)
+def _failover_verdict(audit: Audit) -> str:
+    level = worst_level(audit)
     if level is CheckLevel.WILL_FAIL:
         return Phrase("A failover will fail")
     if level is CheckLevel.AT_RISK:
@@ -105,7 +111,7 @@ def _answer(audit: Audit) -> str:
     return Phrase("Nothing was found that stands in the way of a failover")
 
 
-def counts(audit: Audit) -> str:
+def problem_counts_text(audit: Audit) -> str:
     """Return how many problems there are of each level."""
     rows = [
         *((LEVELS[level], len(audit.of_level(level))) for level in CheckLevel),
@@ -114,9 +120,9 @@ def counts(audit: Audit) -> str:
     return Phrase.joined(Phrase("{label}: {count}.", label=label, count=f"{count:,}") for label, count in rows if count)
 
 
-def tally(audit: Audit) -> str:
+def totals_text(audit: Audit) -> str:
     """Return how many problems there are of each level, and what was rehearsed."""
-    parts = [counts(audit)]
+    parts = [problem_counts_text(audit)]
     if audit.scenarios:
         losses = sum(not scenario.resources for scenario in audit.scenarios)
         failures = sum(len(scenario.resources) for scenario in audit.scenarios)
@@ -126,7 +132,7 @@ def tally(audit: Audit) -> str:
     return Phrase.joined(parts)
 
 
-def untried(audit: Audit) -> str:
+def not_tried_sentence(audit: Audit) -> str:
     """Return a sentence on what the audit did not actually try; "" if no failure was simulated."""
     fencings = [
         row.fencing for row in audit.scenarios if row.fencing and row.fencing.holds is not PreconditionState.NOT_USED
@@ -147,13 +153,13 @@ def untried(audit: Audit) -> str:
     return Phrase("Not tried: switching the power, and the start of any service on another node.")
 
 
-def of_fencing(audit: Audit) -> list[str]:
+def fencing_notes(audit: Audit) -> list[str]:
     """Return the result of each fence device query, and when the other devices last worked."""
     proofs = (scenario.fencing.proof for scenario in audit.scenarios if scenario.fencing)
-    return list(dict.fromkeys(filter(None, (*map(_trial, audit.trials), *proofs))))
+    return list(dict.fromkeys(filter(None, (*map(_trial_sentence, audit.trials), *proofs))))
 
 
-def _trial(trial: FenceTrial) -> str:
+def _trial_sentence(trial: FenceTrial) -> str:
     words = {"device": trial.device, "target": trial.target, "node": trial.node, "detail": trial.detail}
     if trial.answer is FenceTrialResult.NOT_ASKED:
         return Phrase("{device} was not asked: {detail}.", **words)
@@ -164,7 +170,7 @@ def _trial(trial: FenceTrial) -> str:
     return Phrase("Asked on {node}, {device} reports that {target} is {state}.", state=trial.answer.name, **words)
 
 
-def condition(scenario: Scenario) -> str:
+def condition_text(scenario: Scenario) -> str:
     """Return the failure that a scenario assumes: "If node01 is lost"."""
     if not scenario.resources:
         return Phrase("If {node} is lost", node=scenario.node)
@@ -179,56 +185,58 @@ def condition(scenario: Scenario) -> str:
     )
 
 
-def ending(fate: ServiceImpact) -> str:
+def outcome_text(impact: ServiceImpact) -> str:
     """Return the outcome for a service, without its name: "stays down"."""
-    nodes = abbreviated_list(fate.nodes)
-    if fate.ending is ServiceOutcome.MOVES:
-        return Phrase("will be tried on {nodes} or an equal node", nodes=nodes) if fate.is_tie else Phrase("will be tried on {nodes}", nodes=nodes)  # fmt: skip
-    if fate.ending is ServiceOutcome.PROMOTED:
+    nodes = abbreviated_list(impact.nodes)
+    if impact.ending is ServiceOutcome.MOVES:
+        return Phrase("will be tried on {nodes} or an equal node", nodes=nodes) if impact.is_tie else Phrase("will be tried on {nodes}", nodes=nodes)  # fmt: skip
+    if impact.ending is ServiceOutcome.PROMOTED:
         return Phrase("is to be promoted on {nodes}", nodes=nodes)
-    if fate.ending is ServiceOutcome.PARTLY_DOWN:
-        return Phrase("runs on {nodes} without {resources}", nodes=nodes, resources=abbreviated_list(fate.stopped))
-    if fate.ending is ServiceOutcome.CONTINUES:
-        return Phrase("continues on {nodes}", nodes=_names_or_count(fate.nodes))
-    return _ENDINGS[fate.ending]
+    if impact.ending is ServiceOutcome.PARTLY_DOWN:
+        return Phrase("runs on {nodes} without {resources}", nodes=nodes, resources=abbreviated_list(impact.stopped))
+    if impact.ending is ServiceOutcome.CONTINUES:
+        return Phrase("continues on {nodes}", nodes=_names_or_count(impact.nodes))
+    return _OUTCOME_TEXTS[impact.ending]
 
 
-def remark(fate: ServiceImpact) -> str | None:
+def start_remark(impact: ServiceImpact) -> str | None:
     """Return a short note on the service's start on the new node, if there is one."""
-    if fate.level is CheckLevel.ADVICE:
+    if impact.level is CheckLevel.ADVICE:
         return Phrase("as configured")
-    return _STARTS.get(fate.start) if fate.start else None
+    return _START_REMARKS.get(impact.start) if impact.start else None
 
 
-def outcome_sentence(fate: ServiceImpact) -> str:
+def outcome_sentence(impact: ServiceImpact) -> str:
     """Return the outcome for a service as a sentence."""
-    if note := remark(fate):
-        return Phrase("{service} {ending} ({remark}).", service=fate.service, ending=ending(fate), remark=note)
-    return Phrase("{service} {ending}.", service=fate.service, ending=ending(fate))
+    if note := start_remark(impact):
+        return Phrase(
+            "{service} {ending} ({remark}).", service=impact.service, ending=outcome_text(impact), remark=note
+        )
+    return Phrase("{service} {ending}.", service=impact.service, ending=outcome_text(impact))
 
 
-def sentences(scenario: Scenario, most: int | None = None) -> Iterator[str]:
+def scenario_sentences(scenario: Scenario, most: int | None = None) -> Iterator[str]:
     """Yield what happens in a scenario, the worst first; quorum and fencing only where they are in doubt."""
     for precondition in (scenario.quorum, scenario.fencing):
         if precondition is not None and precondition.holds in (PreconditionState.NO, PreconditionState.NOT_KNOWN):
             yield precondition.sentence
-    fates = sorted(
+    impacts = sorted(
         scenario.fates,
-        key=lambda fate: ([*CheckLevel, None].index(fate.level), list(ServiceOutcome).index(fate.ending)),
+        key=lambda impact: ([*CheckLevel, None].index(impact.level), list(ServiceOutcome).index(impact.ending)),
     )
-    for fate in fates[:most]:
-        yield Phrase.joined((outcome_sentence(fate), "" if scenario.resources else fate.proof))
-    if most is not None and len(fates) > most:
+    for impact in impacts[:most]:
+        yield Phrase.joined((outcome_sentence(impact), "" if scenario.resources else impact.proof))
+    if most is not None and len(impacts) > most:
         yield Phrase.counted(
-            "{count} more service is affected.", "{count} more services are affected.", len(fates) - most
+            "{count} more service is affected.", "{count} more services are affected.", len(impacts) - most
         )
-    if not fates:
+    if not impacts:
         yield Phrase("No service is affected.")
 
 
 def has_unchecked_starts(audit: Audit) -> bool:
     """Return whether the files lack the facts for any start."""
-    return any(fate.start is StartPrediction.NOT_KNOWN for scenario in audit.scenarios for fate in scenario.fates)
+    return any(impact.start is StartPrediction.NOT_KNOWN for scenario in audit.scenarios for impact in scenario.fates)
 
 
 def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[CheckResult]]]:
@@ -242,14 +250,14 @@ def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[Che
     ]
 
 
-def passed(audit: Audit) -> str:
+def check_counts_text(audit: Audit) -> str:
     """Return how many checks passed, and how many lack a file."""
     return Phrase(
         "Checks: {passed} passed, {lacking} not made.", passed=str(len(audit.passed)), lacking=str(len(audit.not_made))
     )
 
 
-def place(service: AuditedService) -> str:
+def location_text(service: AuditedService) -> str:
     """Return where a service runs before any failure."""
     if service.promoted:
         return Phrase("promoted on {nodes}", nodes=abbreviated_list(service.promoted))

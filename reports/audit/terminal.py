@@ -17,22 +17,22 @@ def lines(audit: Audit, terminal: Terminal, *, everything: bool = False) -> list
         return brief_lines(audit, terminal)
     return [
         *terminal.wrapped(sentences.headline(audit), style=sentences.headline_style(audit)),
-        *terminal.wrapped(sentences.tally(audit), style="soft"),
-        *terminal.wrapped(sentences.not_checked(audit)),
-        *terminal.wrapped(sentences.untried(audit)),
-        *(line for problem in audit.problems for line in _problem(audit, problem, terminal)),
-        *_accepted(audit, terminal),
+        *terminal.wrapped(sentences.totals_text(audit), style="soft"),
+        *terminal.wrapped(sentences.not_checked_sentence(audit)),
+        *terminal.wrapped(sentences.not_tried_sentence(audit)),
+        *(line for problem in audit.problems for line in _problem_lines(audit, problem, terminal)),
+        *_accepted_lines(audit, terminal),
         *(
-            ["", *terminal.wrapped(sentences.differences(", ".join(audit.differences)), "", "  ")]
+            ["", *terminal.wrapped(sentences.differences_sentence(", ".join(audit.differences)), "", "  ")]
             if audit.differences
             else ()
         ),
-        *_rehearsal(audit, terminal),
-        *_checks(audit, terminal),
+        *_rehearsal_lines(audit, terminal),
+        *_check_lines(audit, terminal),
     ]
 
 
-def _problem(audit: Audit, problem: Problem, terminal: Terminal) -> Iterator[str]:
+def _problem_lines(audit: Audit, problem: Problem, terminal: Terminal) -> Iterator[str]:
     yield ""
     yield from terminal.wrapped(sentences.title(problem), "", "  ", sentences.STYLES[problem.level])
     yield from terminal.wrapped(Phrase.joined((problem.why, f"[{problem.rule}]")), "  ")
@@ -42,7 +42,7 @@ def _problem(audit: Audit, problem: Problem, terminal: Terminal) -> Iterator[str
         yield from step_lines(step._replace(number=number), terminal)
 
 
-def _accepted(audit: Audit, terminal: Terminal) -> Iterator[str]:
+def _accepted_lines(audit: Audit, terminal: Terminal) -> Iterator[str]:
     if audit.accepted:
         yield from terminal.heading(terminal.say("Accepted"))
     for problem in audit.accepted:
@@ -50,25 +50,25 @@ def _accepted(audit: Audit, terminal: Terminal) -> Iterator[str]:
         yield from terminal.wrapped(Phrase("Reason: {reason}", reason=problem.accepted), "    ", style="soft")
 
 
-def _rehearsal(audit: Audit, terminal: Terminal) -> Iterator[str]:
+def _rehearsal_lines(audit: Audit, terminal: Terminal) -> Iterator[str]:
     if audit.scenarios or audit.notes:
         yield from terminal.heading(terminal.say("Rehearsal"))
     for scenario in audit.scenarios:
-        first, *others = sentences.sentences(scenario)
-        heading = Phrase("{label}: {text}", label=sentences.condition(scenario), text=first)
+        first, *others = sentences.scenario_sentences(scenario)
+        heading = Phrase("{label}: {text}", label=sentences.condition_text(scenario), text=first)
         yield from terminal.wrapped(heading, "  ", "      ")
         yield from (line for sentence in others for line in terminal.wrapped(sentence, "    ", "      "))
     for note in (
-        *sentences.of_fencing(audit),
+        *sentences.fencing_notes(audit),
         *audit.notes,
         *[sentences.START_NOT_CHECKED] * sentences.has_unchecked_starts(audit),
     ):
         yield from terminal.wrapped(note, "  ", style="soft")
 
 
-def _checks(audit: Audit, terminal: Terminal) -> Iterator[str]:
+def _check_lines(audit: Audit, terminal: Terminal) -> Iterator[str]:
     yield from terminal.heading(terminal.say("Checks"))
-    yield from terminal.wrapped(sentences.passed(audit), "  ")
+    yield from terminal.wrapped(sentences.check_counts_text(audit), "  ")
     for result in audit.passed:
         yield from terminal.wrapped(Phrase.joined((result.title, f"[{result.id}]")), "  - ", "    ")
     for sentence, results in sentences.by_missing_files(audit.not_made):

@@ -18,13 +18,13 @@ from ha_report.incident.story.model import FactStep
 from ha_report.incident.wording.statements import all_facts
 from reports.content.configuration_table import settings_of
 from reports.content.context_lines import line_contexts
-from reports.content.event_importance import change_rows, quoted_rows, table_of
+from reports.content.event_importance import change_rows, event_table_of, quoted_rows
 from reports.content.excerpts import excerpt_of, story_step
 from reports.content.kernel_lines import kernel_lines
 from reports.content.node_cards import node_cards
 from reports.content.report_data import Excerpt, Placement, Report, Timeline
 from reports.findings.proof_lines import proofs_of
-from reports.summary.build_summary import group_failures, summary_as_read
+from reports.summary.build_summary import base_summary, group_failures
 from reports.summary.headline import older_failures
 from reports.timeline.build_timeline import build_timeline
 
@@ -47,14 +47,17 @@ def build_report(
     version: str,
     answers: ClusterAnswers | None = None,
 ) -> Report:
-    """Return the report; `findings` are in their order, the root cause first, and `answers` say where each resource may run."""
+    """Return the complete report.
+
+    `findings` are ranked with the root cause first. `answers` say where each resource may run.
+    """
     from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
     story_steps = with_change_steps(incident, steps(incident))
-    report = _shared_part(incident, findings, version, story_steps)
-    report.timeline = _timeline(incident, report, for_terminal=False)
+    report = _base_report(incident, findings, version, story_steps)
+    report.timeline = _focused_timeline(incident, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
-    report.events, report.answers = table_of(incident), answers
+    report.events, report.answers = event_table_of(incident), answers
     report.placement = tuple(
         Placement(run.resource, run.node, run.role, run.begin, run.end) for run in dated_run_intervals(incident)
     )
@@ -70,8 +73,8 @@ def build_report(
 
 def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
-    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)))
-    report.timeline = _timeline(incident, report, for_terminal=True)
+    report = _base_report(incident, findings, version, with_change_steps(incident, steps(incident)))
+    report.timeline = _focused_timeline(incident, report, for_terminal=True)
     if not report.story:
         _, report.excerpt = _rows_and_excerpt(incident, report)
     return in_original_lines(report, incident.line_maps)
@@ -79,23 +82,23 @@ def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, versi
 
 def build_without_timeline(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
     """Return as much of the report as `show` prints by default."""
-    report = _shared_part(incident, findings, version, with_change_steps(incident, steps(incident)))
+    report = _base_report(incident, findings, version, with_change_steps(incident, steps(incident)))
     return in_original_lines(report, incident.line_maps)
 
 
-def _timeline(incident: Incident, report: Report, *, for_terminal: bool) -> Timeline | None:
+def _focused_timeline(incident: Incident, report: Report, *, for_terminal: bool) -> Timeline | None:
     """Return the timeline, focused on the time of the leading finding."""
     leading = report.verdict.finding
-    shown = [leading] if leading else [entry for entry in report.findings if not is_outdated(incident, entry)]
-    time = next((finding.time for finding in shown if finding.time is not None), None)
+    candidates = [leading] if leading else [entry for entry in report.findings if not is_outdated(incident, entry)]
+    time = next((finding.time for finding in candidates if finding.time is not None), None)
     return build_timeline(incident, report.node_names, time, for_terminal=for_terminal)
 
 
-def _shared_part(
+def _base_report(
     incident: Incident, findings: Sequence[Finding], version: str, story_steps: Sequence[FactStep]
 ) -> Report:
     """Return the part of the report that both the written files and the terminal need."""
-    summary = summary_as_read(incident, findings, version)
+    summary = base_summary(incident, findings, version)
     verdict, failure_groups = summary.verdict, group_failures(incident.failed_operations)
     summary.proofs = proofs_of(incident, findings, verdict)
     return Report(
@@ -112,12 +115,12 @@ def _shared_part(
         notes=(*incident.notes, *notes_on_limits(incident)),
         timeline=None,
         # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.
-        contexts=line_contexts(incident, _quoted(summary)),
+        contexts=line_contexts(incident, _quoted_lines(summary)),
         excerpt=Excerpt((), (), 0, ()),
     )
 
 
-def _quoted(summary: Summary) -> list[Evidence]:
+def _quoted_lines(summary: Summary) -> list[Evidence]:
     """Return the lines of all proofs, in the order in which they are shown."""
     proofs = map(summary.proof, (summary.verdict.evidence, *(finding.evidence for finding in summary.findings)))
     return [line for proof in proofs for line in (*proof.first, *proof.rest)]
@@ -125,8 +128,8 @@ def _quoted(summary: Summary) -> list[Evidence]:
 
 def _rows_and_excerpt(incident: Incident, report: Report) -> tuple[tuple[EventRow, ...], Excerpt]:
     """Return the extra event rows for changes and quoted lines, and the excerpt of all rows that is displayed."""
-    events = table_of(incident)
-    rows = (*change_rows(changes_of(incident)), *quoted_rows(_quoted(report), report.contexts, events))
+    events = event_table_of(incident)
+    rows = (*change_rows(changes_of(incident)), *quoted_rows(_quoted_lines(report), report.contexts, events))
     proof = {Source(line.file, line.line) for line in report.proof(report.verdict.evidence).first}
     return rows, excerpt_of(events.with_rows(rows), failure_times(report), proof)
 

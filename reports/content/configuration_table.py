@@ -50,10 +50,12 @@ def resource_settings(resource: ConfiguredResource) -> Iterator[ConfigurationRow
     for operation in resource.operations:
         name = operation_text(operation.name, operation.interval_ms or None)
         name_and_role = f"{name} ({operation.role})" if operation.role else name
-        yield ConfigurationRow("operation", resource.id, name_and_role, ", ".join(details(operation)), operation.source)
+        yield ConfigurationRow(
+            "operation", resource.id, name_and_role, ", ".join(operation_attributes(operation)), operation.source
+        )
 
 
-def details(operation: ConfiguredOperation) -> Iterable[str]:
+def operation_attributes(operation: ConfiguredOperation) -> Iterable[str]:
     """Yield the attributes of an operation."""
     if operation.timeout_ms is not None:
         yield f"timeout {operation.timeout_ms / 1000:g} s"
@@ -79,12 +81,14 @@ def versions_of(incident: Incident) -> list[tuple[str, str, str | None, str]]:
 
     The origin is "package" for an entry of a package list, and "program" for a version that the program reported.
     """
-    found: list[tuple[str, str, str | None, str]] = []
+    versions: list[tuple[str, str, str | None, str]] = []
     for entry in incident.facts:
         if isinstance(facts := entry.facts, VersionFacts):
             packages = dict(facts.packages) | {"distribution": facts.distribution, "kernel": facts.kernel}
-            found += [(name, package.version, entry.node, "package") for name, package in packages.items() if package]
-    listed = {row[0] for row in found}
+            versions += [
+                (name, package.version, entry.node, "package") for name, package in packages.items() if package
+            ]
+    package_names = {row[0] for row in versions}
     programs = {name.replace("_", "-"): version for name, version in incident.cluster.versions.items()}
-    found += [(name, version, None, "program") for name, version in programs.items() if name not in listed]
-    return list(dict.fromkeys(found))
+    versions += [(name, version, None, "program") for name, version in programs.items() if name not in package_names]
+    return list(dict.fromkeys(versions))

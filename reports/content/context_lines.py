@@ -27,10 +27,10 @@ MAX_LINES_OF_OTHER_NODE = 3
 LONGEST_NEIGHBOUR = 300  # characters; the diff of a CIB may have thousands
 MAX_SCANNED_BYTES = 2 << 30  # bytes of logs that are read again for all proofs of a report
 DAY_US = 86_400_000_000
-CLOCK = lazy_compile(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
-LINE_HEAD = 80  # characters in which a line has its time
+TIME_OF_DAY = lazy_compile(r"(?<!\d)(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,6}))?(?!\d)")
+TIMESTAMP_SEARCH_LENGTH = 80  # characters in which a line has its time
 # Limits that keep the page small.
-MAX_LINES = 80
+MAX_QUOTED_LINES = 80
 MAX_OTHER_NODES = 2
 
 
@@ -56,26 +56,26 @@ class ContextReader:
     def __init__(self, incident: Incident) -> None:
         self._quotes = incident.quotes
         self._inputs = {entry.path: entry for entry in incident.inputs}
-        self._budget = MAX_SCANNED_BYTES
+        self._bytes_left = MAX_SCANNED_BYTES
         self._events: dict[str, list[Event]] = defaultdict(list)  # those with a time, by file
         for event in incident.event_rows:
             if event.time_us is not None:
                 self._events[event.file].append(event)
         # The events of a file: in file order, by line number, and in order of time.
-        self.known_lines = cache(lambda file: sorted(self._events.get(file, ()), key=attrgetter("line")))
-        self._known_by_number = cache(lambda file: {known.line: known for known in self.known_lines(file)})
-        self._known_by_time = cache(lambda file: sorted(self.known_lines(file), key=attrgetter("time_us")))
+        self.events_in_file = cache(lambda file: sorted(self._events.get(file, ()), key=attrgetter("line")))
+        self._events_by_line = cache(lambda file: {event.line: event for event in self.events_in_file(file)})
+        self._events_by_time = cache(lambda file: sorted(self.events_in_file(file), key=attrgetter("time_us")))
 
-    def timed_lines(self, stretch: LineRange, quoted: int | None = None) -> list[TimedLine]:
+    def timed_lines(self, line_range: LineRange, quoted: int | None = None) -> list[TimedLine]:
         """Return a range of log lines with their times; [] if the file is not a log.  `quoted` is a line number."""
-        return list(self._timed(self._read(stretch), quoted)) if self.known_lines(stretch.file) else []
+        return list(self._with_times(self._read(line_range), quoted)) if self.events_in_file(line_range.file) else []
 
-    def other_stretches(self, near: list[TimedLine]) -> Iterator[LineRange]:
-        """Yield what the other nodes logged at the time of the quoted line in `near`, each from its longest log."""
-        for moment in (line.time_us for line in near if line.context.quoted):
-            covered = {line.node for line in near if abs(line.time_us - moment) <= ROUNDING}
+    def ranges_on_other_nodes(self, neighbours: list[TimedLine]) -> Iterator[LineRange]:
+        """Yield the line ranges that other nodes logged at the time of the quoted line, from their longest logs."""
+        for moment in (line.time_us for line in neighbours if line.context.quoted):
+            covered = {line.node for line in neighbours if abs(line.time_us - moment) <= ROUNDING}
             for node, file in self._longest_logs().items():
-                numbers = sorted({line.line for line in nearest_by_time(self._known_by_time(file), moment)})
+                numbers = sorted({line.line for line in nearest_by_time(self._events_by_time(file), moment)})
                 if numbers and node not in covered:
                     following = takewhile(numbers.__contains__, count(numbers[0]))
                     yield LineRange(file, numbers[0], max(following))
@@ -91,10 +91,10 @@ class ContextReader:
 
     def read_ahead(self, wanted: Iterable[LineRange]) -> None:
         """Prefetch line ranges of compressed logs in one pass per file, since seeking back decompresses it again."""
-        for file, stretches in groupby(sorted(set(wanted)), key=lambda stretch: stretch.file):
-            numbers = ((first, last) for _, first, last in stretches)
+        for file, line_ranges in groupby(sorted(set(wanted)), key=lambda line_range: line_range.file):
+            numbers = ((first, last) for _, first, last in line_ranges)
             missing = self._quotes.ranges_needing_full_read(file, numbers)
-            if missing and self._can_afford(LineRange(file, 1, max(last for _, last in missing))):
+            if missing and self._try_spend_budget(LineRange(file, 1, max(last for _, last in missing))):
                 self._quotes.read_ahead(file, missing)
 
     def lines_in_document(self, quoted: Evidence) -> tuple[ContextLine, ...]:
@@ -102,46 +102,46 @@ class ContextReader:
         lines = self._read(range_around(quoted))
         return tuple(context_line(line, quoted=line.line == quoted.line) for line in lines if line.text.strip())
 
-    def _read(self, stretch: LineRange) -> list[Evidence]:
-        """Return the lines of a stretch; none where the budget is spent."""
-        file, first, last = stretch
-        if not (self._quotes.is_cached(file, first, last) or self._can_afford(stretch)):
+    def _read(self, line_range: LineRange) -> list[Evidence]:
+        """Return the lines of a range, or [] if reading them would exceed the budget."""
+        file, first, last = line_range
+        if not (self._quotes.is_cached(file, first, last) or self._try_spend_budget(line_range)):
             return []
         return self._quotes.stretch(file, first, last)
 
-    def _can_afford(self, stretch: LineRange) -> bool:
-        """Return whether the budget allows reading to the end of a stretch, and subtract the bytes if it does."""
-        file, first, last = stretch
+    def _try_spend_budget(self, line_range: LineRange) -> bool:
+        """Subtract the bytes needed to read a range from the budget. Return False if too few are left."""
+        file, first, last = line_range
         entry = self._inputs.get(file)
         if not entry:
             return True
         lines = min(last, entry.lines) - (first - 1) + self._quotes.distance(file, first)
         cost = entry.bytes * lines // max(entry.lines, 1)
-        if cost > self._budget:
+        if cost > self._bytes_left:
             return False
-        self._budget -= cost
+        self._bytes_left -= cost
         return True
 
-    def _timed(self, lines: list[Evidence], quoted: int | None) -> Iterator[TimedLine]:
+    def _with_times(self, lines: list[Evidence], quoted: int | None) -> Iterator[TimedLine]:
         """Yield neighbouring lines with their times; a line without a clock time has that of the line before it."""
         if not lines:
             return
-        known_lines, by_number = self.known_lines(lines[0].file), self._known_by_number(lines[0].file)
+        events_in_file, by_number = self.events_in_file(lines[0].file), self._events_by_line(lines[0].file)
         anchor = next(
             (by_number[line.line] for line in lines if line.line in by_number),
-            nearest_by_line(known_lines, lines[0].line),
+            nearest_by_line(events_in_file, lines[0].line),
         )
         anchor_clock = next((clock_time(line.text) for line in lines if line.line == anchor.line), None)
         entry = self._inputs.get(lines[0].file)
         previous, node = anchor.time_us or 0, (entry and entry.node) or anchor.writer or "?"
         for line in lines:
-            known, clock = by_number.get(line.line), clock_time(line.text)
+            event, clock = by_number.get(line.line), clock_time(line.text)
             time_us = previous
-            if known:
-                time_us, node, anchor, anchor_clock = known.time_us or 0, known.writer or node, known, clock
+            if event:
+                time_us, node, anchor, anchor_clock = event.time_us or 0, event.writer or node, event, clock
             elif clock is not None and anchor_clock is not None:
                 time_us = (anchor.time_us or 0) + clock_difference(clock, anchor_clock)
-            previous = in_order(time_us, previous)
+            previous = monotonic_time(time_us, previous)
             if line.line == quoted or line.text.strip():
                 yield TimedLine(previous, node, context_line(line, quoted=line.line == quoted))
 
@@ -173,14 +173,14 @@ def nearest_by_time(events: list[Event], moment: int) -> list[Event]:
     return sorted(events[begin:end], key=lambda line: abs((line.time_us or 0) - moment))[:MAX_LINES_OF_OTHER_NODE]
 
 
-def in_order(time_us: int, previous: int) -> int:
+def monotonic_time(time_us: int, previous: int) -> int:
     """Return `time_us`, raised to `previous` if both are in the same second, since agents log no fractions."""
     return previous if time_us < previous and time_us // 1_000_000 == previous // 1_000_000 else time_us
 
 
 def clock_time(text: str) -> int | None:
     """Return the clock time with which a line begins, in microseconds of its day."""
-    match = CLOCK.search(text, 0, LINE_HEAD)
+    match = TIME_OF_DAY.search(text, 0, TIMESTAMP_SEARCH_LENGTH)
     if not match:
         return None
     hours, minutes, seconds, fraction = match.groups()
@@ -194,23 +194,31 @@ def clock_difference(clock: int, other: int) -> int:
 
 def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Evidence, LineContext]:
     """Return the context of each of the first quoted lines."""
-    first, reader = list(dict.fromkeys(quoted))[:MAX_LINES], ContextReader(incident)
-    reader.read_ahead(range_around(line) for line in first if reader.known_lines(line.file))
-    near = {line: reader.timed_lines(range_around(line), line.line) for line in first}
-    elsewhere = {line: list(islice(reader.other_stretches(lines), MAX_OTHER_NODES)) for line, lines in near.items()}
-    reader.read_ahead(stretch for stretches in elsewhere.values() for stretch in stretches)
+    first_quoted, reader = list(dict.fromkeys(quoted))[:MAX_QUOTED_LINES], ContextReader(incident)
+    reader.read_ahead(range_around(line) for line in first_quoted if reader.events_in_file(line.file))
+    neighbours = {line: reader.timed_lines(range_around(line), line.line) for line in first_quoted}
+    other_ranges = {
+        line: list(islice(reader.ranges_on_other_nodes(lines), MAX_OTHER_NODES)) for line, lines in neighbours.items()
+    }
+    reader.read_ahead(line_range for line_ranges in other_ranges.values() for line_range in line_ranges)
     contexts = {
-        line: _in_log(reader, near[line], elsewhere[line])
-        if near[line]
+        line: _merged_log_context(reader, neighbours[line], other_ranges[line])
+        if neighbours[line]
         else LineContext(None, None, reader.lines_in_document(line))
-        for line in first
+        for line in first_quoted
     }
     return {line: context for line, context in contexts.items() if context.lines}
 
 
-def _in_log(reader: ContextReader, near: list[TimedLine], elsewhere: Iterable[LineRange]) -> LineContext:
-    """Return the lines `near` a quoted one in their order, with those of other nodes between them."""
-    others = sorted((line for stretch in elsewhere for line in reader.timed_lines(stretch)), key=attrgetter("time_us"))
-    quoted = next((line for line in near if line.context.quoted), near[0])
-    lines = tuple(line.context._replace(node=line.node) for line in merge(near, others, key=attrgetter("time_us")))
+def _merged_log_context(
+    reader: ContextReader, neighbours: list[TimedLine], other_ranges: Iterable[LineRange]
+) -> LineContext:
+    """Merge the neighbours of a quoted line with the lines of other nodes, in order of time."""
+    others = sorted(
+        (line for line_range in other_ranges for line in reader.timed_lines(line_range)), key=attrgetter("time_us")
+    )
+    quoted = next((line for line in neighbours if line.context.quoted), neighbours[0])
+    lines = tuple(
+        line.context._replace(node=line.node) for line in merge(neighbours, others, key=attrgetter("time_us"))
+    )
     return LineContext(instant(quoted.time_us), quoted.node, lines)

@@ -39,8 +39,10 @@ def event_table(events: Sequence[Event], failures: Iterable[FailedOperation] = (
     """Return all events in their order, with severity and weight; results of the operations in `failures` are errors."""
     columns = by_column(events)
     failure_lines = {source for failure in failures for source in failure.sources}
-    of_failures = map(failure_lines.__contains__, zip(columns.file, columns.line, strict=True))
-    ratings = [*map(_rating, columns.kind, columns.level, columns.operation, columns.interval_ms, of_failures)]
+    failure_flags = map(failure_lines.__contains__, zip(columns.file, columns.line, strict=True))
+    ratings = [
+        *map(_severity_and_weight, columns.kind, columns.level, columns.operation, columns.interval_ms, failure_flags)
+    ]
     return EventTable(
         time_us=columns.time_us,
         node=tuple(node or writer for node, writer in zip(columns.node, columns.writer, strict=True)),
@@ -56,7 +58,7 @@ def event_table(events: Sequence[Event], failures: Iterable[FailedOperation] = (
 
 
 @per_incident
-def table_of(incident: Incident) -> EventTable:
+def event_table_of(incident: Incident) -> EventTable:
     """Return the events of an incident as a table."""
     return event_table(incident.event_rows, incident.failed_operations)
 
@@ -83,46 +85,46 @@ def quoted_rows(
     lines = {Source(line.file, line.line): line for line in quoted}
     for number in events.numbers_at(lines):
         lines.pop(events.row(number).source, None)
-    places = {source: contexts.get(line, (None, None))[:2] for source, line in lines.items()}
+    times_and_nodes = {source: contexts.get(line, (None, None))[:2] for source, line in lines.items()}
     return tuple(
-        EventRow(*places[source], QUOTED, "notice", line.text.strip(), None, None, source, 1)
+        EventRow(*times_and_nodes[source], QUOTED, "notice", line.text.strip(), None, None, source, 1)
         for source, line in lines.items()
     )
 
 
 @lru_cache(maxsize=4096)  # there are a million events, but few combinations
-def _rating(
-    kind: str, level: str | None, operation: str | None, interval_ms: int | None, is_of_failure: bool
+def _severity_and_weight(
+    kind: str, level: str | None, operation: str | None, interval_ms: int | None, is_failure_line: bool
 ) -> tuple[str, int]:
     """Return severity and weight of an event."""
-    severity = severity_of(kind, level, failed=is_of_failure and kind.startswith(RESULT_KINDS))
+    severity = severity_of(kind, level, failed=is_failure_line and kind.startswith(RESULT_KINDS))
     is_probe = operation == "monitor" and interval_ms == 0
     return severity, 3 if severity == "error" else weight_of(kind, level, severity, is_probe=is_probe)
 
 
-def _has_any(kind: str, parts: tuple[str, ...]) -> bool:
+def _contains_any(kind: str, parts: tuple[str, ...]) -> bool:
     return any(part in kind for part in parts)
 
 
 def severity_of(kind: str, level: str | None, *, failed: bool) -> str:
     """Return "error", "warning" or "notice"."""
-    if _has_any(kind, ROUTINE_KINDS):
+    if _contains_any(kind, ROUTINE_KINDS):
         return "notice"
     if failed or level in ERROR_LEVELS:
         return "error"
-    return "warning" if level in WARNING_LEVELS or _has_any(kind, WARNING_KINDS) else "notice"
+    return "warning" if level in WARNING_LEVELS or _contains_any(kind, WARNING_KINDS) else "notice"
 
 
 def weight_of(kind: str, level: str | None, severity: str, *, is_probe: bool) -> int:
     """Return how much an event that is not an error matters to a reader: 2 much, 1 little, 0 routine."""
-    if _has_any(kind, ROUTINE_KINDS):
+    if _contains_any(kind, ROUTINE_KINDS):
         return 0
-    if severity == "warning" or (not is_probe and _has_any(kind, IMPORTANT_KINDS)):
+    if severity == "warning" or (not is_probe and _contains_any(kind, IMPORTANT_KINDS)):
         return 2
     return 0 if level in ROUTINE_LEVELS else 1
 
 
-def copies_in(events: EventTable) -> list[tuple[int, ...]]:
+def duplicate_groups(events: EventTable) -> list[tuple[int, ...]]:
     """Return the groups of row numbers that repeat one message in the same second, each with the most precise row first.
 
     Pacemaker writes most messages both to its own log and to syslog; those in syslog lack the text after "|" and the
@@ -131,10 +133,10 @@ def copies_in(events: EventTable) -> list[tuple[int, ...]]:
     messages = {text: message_text(text) for text in set(events.text)}
     seconds = (object() if time_us is None else time_us // SECOND for time_us in events.time_us)  # no time, no copies
     columns = seconds, events.node, events.kind, events.resource, events.operation, map(messages.get, events.text)
-    firsts: dict[tuple[object, ...], int] = {}
+    first_rows: dict[tuple[object, ...], int] = {}
     groups: dict[int, list[int]] = {}
     for number, key in enumerate(zip(*columns, strict=True)):
-        if (first := firsts.setdefault(key, number)) != number:
+        if (first := first_rows.setdefault(key, number)) != number:
             groups.setdefault(first, [first]).append(number)
 
     def precision(number: int) -> tuple[bool, int]:
@@ -143,14 +145,14 @@ def copies_in(events: EventTable) -> list[tuple[int, ...]]:
     return [tuple(dict.fromkeys((max(group, key=precision), *group))) for group in groups.values()]
 
 
-def severest(events: EventTable, copies: Iterable[int]) -> int:
+def most_severe_row(events: EventTable, copies: Iterable[int]) -> int:
     """Return the row number of the duplicate with the highest weight."""
     return max(sorted(copies), key=events.weight.__getitem__)
 
 
-def merged(events: EventTable, copies: tuple[int, ...]) -> MergedEvent:
+def merge_duplicates(events: EventTable, copies: tuple[int, ...]) -> MergedEvent:
     """Return the rows with the numbers `copies` as one event: the text of the first, the highest severity."""
-    worst = severest(events, copies)
+    worst = most_severe_row(events, copies)
     row = events.row(copies[0])._replace(severity=events.severity[worst], weight=events.weight[worst])
     sources = (Source(events.file[number], events.line[number]) for number in copies)
     return MergedEvent(row, tuple(dict.fromkeys(sources)), copies)

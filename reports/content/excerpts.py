@@ -14,7 +14,7 @@ from ha_report.incident.model.core import Source
 from ha_report.incident.story.model import FactStep
 from ha_report.incident.tolerances import EXCERPT_AROUND, EXCERPT_LEAD_IN
 from ha_report.times import microseconds, utc
-from reports.content.event_importance import copies_in, merged, severest
+from reports.content.event_importance import duplicate_groups, merge_duplicates, most_severe_row
 from reports.content.event_table import EventRow, EventTable
 from reports.content.report_data import Excerpt, StoryStep
 
@@ -24,14 +24,17 @@ MAX_KEY_EVENTS = 20
 MAX_SHOWN = 1_000  # rows of the plain table; with scripts the page shows all events
 MAX_REPEATS = 3  # a fourth failure of the same monitor is nothing new
 PROOF_RANK = (-100, 0)  # the rank of a line of the proof, before all others
-RESULT, REPEATING = "operation-result", ("action-failed", "operation-failed", "operation-ended")  # kinds
+RESULT_KIND, REPEATED_RESULT_KINDS = (
+    "operation-result",
+    ("action-failed", "operation-failed", "operation-ended"),
+)  # kinds
 MIN_FOLDED_STEPS = 3  # folding fewer would save no space
 
 
 def excerpt_of(events: EventTable, failures: Iterable[datetime] = (), proof: Collection[Source] = ()) -> Excerpt:
     """Return the events that a page has room for: the `proof`, severe ones and those near one of `failures`, then rare ones."""
     times = sorted(failures)
-    copies = {group[0]: group for group in copies_in(events)}
+    copies = {group[0]: group for group in duplicate_groups(events)}
     shown_as = {number: first for first, group in copies.items() for number in group}
     times_us = [END_OF_TIME if time_us is None else time_us for time_us in events.time_us]
     order = sorted(
@@ -39,40 +42,49 @@ def excerpt_of(events: EventTable, failures: Iterable[datetime] = (), proof: Col
     )
     near = near_failure_flags([times_us[number] for number in order], times)
     ranks = event_ranks(
-        events, [severest(events, copies[number]) if number in copies else number for number in order], near
+        events, [most_severe_row(events, copies[number]) if number in copies else number for number in order], near
     )
-    proving = {shown_as.get(number, number) for number in events.numbers_at(proof)}
-    ranks = [PROOF_RANK if number in proving else rank for number, rank in zip(order, ranks, strict=True)]
+    proof_rows = {shown_as.get(number, number) for number in events.numbers_at(proof)}
+    ranks = [PROOF_RANK if number in proof_rows else rank for number, rank in zip(order, ranks, strict=True)]
     best = {
-        index: merged(events, copies.get(order[index], (order[index],)))
+        index: merge_duplicates(events, copies.get(order[index], (order[index],)))
         for index in heapq.nsmallest(MAX_SHOWN, range(len(order)), key=ranks.__getitem__)
     }
     rows = [event.row for event in best.values()]
-    failed = {(row.resource, row.operation) for row in rows if row.kind == RESULT and row.severity == "error"}
-    key = [
+    failed_operations = {
+        (row.resource, row.operation) for row in rows if row.kind == RESULT_KIND and row.severity == "error"
+    }
+    key_indexes = [
         index
         for index, event in best.items()
-        if ranks[index] == PROOF_RANK or (is_key(event.row, times, failed) and ranks[index][1] < MAX_REPEATS)
+        if ranks[index] == PROOF_RANK
+        or (is_key_event(event.row, times, failed_operations) and ranks[index][1] < MAX_REPEATS)
     ]
     return Excerpt(
-        key=tuple(best[index] for index in sorted(key[:MAX_KEY_EVENTS])),
+        key=tuple(best[index] for index in sorted(key_indexes[:MAX_KEY_EVENTS])),
         shown=tuple(best[index] for index in sorted(best)),
         total=len(order),
         copies=tuple(copies.values()),
     )
 
 
-def is_key(row: EventRow, failures: list[datetime], failed: Collection[tuple[str | None, str | None]]) -> bool:
+def is_key_event(
+    row: EventRow, failures: list[datetime], failed_operations: Collection[tuple[str | None, str | None]]
+) -> bool:
     """Return whether an event may be a key event: it is important, and belongs to one of the `failures`, if there are any.
 
-    `failed` are the resources and operations whose failed results are among the events; other daemons only repeat these.
+    `failed_operations` are the resources and operations whose failed results are among the events; other daemons only repeat these.
     """
-    if row.weight <= 1 or row.time is None or (row.kind in REPEATING and (row.resource, row.operation) in failed):
+    if (
+        row.weight <= 1
+        or row.time is None
+        or (row.kind in REPEATED_RESULT_KINDS and (row.resource, row.operation) in failed_operations)
+    ):
         return False
     if not failures:
         return True
     before_us = EXCERPT_AROUND if row.severity == "error" else EXCERPT_LEAD_IN
-    return is_near(row.time, failures, timedelta(microseconds=before_us))
+    return is_near_failure(row.time, failures, timedelta(microseconds=before_us))
 
 
 def event_ranks(events: EventTable, numbers: Sequence[int], near_failure: Iterable[int]) -> list[tuple[int, int]]:
@@ -107,7 +119,7 @@ class StoryPart(NamedTuple):
 
 def shortened_story(story: Sequence[StoryStep], most: int) -> list[StoryPart]:
     """Return the whole story in order of time, all but about `most` of its steps folded."""
-    chosen = important_steps(story, most)
+    chosen = important_step_indexes(story, most)
     runs = [(is_chosen, tuple(run)) for is_chosen, run in groupby(range(len(story)), key=chosen.__contains__)]
     shown = {number for is_chosen, run in runs if is_chosen or len(run) < MIN_FOLDED_STEPS for number in run}
     return [
@@ -125,23 +137,23 @@ def story_step(step: FactStep) -> StoryStep:
 
 def key_steps(story: Sequence[StoryStep], most: int) -> list[StoryStep]:
     """Return up to `most` important steps, in order of time."""
-    return [story[number] for number in sorted(important_steps(story, most))]
+    return [story[number] for number in sorted(important_step_indexes(story, most))]
 
 
-def important_steps(story: Sequence[StoryStep], most: int) -> set[int]:
+def important_step_indexes(story: Sequence[StoryStep], most: int) -> set[int]:
     """Return the numbers of the steps to show: the failure, the fencing, the last step, other errors, and what is near them."""
     if len(story) <= most:
         return set(range(len(story)))
     ranks = dict(step_ranks(story))
-    ordered = dict.fromkeys([*_essential_steps(story), *sorted(ranks, key=ranks.__getitem__)])
+    ordered = dict.fromkeys([*_essential_step_indexes(story), *sorted(ranks, key=ranks.__getitem__)])
     return set(list(ordered)[:most])
 
 
-def _essential_steps(story: Sequence[StoryStep]) -> list[int]:
+def _essential_step_indexes(story: Sequence[StoryStep]) -> list[int]:
     """Return the numbers of the error with which the latest trouble began, of its last fencing, and of the last step."""
     errors = [(step.time, number) for number, step in enumerate(story) if step.severity == "error" and step.time]
-    troubles = in_runs(errors, lambda run, error: error[0] - run[-1][0] <= timedelta(microseconds=EXCERPT_AROUND))
-    onset = [run[0][1] for run in troubles[-1:]]
+    error_bursts = in_runs(errors, lambda run, error: error[0] - run[-1][0] <= timedelta(microseconds=EXCERPT_AROUND))
+    onset = [run[0][1] for run in error_bursts[-1:]]
     later = range(onset[0] if onset else 0, len(story))
     fencings = [number for number in later if story[number].kind in FENCING_STEPS]
     return [*onset, *fencings[-1:], *[number for number in later if story[number].kind not in MINOR_STEPS][-1:]]
@@ -154,11 +166,11 @@ def step_ranks(story: Sequence[StoryStep]) -> Iterator[tuple[int, tuple[bool, in
     for number, step in reversed(list(enumerate(story))):
         seen[step.sentence] += 1
         is_minor = seen[step.sentence] > MAX_REPEATS or step.kind in MINOR_STEPS
-        is_grave = step.severity == "error" or step.kind in FENCING_STEPS
-        yield number, (is_minor, 0 if is_grave else 2 - is_near(step.time, errors))
+        is_severe = step.severity == "error" or step.kind in FENCING_STEPS
+        yield number, (is_minor, 0 if is_severe else 2 - is_near_failure(step.time, errors))
 
 
-def is_near(
+def is_near_failure(
     time: datetime | None, failures: list[datetime], before: timedelta = timedelta(microseconds=EXCERPT_AROUND)
 ) -> bool:
     """Return whether `time` is shortly `before` or after one of `failures`, which are sorted."""

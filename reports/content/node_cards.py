@@ -46,17 +46,17 @@ def node_names(incident: Incident) -> list[str]:
 
 def node_cards(incident: Incident, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:
     """Return a card for each node."""
-    known, status_files = {node.name: node for node in incident.nodes}, last_status_files(incident)
+    node_states, status_files = {node.name: node for node in incident.nodes}, last_status_files(incident)
 
     def card(name: str) -> NodeCard:
         failures = tuple(group for group in failure_groups if group.first.node == name)
         unlisted = (group for group in failures if status_files.isdisjoint(line.file for line in group.sources))
         return NodeCard(
-            node=known.get(name) or NodeState(name, None),
+            node=node_states.get(name) or NodeState(name, None),
             resources=tuple(resource for resource in incident.resources if resource.node == name and resource.runs),
             failures=failures,
             fail_counts=tuple(count for count in incident.fail_counts if count.node == name),
-            from_snapshot=name in known,
+            from_snapshot=name in node_states,
             no_longer_listed=tuple(unlisted) if status_files else (),
         )
 
@@ -65,9 +65,9 @@ def node_cards(incident: Incident, failure_groups: Sequence[FailureGroup]) -> tu
 
 def last_status_files(incident: Incident) -> frozenset[str]:
     """Return the outputs of crm_mon that show the last state: a bundle has several, of all nodes."""
-    shown = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
-    latest_us = max((snapshot.time_us or 0 for snapshot in shown), default=0)
-    return frozenset(snapshot.file for snapshot in shown if latest_us - (snapshot.time_us or 0) <= ONE_GATHERING)
+    statuses = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
+    latest_us = max((snapshot.time_us or 0 for snapshot in statuses), default=0)
+    return frozenset(snapshot.file for snapshot in statuses if latest_us - (snapshot.time_us or 0) <= ONE_GATHERING)
 
 
 def resource_with_role(resource: ResourceState) -> str:

@@ -23,9 +23,9 @@ FINDINGS, FAILURES, NODES = "Findings", "Failed operations", "Cluster and nodes"
 RESOURCES, PLACEMENT = "Resources", "Placement"
 NOWHERE, UNKNOWN_STATE, UNKNOWN_ROLE = "no node", "not known", "role not known"
 FAIL_COUNT = "fail count"
-SEVERITIES = {"error": 2.0, "warning": 1.0}
+BADNESS_BY_SEVERITY = {"error": 2.0, "warning": 1.0}
 # In the order in which changes make the headline; a finding that is not an error comes after them.
-PARTS = (FINDINGS, PLACEMENT, NODES, RESOURCES)
+HEADLINE_SECTIONS = (FINDINGS, PLACEMENT, NODES, RESOURCES)
 
 NEW, GONE, CHANGED = "new", "gone", "changed"
 
@@ -57,9 +57,9 @@ class DiffSection(NamedTuple):
         return direction_of(self.title, change)
 
 
-def direction_of(part: str, change: ChangedValue) -> Direction | None:
+def direction_of(section: str, change: ChangedValue) -> Direction | None:
     """Return "worse" or "better"; None for a change that is neither, such as that of a version."""
-    before, after = badness(part, change, change.before), badness(part, change, change.after)
+    before, after = badness(section, change, change.before), badness(section, change, change.after)
     if change.before is None and after:  # new and already faulty
         return "worse"
     if before is None or after is None or before == after:
@@ -67,22 +67,22 @@ def direction_of(part: str, change: ChangedValue) -> Direction | None:
     return "worse" if after > before else "better"
 
 
-def badness(part: str, change: ChangedValue, value: str | None) -> float | None:
+def badness(section: str, change: ChangedValue, value: str | None) -> float | None:
     """Return how bad a value is: 0 if it is good, None if it cannot be rated."""
-    if part == FINDINGS:
-        return SEVERITIES.get(change.subject, 0.0) if value else 0.0
-    if part == FAILURES or change.name.startswith(FAIL_COUNT):
-        return number(value)
+    if section == FINDINGS:
+        return BADNESS_BY_SEVERITY.get(change.subject, 0.0) if value else 0.0
+    if section == FAILURES or change.name.startswith(FAIL_COUNT):
+        return leading_number(value)
     if value is None:
         return None
-    if part == PLACEMENT:
+    if section == PLACEMENT:
         return float(value == NOWHERE)
-    if part == NODES:
+    if section == NODES:
         return {"yes": 0.0, "no": 1.0}.get(value) if change.name == "quorum" else node_badness(change, value)
-    return resource_badness(value) if part == RESOURCES and change.name == "state" else None
+    return resource_badness(value) if section == RESOURCES and change.name == "state" else None
 
 
-def number(value: str | None) -> float:
+def leading_number(value: str | None) -> float:
     """Return the number with which a value begins: "3 times", "INFINITY"; 0 for None."""
     if value and value.upper().startswith("INFINITY"):
         return math.inf
@@ -106,36 +106,42 @@ def resource_badness(state: str) -> float | None:
     return 2.0 if words & {"failed", "blocked"} or words == {"Stopped"} else 0.0
 
 
-def worst_first(part: str, changes: Iterable[ChangedValue]) -> tuple[ChangedValue, ...]:
+def worst_first(section: str, changes: Iterable[ChangedValue]) -> tuple[ChangedValue, ...]:
     """Return the changes of a part: those for the worse, for the better, then the others."""
     order = ("worse", "better", None)
-    return tuple(sorted(changes, key=lambda change: order.index(direction_of(part, change))))
+    return tuple(sorted(changes, key=lambda change: order.index(direction_of(section, change))))
 
 
 def headline(parts: Iterable[DiffSection]) -> str | None:
     """Return the worst change as a sentence, else the best one; None if no change is either."""
-    directed = [(direction_of(part.title, change), part.title, change) for part in parts for change in part.changes]
+    directed = [
+        (direction_of(section.title, change), section.title, change) for section in parts for change in section.changes
+    ]
     for wanted in ("worse", "better"):
-        found = [(title, change) for direction, title, change in directed if direction == wanted]
-        if found:
-            return sentence(*min(found, key=lambda entry: headline_rank(*entry)), wanted)
+        candidates = [(title, change) for direction, title, change in directed if direction == wanted]
+        if candidates:
+            return change_sentence(*min(candidates, key=lambda entry: headline_rank(*entry)), wanted)
     return None
 
 
-def headline_rank(part: str, change: ChangedValue) -> int:
+def headline_rank(section: str, change: ChangedValue) -> int:
     """Return the rank of a change as a candidate for the headline; the lowest wins."""
-    is_detail = part == FAILURES or change.name.startswith(FAIL_COUNT)
+    is_detail = section == FAILURES or change.name.startswith(FAIL_COUNT)
     if is_detail:
-        return len(PARTS) + 1
-    return len(PARTS) if part == FINDINGS and change.subject != "error" else PARTS.index(part)
+        return len(HEADLINE_SECTIONS) + 1
+    return (
+        len(HEADLINE_SECTIONS)
+        if section == FINDINGS and change.subject != "error"
+        else HEADLINE_SECTIONS.index(section)
+    )
 
 
-def sentence(part: str, change: ChangedValue, direction: str) -> str:
+def change_sentence(section: str, change: ChangedValue, direction: str) -> str:
     """Return a change as a sentence."""
     is_worse = direction == "worse"
-    if part == FINDINGS:
+    if section == FINDINGS:
         return f"New: {change.after}" if is_worse else f"No longer found: {change.before}"
-    if part == PLACEMENT:
+    if section == PLACEMENT:
         if not is_worse:
             return f"{change.subject} runs again, on {change.after}"
         past = f"runs nowhere now; before, it ran on {change.before}" if change.before else "is new, and runs nowhere"
@@ -145,7 +151,7 @@ def sentence(part: str, change: ChangedValue, direction: str) -> str:
     if change.name == "state":
         past = f"; before, it was {change.before}" if change.before else ""
         return f"{change.subject} is {change.after} now{past}"
-    if part == FAILURES:
+    if section == FAILURES:
         return f"{change.subject} failed {'more' if is_worse else 'less'} often: {change.name}"
     return f"The {change.name} of {change.subject} {'rose' if is_worse else 'fell'} to {change.after or 0}"
 
@@ -177,8 +183,8 @@ class IncidentDiff(NamedTuple):
         """The number of differences."""
         if not self.parts:
             return "Nothing differs."
-        findings = [change.kind for part in self.parts if part.title == FINDINGS for change in part.changes]
-        other_changes = sum(len(part.changes) for part in self.parts if part.title != FINDINGS)
+        findings = [change.kind for section in self.parts if section.title == FINDINGS for change in section.changes]
+        other_changes = sum(len(section.changes) for section in self.parts if section.title != FINDINGS)
         counts = [count_text(findings.count(kind), f"{kind} finding") for kind in (NEW, GONE) if kind in findings]
         if other_changes:
             counts.append(count_text(other_changes, "other change"))
@@ -198,30 +204,30 @@ def compare(
     first, second = before[0], after[0]
     parts = (
         DiffSection(FINDINGS, changed_findings(before[1], after[1])),
-        DiffSection(FAILURES, changes(failures(first), failures(second))),
-        DiffSection("Versions", changes(versions(first), versions(second))),
-        DiffSection("Configuration", changes(settings(first), settings(second))),
-        DiffSection(NODES, changes(cluster_and_nodes(first), cluster_and_nodes(second))),
-        DiffSection(RESOURCES, changes(resources(first), resources(second))),
-        DiffSection(PLACEMENT, changes(current_nodes(first), current_nodes(second))),
+        DiffSection(FAILURES, changed_values(failure_values(first), failure_values(second))),
+        DiffSection("Versions", changed_values(version_values(first), version_values(second))),
+        DiffSection("Configuration", changed_values(configuration_values(first), configuration_values(second))),
+        DiffSection(NODES, changed_values(cluster_and_node_values(first), cluster_and_node_values(second))),
+        DiffSection(RESOURCES, changed_values(resource_values(first), resource_values(second))),
+        DiffSection(PLACEMENT, changed_values(placement_values(first), placement_values(second))),
     )
-    old_findings = set(map(identity, before[1]))
+    old_findings = set(map(finding_key, before[1]))
     return IncidentDiff(
-        before=side(first),
-        after=side(second),
-        parts=tuple(part._replace(changes=worst_first(*part)) for part in parts if part.changes),
-        still=tuple(finding.title for finding in after[1] if identity(finding) in old_findings),
+        before=describe_side(first),
+        after=describe_side(second),
+        parts=tuple(section._replace(changes=worst_first(*section)) for section in parts if section.changes),
+        still=tuple(finding.title for finding in after[1] if finding_key(finding) in old_findings),
         version=version,
     )
 
 
-def side(incident: Incident) -> Side:
+def describe_side(incident: Incident) -> Side:
     """Return source, cluster and time of an incident."""
     begin, end = incident.window_us
     return Side(", ".join(incident.sources), incident.cluster.name, window_text((utc(begin), utc(end))))
 
 
-def changes(before: Values, after: Values) -> tuple[ChangedValue, ...]:
+def changed_values(before: Values, after: Values) -> tuple[ChangedValue, ...]:
     """Return the values that differ: those of `after` in its order, then those that are gone."""
     keys = dict.fromkeys([*after, *before])
     return tuple(
@@ -229,29 +235,29 @@ def changes(before: Values, after: Values) -> tuple[ChangedValue, ...]:
     )
 
 
-def identity(finding: Finding) -> tuple[str, str | None, str | None, str | None]:
+def finding_key(finding: Finding) -> tuple[str, str | None, str | None, str | None]:
     """Return a key that is equal for findings about the same problem."""
     return finding.rule, finding.symptom, finding.resource, finding.node
 
 
 def changed_findings(before: Sequence[Finding], after: Sequence[Finding]) -> tuple[ChangedValue, ...]:
     """Return the findings that only one side has, the new ones first."""
-    old, new = set(map(identity, before)), set(map(identity, after))
+    old, new = set(map(finding_key, before)), set(map(finding_key, after))
     return (
         *(
             ChangedValue(finding.severity, finding.rule, None, finding.title)
             for finding in after
-            if identity(finding) not in old
+            if finding_key(finding) not in old
         ),
         *(
             ChangedValue(finding.severity, finding.rule, finding.title, None)
             for finding in before
-            if identity(finding) not in new
+            if finding_key(finding) not in new
         ),
     )
 
 
-def failures(incident: Incident) -> Values:
+def failure_values(incident: Incident) -> Values:
     """Return how often each operation failed with which result."""
     counts: Counter[tuple[str, str]] = Counter()
     for failed in incident.failed_operations:
@@ -260,7 +266,7 @@ def failures(incident: Incident) -> Values:
     return {key: count_text(number, "time") for key, number in counts.items()}
 
 
-def versions(incident: Incident) -> Values:
+def version_values(incident: Incident) -> Values:
     """Return the version of each package, with the nodes where they differ."""
     nodes: dict[str, dict[str, list[str]]] = defaultdict(lambda: defaultdict(list))
     for name, version, node, _ in versions_of(incident):
@@ -278,7 +284,7 @@ def version_text(nodes_by_version: Mapping[str, Sequence[str]]) -> str:
     )
 
 
-def settings(incident: Incident) -> Values:
+def configuration_values(incident: Incident) -> Values:
     """Return the configuration."""
     return {
         (setting.subject or "cluster", f"{setting.kind} {setting.name}"): setting.value
@@ -286,7 +292,7 @@ def settings(incident: Incident) -> Values:
     }
 
 
-def cluster_and_nodes(incident: Incident) -> Values:
+def cluster_and_node_values(incident: Incident) -> Values:
     """Return name, stack, DC and quorum of the cluster, and the state of its nodes."""
     cluster = incident.cluster
     quorum = {True: "yes", False: "no", None: None}[cluster.quorum]
@@ -295,7 +301,7 @@ def cluster_and_nodes(incident: Incident) -> Values:
     return values | {(node.name, "state"): node.state or UNKNOWN_STATE for node in incident.nodes}
 
 
-def resources(incident: Incident) -> Values:
+def resource_values(incident: Incident) -> Values:
     """Return state and agent of each resource, and its fail counts."""
     instances: dict[str, list[ResourceState]] = defaultdict(list)
     for resource in incident.resources:
@@ -315,7 +321,7 @@ def state_words(instances: Sequence[ResourceState]) -> set[str]:
     return words | ({"unmanaged"} if any(instance.managed is False for instance in instances) else set())
 
 
-def current_nodes(incident: Incident) -> Values:
+def placement_values(incident: Incident) -> Values:
     """Return where each resource ran last."""
     nodes: dict[str, set[str]] = defaultdict(set)
     for resource in incident.resources:

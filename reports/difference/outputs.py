@@ -49,9 +49,9 @@ def sentence_of(change: ChangedValue) -> str:
     return f"{change.subject} {change.name}: {values}"
 
 
-def wrapped(text: str, first: str) -> list[str]:
+def wrapped(text: str, prefix: str) -> list[str]:
     """Return lines of at most WIDTH columns, without control characters."""
-    return textwrap.wrap(one_line(text), WIDTH, initial_indent=first, subsequent_indent=" " * len(first) + "  ")
+    return textwrap.wrap(one_line(text), WIDTH, initial_indent=prefix, subsequent_indent=" " * len(prefix) + "  ")
 
 
 def markdown(difference: IncidentDiff) -> str:
@@ -77,7 +77,7 @@ def change_row(change: ChangedValue, direction: str | None) -> str:
     return row((sign, code_in_cell(change.subject), escaped(change.name), *values))
 
 
-def entry(part: DiffSection, change: ChangedValue) -> dict[str, str | None]:
+def change_entry(part: DiffSection, change: ChangedValue) -> dict[str, str | None]:
     """Return the JSON object for a change."""
     return {"kind": change.kind, **change._asdict(), "direction": part.direction(change)}
 
@@ -91,7 +91,7 @@ def as_json(difference: IncidentDiff) -> str:
         "after": difference.after._asdict(),
         "headline": difference.headline,
         "parts": [
-            {"title": part.title, "changes": [entry(part, change) for change in part.changes]}
+            {"title": part.title, "changes": [change_entry(part, change) for change in part.changes]}
             for part in difference.parts
         ],
         "still_found": list(difference.still),
@@ -101,6 +101,6 @@ def as_json(difference: IncidentDiff) -> str:
 
 def render(difference: IncidentDiff) -> str:
     """Return the differences as one self-contained page."""
-    from reports.html.environment import environment, rendered  # noqa: PLC0415 - loads Jinja
+    from reports.html.environment import environment, render_page  # noqa: PLC0415 - loads Jinja
 
-    return rendered(environment().get_template("difference.html.j2"), STYLES, difference=difference, signs=SIGNS)
+    return render_page(environment().get_template("difference.html.j2"), STYLES, difference=difference, signs=SIGNS)

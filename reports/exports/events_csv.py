@@ -18,7 +18,7 @@ from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
 # A Japanese spreadsheet takes full-width signs for the start of a formula, too.
 FORMULA = lazy_compile(r"\s*[=+\-@＝＋－＠]")
 FORMULA_IN_CELL = lazy_compile(r"(;[\s\"]*)(?=[=+\-@＝＋－＠])")
-SPECIAL = ('"', ",", "\r", "\n")  # characters that need quotes around the cell
+SPECIAL_CHARACTERS = ('"', ",", "\r", "\n")  # characters that need quotes around the cell
 COLUMNS = ("time", *Event._fields[1:])
 
 
@@ -53,4 +53,4 @@ def formula_safe(cell: Any) -> str:
 
 def quoted(cell: str) -> str:
     """Return a cell in quotes if it needs them (RFC 4180)."""
-    return '"' + cell.replace('"', '""') + '"' if any(sign in cell for sign in SPECIAL) else cell
+    return '"' + cell.replace('"', '""') + '"' if any(sign in cell for sign in SPECIAL_CHARACTERS) else cell

@@ -16,7 +16,9 @@ from reports.summary.summary_data import Summary
 from reports.text.control_characters import one_line
 
 LONGEST_STATUS_TEXT = 100  # characters of the first line, without its performance data
-LONGEST_TEXT = 800  # characters of the long output, so that all fits into the 1,024 that old versions of NRPE pass on
+MAX_LONG_OUTPUT = (
+    800  # characters of the long output, so that all fits into the 1,024 that old versions of NRPE pass on
+)
 STATUS_HELP = "0 OK, 1 warning, 2 critical, 3 unknown."
 STATE_HELP = f"The state of the cluster: {STATUS_HELP}"
 AUDIT_STATUS_HELP = f"Whether the next failover will work: {STATUS_HELP}"
@@ -57,14 +59,14 @@ def plugin_line(status: PluginStatus, texts: Iterable[str], numbers: Mapping[str
     head = f"CLUSTER {status.name} - "
     room = LONGEST_STATUS_TEXT - len(head)
     fitting = sum(len("; ".join(parts[: count + 1])) <= room for count in range(len(parts)))
-    first = head + _cut("; ".join(parts[: fitting or 1]), room)
+    first = head + _truncate("; ".join(parts[: fitting or 1]), room)
     if numbers:
         first += " | " + " ".join(f"{name}={number}" for name, number in numbers.items())
-    long_output = _cut("\n".join(parts[fitting:]), LONGEST_TEXT)
+    long_output = _truncate("\n".join(parts[fitting:]), MAX_LONG_OUTPUT)
     return f"{first}\n{long_output}" if long_output else first
 
 
-def _cut(text: str, most: int) -> str:
+def _truncate(text: str, most: int) -> str:
     return text if len(text) <= most else f"{text[: most - 3]}..."
 
 
@@ -73,14 +75,14 @@ def nagios(summary: Summary) -> str:
     summary = summary.in_local_time
     state, status, finding = summary.state, status_of(summary.state), summary.verdict.finding
     is_current = status in (PluginStatus.WARNING, PluginStatus.CRITICAL) and finding and finding.claim.over_us is None
-    first = [part.whole for part in summary.answer if part.kind not in ("plain", "source")]
+    alerts = [part.whole for part in summary.answer if part.kind not in ("plain", "source")]
     rest = [part.whole for part in summary.answer if part.kind in ("plain", "source")]
     why = short_title(summary.verdict.sentence) if is_current else ""
-    return plugin_line(status, [*first, why, *rest], _counts(state))
+    return plugin_line(status, [*alerts, why, *rest], _counts(state))
 
 
 def _counts(state: ServiceState) -> dict[str, int]:
-    """Return the numbers of nodes and resources; none where the files would give a false zero."""
+    """Return the numbers of nodes and resources, or {} if the state is unknown: zeros would mislead."""
     if is_state_unknown(state):
         return {}
     return {
@@ -93,13 +95,13 @@ def _counts(state: ServiceState) -> dict[str, int]:
 
 def prometheus(summary: Summary) -> str:
     """Return the metrics of a summary."""
-    return exposition(_gauges(summary), summary.cluster.name)
+    return format_gauges(_gauges(summary), summary.cluster.name)
 
 
-def unknown_status(command: str | None) -> str:
+def unknown_status_metrics(command: str | None) -> str:
     """Return the metrics of `show` or `audit` when it could read nothing, as when the cluster is stopped."""
     name, description = ("audit_status", AUDIT_STATUS_HELP) if command == "audit" else ("status", STATE_HELP)
-    return exposition([Gauge(name, description, [({}, PluginStatus.UNKNOWN.value)])], None)
+    return format_gauges([Gauge(name, description, [({}, PluginStatus.UNKNOWN.value)])], None)
 
 
 def _gauges(summary: Summary) -> Iterator[Gauge]:
@@ -115,10 +117,10 @@ def _gauges(summary: Summary) -> Iterator[Gauge]:
         yield Gauge("resources_hidden", "Stopped resources that the status does not name.", [({}, state.hidden)])
     outages = [({"resource": outage.name, "trouble": outage.trouble}, outage.since_us) for outage in state.outages]
     nodes = [({"node": node.name}, node.since_us) for node in state.members.down]
-    for name, what, found in (("outage", "service that does not run as it should", outages), ("node_down", "node that is down or lost", nodes)):  # fmt: skip
-        yield Gauge(name, f"1 for each {what}.", [(labels, 1) for labels, _ in found])
-        times = [(labels, since_us // SECOND) for labels, since_us in found if since_us is not None]
-        yield Gauge(f"{name}_since_timestamp_seconds", f"Since when, for each {what}.", times)
+    for name, description, samples in (("outage", "service that does not run as it should", outages), ("node_down", "node that is down or lost", nodes)):  # fmt: skip
+        yield Gauge(name, f"1 for each {description}.", [(labels, 1) for labels, _ in samples])
+        times = [(labels, since_us // SECOND) for labels, since_us in samples if since_us is not None]
+        yield Gauge(f"{name}_since_timestamp_seconds", f"Since when, for each {description}.", times)
     counts = Counter(other.severity for other in summary.findings)
     by_severity = [({"severity": severity}, counts[severity]) for severity in ("error", "warning", "notice")]
     yield Gauge("findings", "The number of findings, with those that are over.", by_severity)
@@ -128,17 +130,17 @@ def _gauges(summary: Summary) -> Iterator[Gauge]:
         yield Gauge("cause_info", "The leading finding.", [(labels, 1)])
 
 
-def exposition(gauges: Iterable[Gauge], cluster: str | None) -> str:
+def format_gauges(gauges: Iterable[Gauge], cluster: str | None) -> str:
     """Return gauges in the text format; samples have no time, as node_exporter rejects files with one."""
     lines = []
     for name, description, samples in gauges:
         if samples:
             lines += [f"# HELP ha_report_{name} {description}", f"# TYPE ha_report_{name} gauge"]
-        values = {_labels({"cluster": cluster, **labels}): value for labels, value in samples}
+        values = {_format_labels({"cluster": cluster, **labels}): value for labels, value in samples}
         lines += [f"ha_report_{name}{labels} {value}" for labels, value in values.items()]
     return "\n".join(lines)
 
 
-def _labels(labels: Mapping[str, str | None]) -> str:
+def _format_labels(labels: Mapping[str, str | None]) -> str:
     escaped = {name: one_line(text).replace("\\", r"\\").replace('"', r"\"") for name, text in labels.items() if text}
     return "{" + ",".join(f'{name}="{text}"' for name, text in escaped.items()) + "}" if escaped else ""

@@ -42,10 +42,10 @@ def render(report: Report) -> str:
 
 
 def encoded_fields(report: Report) -> dict[str, str]:
-    """Return each field of `without_events` as JSON.  report.json and the page share them."""
+    """Return each field of `document_without_events` as JSON.  report.json and the page share them."""
     return {
         key: "".join(json_list(map(as_json, value))) if isinstance(value, list) else encodable(as_json(value))
-        for key, value in without_events(report).items()
+        for key, value in document_without_events(report).items()
     }
 
 
@@ -74,14 +74,14 @@ def json_list(entries: Iterator[str]) -> Iterator[str]:
 as_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False, check_circular=False).encode  # on one line
 
 
-def without_events(report: Report) -> dict[str, Any]:
+def document_without_events(report: Report) -> dict[str, Any]:
     """Return the content of report.json, keys in the order of the contract; `timeline`, the events, is null."""
     counts = counts_by_resource(report.fail_counts)
     return {
         "schema": SCHEMA,
         "generator": {"name": "ha-report", "version": report.version},
         "sources": list(report.sources),
-        "window": {"from": iso(report.window[0]), "to": iso(report.window[1])},
+        "window": {"from": iso_or_none(report.window[0]), "to": iso_or_none(report.window[1])},
         "cluster": {
             "name": report.cluster.name,
             "stack": report.cluster.stack,
@@ -94,7 +94,7 @@ def without_events(report: Report) -> dict[str, Any]:
             for node in (*report.nodes, *report.left_over)
         ],
         "resources": [resource_entry(resource, counts) for resource in report.resources],
-        "failed_operations": [failed_entry(failed) for failed in report.failed_operations],
+        "failed_operations": [failed_operation_entry(failed) for failed in report.failed_operations],
         "findings": [finding_entry(finding) for finding in report.findings],
         "story": [story_entry(step) for step in report.story],
         "timeline": None,
@@ -103,14 +103,14 @@ def without_events(report: Report) -> dict[str, Any]:
                 "resource": run.resource,
                 "node": run.node,
                 "role": run.role,
-                "from": iso(run.begin),
-                "to": iso(run.end),
+                "from": iso_or_none(run.begin),
+                "to": iso_or_none(run.end),
             }
             for run in report.placement
         ],
-        "downtime": [gap_entry(gap) for gap in report.downtime],
+        "downtime": [downtime_entry(gap) for gap in report.downtime],
         "inputs": [input_entry(entry) for entry in report.inputs],
-        "why": why_entries(report.answers) if report.answers else [],
+        "why": placement_answer_entries(report.answers) if report.answers else [],
         "state": state_entry(report.state),
         "notes": [str(note) for note in report.notes],
         "changes": [change_entry(change) for change in report.changes],
@@ -148,18 +148,18 @@ def bounds_entry(time: Bounds) -> dict[str, str | None]:
 
 @lru_cache(maxsize=4096)  # the bounds of a time are mostly equal, and one fact begins where another ends
 def _iso_bound(time_us: int | None) -> str | None:
-    return iso(utc(time_us))
+    return iso_or_none(utc(time_us))
 
 
 def state_entry(state: ServiceState) -> dict[str, Any]:
     """Return what is down when the files end, and what recovered."""
     return {
-        "time": iso(utc(state.time_us)),
+        "time": iso_or_none(utc(state.time_us)),
         "from": "status" if state.has_status else "logs",
         "nodes": state.members.total,
         "nodes_online": state.members.online,
         "nodes_down": [
-            {"node": node.name, "lost": not node.is_known, "since": iso(utc(node.since_us))}
+            {"node": node.name, "lost": not node.is_known, "since": iso_or_none(utc(node.since_us))}
             for node in state.members.down
         ],
         "resources": state.resources,
@@ -168,7 +168,7 @@ def state_entry(state: ServiceState) -> dict[str, Any]:
             {
                 "resource": outage.name,
                 "trouble": outage.trouble,
-                "since": iso(utc(outage.since_us)),
+                "since": iso_or_none(utc(outage.since_us)),
                 "why": outage.cause and outage.cause.value,
                 "group": outage.group,
             }
@@ -186,7 +186,7 @@ def state_entry(state: ServiceState) -> dict[str, Any]:
                 "resource": service.name,
                 "failures": service.failures,
                 "every_seconds": service.every_us / SECOND,
-                "since": iso(utc(service.since_us)),
+                "since": iso_or_none(utc(service.since_us)),
             }
             for service in state.flapping
         ],
@@ -202,7 +202,7 @@ def _fencing_outages(state: ServiceState) -> list[Outage]:
     return [Outage(name, "down", None, None) for name in state.fence_devices_down if state.is_fencing_down]
 
 
-def iso(time: datetime | None) -> str | None:
+def iso_or_none(time: datetime | None) -> str | None:
     """Return a time in ISO 8601 with offset."""
     return None if time is None else iso_time(time)
 
@@ -212,10 +212,10 @@ def source_entry(source: Source | None) -> dict[str, Any] | None:
     return {"file": source.file, "line": source.line} if source else None
 
 
-def gap_entry(gap: Downtime) -> dict[str, Any]:
+def downtime_entry(gap: Downtime) -> dict[str, Any]:
     """Return when a resource ran nowhere."""
     seconds = None if gap.end_us is None else (gap.end_us - gap.begin_us) / SECOND
-    return {"resource": gap.resource, "from": iso(gap.begin), "to": iso(gap.end), "seconds": seconds}
+    return {"resource": gap.resource, "from": iso_or_none(gap.begin), "to": iso_or_none(gap.end), "seconds": seconds}
 
 
 def resource_entry(resource: ResourceState, counts: CountsByResource) -> dict[str, Any]:
@@ -232,7 +232,7 @@ def resource_entry(resource: ResourceState, counts: CountsByResource) -> dict[st
     }
 
 
-def failed_entry(failed: FailedOperation) -> dict[str, Any]:
+def failed_operation_entry(failed: FailedOperation) -> dict[str, Any]:
     """Return one failed execution with every line that reports it."""
     return {
         "resource": failed.resource,
@@ -245,7 +245,7 @@ def failed_entry(failed: FailedOperation) -> dict[str, Any]:
         "rc_text": failed.rc_text,
         "status": failed.status,
         "exit_reason": failed.exit_reason,
-        "time": iso(failed.time),
+        "time": iso_or_none(failed.time),
         "sources": [source_entry(source) for source in failed.sources],
     }
 
@@ -262,7 +262,7 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "parts": [part_entry(part) for part in finding.parts],
         "resource": finding.resource,
         "node": finding.node,
-        "time": iso(finding.time),
+        "time": iso_or_none(finding.time),
         "facts": list(dict.fromkeys((*finding.claim.facts, *finding.claim.stated))),
         "evidence": [line._asdict() for line in finding.evidence],
         "remedy": list(finding.remedy),
@@ -300,7 +300,7 @@ def difference_entry(difference: NodeDifference) -> dict[str, Any]:
 def story_entry(step: StoryStep) -> dict[str, Any]:
     """Return one step of what happened, in English."""
     return {
-        "time": iso(step.time),
+        "time": iso_or_none(step.time),
         "node": step.node,
         "severity": step.severity,
         "kind": step.kind,
@@ -313,8 +313,8 @@ def story_entry(step: StoryStep) -> dict[str, Any]:
 def change_entry(change: Change) -> dict[str, Any]:
     """Return one change, with its sentence in English."""
     return {
-        "time": iso(utc(change.time_us)),
-        "since": iso(utc(change.since_us)),
+        "time": iso_or_none(utc(change.time_us)),
+        "since": iso_or_none(utc(change.since_us)),
         "node": change.node,
         "user": change.user,
         "command": change.command,
@@ -330,7 +330,7 @@ def change_entry(change: Change) -> dict[str, Any]:
     }
 
 
-def why_entries(answers: ClusterAnswers) -> list[dict[str, Any]]:
+def placement_answer_entries(answers: ClusterAnswers) -> list[dict[str, Any]]:
     """Return for each resource and node whether it runs there, and why."""
     return [
         {
@@ -378,10 +378,10 @@ def input_entry(entry: InputFile) -> dict[str, Any]:
         "format": entry.format,
         "bytes": entry.bytes,
         "lines": entry.lines,
-        "first_time": iso(utc(entry.first_time_us)),
-        "last_time": iso(utc(entry.last_time_us)),
+        "first_time": iso_or_none(utc(entry.first_time_us)),
+        "last_time": iso_or_none(utc(entry.last_time_us)),
         "events": entry.events,
         "undecoded": entry.undecoded_count,
-        "gaps": [{"from": iso(utc(begin)), "to": iso(utc(end))} for begin, end in entry.gaps_us],
+        "gaps": [{"from": iso_or_none(utc(begin)), "to": iso_or_none(utc(end))} for begin, end in entry.gaps_us],
         "skipped": entry.skipped,
     }

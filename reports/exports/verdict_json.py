@@ -5,9 +5,9 @@ from typing import Any
 
 from ha_report.incident.results.finding import Finding
 from reports.exports.nagios_and_prometheus import status_of
-from reports.exports.report_json import iso, state_entry
+from reports.exports.report_json import iso_or_none, state_entry
 from reports.findings.labelled_parts import short_title
-from reports.findings.remedy_steps import RemedyStep, first_steps, plan_of
+from reports.findings.remedy_steps import RemedyStep, first_steps, numbered_steps
 from reports.markdown.escaping import shortened
 from reports.summary.summary_data import Summary
 
@@ -20,13 +20,17 @@ def render(summary: Summary) -> str:
     """Return the document, which is always in English."""
     summary = summary.in_local_time
     verdict = summary.verdict
-    advised = verdict.finding or verdict.reminder
-    steps = [step for step in plan_of(advised, summary.node_names) if step.kind != "verify"] if advised else []
+    remedy_finding = verdict.finding or verdict.reminder
+    steps = (
+        [step for step in numbered_steps(remedy_finding, summary.node_names) if step.kind != "verify"]
+        if remedy_finding
+        else []
+    )
     first = first_steps(steps)
     shown = sorted(
         [*first, *(step for step in steps if step not in first)][: max(len(first), MAX_ITEMS)], key=steps.index
     )
-    others = [finding for finding in summary.other_findings if finding.severity == "error"]
+    other_errors = [finding for finding in summary.other_findings if finding.severity == "error"]
     document = {
         "schema": SCHEMA,
         "version": summary.version,
@@ -36,16 +40,16 @@ def render(summary: Summary) -> str:
         "summary_facts": list(dict.fromkeys(fact for part in summary.answer for fact in part.facts)),
         "headline": short_title(verdict.sentence),
         "state": state_entry(summary.state),
-        "cause": _cause(verdict.finding, summary) if verdict.finding else None,
-        "steps": [*map(_step, shown)],
+        "cause": _cause_entry(verdict.finding, summary) if verdict.finding else None,
+        "steps": [*map(_step_entry, shown)],
         "more_steps": len(steps) - len(shown),
-        "other_errors": [short_title(finding.title) for finding in others[:MAX_ITEMS]],
-        "more_errors": len(others[MAX_ITEMS:]),
+        "other_errors": [short_title(finding.title) for finding in other_errors[:MAX_ITEMS]],
+        "more_errors": len(other_errors[MAX_ITEMS:]),
     }
     return json.dumps(document, indent=1)
 
 
-def _cause(finding: Finding, summary: Summary) -> dict[str, Any]:
+def _cause_entry(finding: Finding, summary: Summary) -> dict[str, Any]:
     proof = summary.proof(finding.evidence).first
     return {
         "rule": finding.rule,
@@ -54,7 +58,7 @@ def _cause(finding: Finding, summary: Summary) -> dict[str, Any]:
         "confidence": summary.verdict.confidence,
         "resource": finding.resource,
         "node": finding.node,
-        "time": iso(finding.time),
+        "time": iso_or_none(finding.time),
         "over": finding.claim.over_us is not None,
         "title": shortened(finding.title, MAX_TEXT_LENGTH),
         "text": shortened(finding.cause, MAX_TEXT_LENGTH),
@@ -62,7 +66,7 @@ def _cause(finding: Finding, summary: Summary) -> dict[str, Any]:
     }
 
 
-def _step(step: RemedyStep) -> dict[str, Any]:
+def _step_entry(step: RemedyStep) -> dict[str, Any]:
     commands = [
         {"command": command.guarded, "effect": command.effect, "where": command.machine, "shell": command.shell}
         for command in step.commands

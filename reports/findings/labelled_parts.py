@@ -98,14 +98,14 @@ def without_quotation(title: str) -> str:
     return title.words["title"] if title.words.keys() in ({"title", "words"}, {"title", "quotation"}) else title
 
 
-def with_predicate(title: str, operation: str, predicate: str) -> str:
-    """If a title reports a failure of `operation`, replace its words for that, such as "could not start"."""
+def reword_failure(title: str, operation: str, predicate: str) -> str:
+    """If a title reports a failure of `operation`, replace its verb phrase ("could not start") with `predicate`."""
     if not isinstance(title, Phrase) or title.number is not None or not title:
         return title
     if title.template is None:
-        return Phrase.joined([with_predicate(title.parts[0], operation, predicate), *title.parts[1:]], title.gap)
+        return Phrase.joined([reword_failure(title.parts[0], operation, predicate), *title.parts[1:]], title.gap)
     if "title" in title.words:  # another title, with something added to it
-        inner = with_predicate(title.words["title"], operation, predicate)
+        inner = reword_failure(title.words["title"], operation, predicate)
         return Phrase(title.template, **{**title.words, "title": inner})
     if title.words.get("failed_operation") != operation:
         return title

@@ -14,18 +14,18 @@ from ha_report.knowledge.model import Symptom
 from reports.summary.summary_data import FIRST_LINES, Proof, Verdict
 from reports.text.formatting import message_text
 
-SHORTEST_PIECE = 8  # characters of a part of a message that is marked by itself
+MIN_FRAGMENT_LENGTH = 8  # characters of a part of a message that is marked by itself
 # Where a header ends and a message can begin: "nginx(web)[1575]: ERROR: ...", "error output [ ... ]".
 _AFTER_HEADER = lazy_compile(r"(?:: +|\[ |\] +)(?=\S)")
 _MAX_HEADERS = 8
 _ATTRIBUTE = lazy_compile(r"""([\w-]+)=["']?([^\s"'<>]+)["']?""")
 _WORD = lazy_compile(r"[\w./-]*\w")
 _SUBSYSTEM = lazy_compile(r"^\[[A-Z ]{2,6}\] +|^RA output: \(\S+\) +")  # of corosync, and of Heartbeat's executor
-_USAGE = lazy_compile(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
+_USAGE_TEXT = lazy_compile(r"\s-\w, --\w")  # the help of a program that an agent called with wrong options
 # Messages that say why nodes lost each other, or that they ran apart: they can be the deciding line at any position.
-_DECISIVE = lazy_compile(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
+_DECISIVE_MESSAGE = lazy_compile(r"was not scheduled (?:\(\S+\) )?for [\d.]+ ms|Another DC detected")
 # What keeps resources stopped, as configurations and statuses write it.
-_OBSTACLE = lazy_compile(
+_BLOCKING_SETTING = lazy_compile(
     r"""(?:standby|maintenance|maintenance-mode)(?:" value)?="?(?:on|true)\b"?|target-role(?:" value)?="?Stopped"?"""
     r"""|is-managed(?:" value)?="?false"?|score="-INFINITY"|-inf(?:inity)?:|(?i:without quorum)"""
 )
@@ -40,35 +40,39 @@ def proofs_of(incident: Incident, findings: Sequence[Finding], verdict: Verdict)
     reasons = {source: failed.exit_reason for failed in failures if failed.exit_reason for source in failed.sources}
     ids = {finding.symptom for finding in findings} - {None}
     symptoms_by_id = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids} if ids else {}
-    proofs = {verdict.evidence: _proof(verdict.evidence, _reasons(verdict.evidence, reasons), events)}
+    proofs = {
+        verdict.evidence: _build_proof(verdict.evidence, _exit_reason_candidates(verdict.evidence, reasons), events)
+    }
     for finding in reversed(findings):
         candidates = (
-            *_quotations(finding, symptoms_by_id.get(finding.symptom or "")),
-            *_matches(finding.evidence, symptoms_by_id.get(finding.symptom or "")),
-            *_reasons(finding.evidence, reasons),
-            *((line, found[0]) for line in finding.evidence if (found := _DECISIVE.search(line.text))),
-            *_settings(finding, events),
+            *_quotation_candidates(finding, symptoms_by_id.get(finding.symptom or "")),
+            *_symptom_candidates(finding.evidence, symptoms_by_id.get(finding.symptom or "")),
+            *_exit_reason_candidates(finding.evidence, reasons),
+            *((line, match[0]) for line in finding.evidence if (match := _DECISIVE_MESSAGE.search(line.text))),
+            *_setting_candidates(finding, events),
         )
-        proofs[finding.evidence] = _proof(finding.evidence, candidates, events)
+        proofs[finding.evidence] = _build_proof(finding.evidence, candidates, events)
     return proofs
 
 
-def _proof(
+def _build_proof(
     evidence: Sequence[Evidence], candidates: Iterable[tuple[Evidence, str]], events: Mapping[Source, Event]
 ) -> Proof:
     """Return a proof led by the first of `candidates` (a line and the words to highlight), or else by its first line."""
     if not evidence:
         return Proof((), (), ())
-    informative = [line for line in evidence if not _USAGE.search(line.text)] or [*evidence]
-    output = [line for line in informative if _kind(line, events) == _kind(evidence[0], events)]
-    deciding, words = next(iter(candidates), ((output or informative)[0], ""))
+    informative = [line for line in evidence if not _USAGE_TEXT.search(line.text)] or [*evidence]
+    like_first_line = [
+        line for line in informative if _equivalence_key(line, events) == _equivalence_key(evidence[0], events)
+    ]
+    deciding, words = next(iter(candidates), ((like_first_line or informative)[0], ""))
     event = events.get(Source(deciding.file, deciding.line))
-    marked = _pieces(words, deciding) or _pieces(
+    marked = _fragments_in_line(words, deciding) or _fragments_in_line(
         _SUBSYSTEM.sub("", message_text(event.text)) if event else "", deciding
     )
     by_kind: dict[str, Evidence] = {}
     for line in (deciding, *informative):
-        by_kind.setdefault(_kind(line, events), line)
+        by_kind.setdefault(_equivalence_key(line, events), line)
     by_message: dict[str, Evidence] = {}
     for line in (*by_kind.values(), *evidence):
         by_message.setdefault(message_text(line.text).rpartition(": ")[2], line)
@@ -78,7 +82,7 @@ def _proof(
     return Proof(first, tuple(line for line in evidence if line not in first), marked)
 
 
-def _kind(line: Evidence, events: Mapping[Source, Event]) -> str:
+def _equivalence_key(line: Evidence, events: Mapping[Source, Event]) -> str:
     """Return a key that is equal for equivalent lines: duplicates in other logs, and the same message on other nodes."""
     event = events.get(Source(line.file, line.line))
     if event is None:
@@ -86,48 +90,50 @@ def _kind(line: Evidence, events: Mapping[Source, Event]) -> str:
     return "agent" if "agent" in event.kind else event.kind
 
 
-def _pieces(words: str, line: Evidence) -> tuple[str, ...]:
+def _fragments_in_line(words: str, line: Evidence) -> tuple[str, ...]:
     """Return the parts of `words` that occur in `line`; a quotation may join several lines with "; "."""
     whole = words.strip().removesuffix("…").strip(" .:")
     if whole and whole in line.text:
         return (whole,)
     pieces = (piece.strip(" .") for piece in re.split(r"; |\\n|\n", whole))
-    return tuple(piece for piece in pieces if len(piece) >= SHORTEST_PIECE and piece in line.text)
+    return tuple(piece for piece in pieces if len(piece) >= MIN_FRAGMENT_LENGTH and piece in line.text)
 
 
-def _quotations(finding: Finding, symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
+def _quotation_candidates(finding: Finding, symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
     """Yield the lines that the finding quotes, with the quoted words; those that match its symptom come first."""
     quotations = [
         (line, part.words or "") for part in finding.parts if part.aspect is Aspect.SAID for line in part.proof
     ]
-    yield from _matches([line for line, _ in quotations], None if finding.claim.faulty else symptom)
+    yield from _symptom_candidates([line for line, _ in quotations], None if finding.claim.faulty else symptom)
     yield from quotations
 
 
-def _matches(evidence: Iterable[Evidence], symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
+def _symptom_candidates(evidence: Iterable[Evidence], symptom: Symptom | None) -> Iterator[tuple[Evidence, str]]:
     """Yield the lines that have the message of a symptom, with the words that it matches."""
     for line in evidence if symptom else ():
         text = join_escaped_lines(line.text)
-        starts = [0, *(found.end() for found in _AFTER_HEADER.finditer(text))][:_MAX_HEADERS]
+        starts = [0, *(match.end() for match in _AFTER_HEADER.finditer(text))][:_MAX_HEADERS]
         matches = (symptom.search(text[start:]) for start in reversed(starts) if symptom)
-        if found := next(filter(None, matches), None):
-            yield line, found[0]
+        if match := next(filter(None, matches), None):
+            yield line, match[0]
 
 
-def _reasons(evidence: Sequence[Evidence], reasons: Mapping[Source, str]) -> Iterator[tuple[Evidence, str]]:
+def _exit_reason_candidates(
+    evidence: Sequence[Evidence], reasons: Mapping[Source, str]
+) -> Iterator[tuple[Evidence, str]]:
     """Yield the lines that have the exit reason of a failure that the proof reports."""
     for reason in dict.fromkeys(filter(None, (reasons.get(Source(line.file, line.line)) for line in evidence))):
-        yield from ((line, reason) for line in evidence if _pieces(reason, line))
+        yield from ((line, reason) for line in evidence if _fragments_in_line(reason, line))
 
 
-def _settings(finding: Finding, events: Mapping[Source, Event]) -> Iterator[tuple[Evidence, str]]:
+def _setting_candidates(finding: Finding, events: Mapping[Source, Event]) -> Iterator[tuple[Evidence, str]]:
     """Yield the lines of configurations and statuses with the setting that keeps a resource stopped, or that the title names."""
     if finding.claim.topic is Topic.HELD_BACK:
-        yield from ((line, found[0]) for line in finding.evidence if (found := _OBSTACLE.search(line.text)))
-    named = set(_WORD.findall(finding.title)) - {finding.resource, finding.node}
+        yield from ((line, match[0]) for line in finding.evidence if (match := _BLOCKING_SETTING.search(line.text)))
+    title_words = set(_WORD.findall(finding.title)) - {finding.resource, finding.node}
     for line in finding.evidence[:1]:
         if Source(line.file, line.line) not in events:
             pairs = _ATTRIBUTE.finditer(line.text)
             yield from (
-                (line, pair[0]) for pair in pairs if pair[1] not in _IDENTIFYING_ATTRIBUTES and pair[2] in named
+                (line, pair[0]) for pair in pairs if pair[1] not in _IDENTIFYING_ATTRIBUTES and pair[2] in title_words
             )

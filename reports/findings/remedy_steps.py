@@ -22,8 +22,8 @@ HEADINGS = {
     "fix": Phrase("To fix the cause"),
     "verify": Phrase("Verify"),
 }
-THEN_RESTORE = Phrase("Then, to restore the service")
-FURTHER = Phrase("Further steps")
+THEN_RESTORE_HEADING = Phrase("Then, to restore the service")
+FURTHER_STEPS_HEADING = Phrase("Further steps")
 SHELLS = ("crm", "pcs")
 MILD_EFFECTS = ("reads", "side effects", "changes")  # a command with any other effect is preceded by a warning
 STATUS_COMMAND = "$ crm_mon -1"
@@ -42,11 +42,11 @@ PLACEHOLDERS = frozenset({
     "SID_INSTANCE_HOST", "SYSTEM_ID", "TYPE", "UNIT", "VALUE",
 })  # fmt: skip
 # A word in capitals that is an argument, the value of one, or its beginning; neither quoted text nor the name of a variable.
-CAPITALS = lazy_compile(
+UPPER_CASE_ARGUMENT = lazy_compile(
     r"""'[^']*'|"[^"]*"|(?:(?<=[ =,@])|(?<=ADDRESS/)|(?<=NETWORK/)|(?<=IP/)|(?<=:))(?!SID SYSTEM_ID)([A-Z_]+)(?![\w=.-])"""
 )
 CLUSTER_TOOLS = ("pacemaker", *SHELLS)  # they act on the whole cluster from any of its nodes
-CLEANS_UP = lazy_compile(r"\b(?:cleanup|refresh|crm_failcount)\b")
+CLEANUP_COMMAND = lazy_compile(r"\b(?:cleanup|refresh|crm_failcount)\b")
 NAME = lazy_compile(r"[\w.-]+")
 NETWORK_CLIENTS = (
     "curl",
@@ -101,7 +101,7 @@ class StepCommand(NamedTuple):
 
     @property
     def marks_in_line(self) -> tuple[str, ...]:
-        """The marks for a line of text: machine and effect are one phrase, so that each language joins them its own way."""
+        """The labels for a single line of text. Machine and effect form one phrase, to be translated together."""
         marks = self.marks
         if self.machine is None or marks[-1] == self.machine:
             return marks
@@ -110,12 +110,12 @@ class StepCommand(NamedTuple):
     @property
     def pieces(self) -> list[str]:
         """The text in pieces, of which every second one is a placeholder."""
-        cuts = [0, *(place for blank in self.blanks for place in blank), len(self.text)]
+        cuts = [0, *(offset for blank in self.blanks for offset in blank), len(self.text)]
         return [self.text[begin:end] for begin, end in pairwise(cuts)]
 
     @property
     def guarded(self) -> str:
-        """The text for outputs from which anything can be copied: with a placeholder, it is a comment of the shell."""
+        """The command, commented out if it has a placeholder, so that pasting it runs nothing."""
         return f"# {self.text}" if self.blanks else self.text
 
 
@@ -129,11 +129,11 @@ class RemedyStep(NamedTuple):
 
 
 def remedy_steps(
-    texts: Iterable[str], nodes: Collection[str], place: str | None = None, resource: str | None = None
+    texts: Iterable[str], nodes: Collection[str], default_node: str | None = None, resource: str | None = None
 ) -> list[RemedyStep]:
     """Group the sentences and "$ " commands of a remedy into steps.
 
-    `nodes` are the names of the cluster's nodes.  Commands run in `place` unless they or their sentence name another.
+    `nodes` are the names of the cluster's nodes.  Commands run in `default_node` unless they or their sentence name another.
     The name of a node or of the `resource` is never taken for a placeholder.
     """
     groups: list[tuple[str, list[str]]] = []
@@ -144,46 +144,51 @@ def remedy_steps(
             groups[-1][1].append(text)
         else:
             groups.append((Phrase("Run this command:"), [text]))
-    return [RemedyStep(sentence, _commands(sentence, lines, nodes, place, resource)) for sentence, lines in groups]
+    return [
+        RemedyStep(sentence, _step_commands(sentence, lines, nodes, default_node, resource))
+        for sentence, lines in groups
+    ]
 
 
-def _verification(finding: Finding) -> list[str]:
+def _verification_lines(finding: Finding) -> list[str]:
     """Return the lines of one step: the cluster's status and the first other check, with what they must show."""
     sentences: list[str] = []
     commands: list[str] = []
-    overview: list[str] = []
-    is_complete = False
+    status_commands: list[str] = []
+    is_past_first_check = False
     for before, text in pairwise(("$ ", *finding.verify)):
         if text.startswith(STATUS_COMMAND) and before.startswith("$ "):
-            overview = [text]
+            status_commands = [text]
         elif commands and not text.startswith("$ "):
-            is_complete = True
-        elif not is_complete:
+            is_past_first_check = True
+        elif not is_past_first_check:
             (commands if text.startswith("$ ") else sentences).append(text)
     if commands and not sentences:
         expected = (EXPECTED_RESULTS[start] for start in EXPECTED_RESULTS if commands[0].startswith(f"$ {start}"))
         sentences.append(next(expected, Phrase("Check that the fault is gone:")))
-    if overview:
-        sentences.insert(0, _expected_status(finding))
-    return [Phrase.joined(sentences), *overview, *commands] if sentences else []
+    if status_commands:
+        sentences.insert(0, _expected_status_sentence(finding))
+    return [Phrase.joined(sentences), *status_commands, *commands] if sentences else []
 
 
-def _expected_status(finding: Finding) -> str:
+def _expected_status_sentence(finding: Finding) -> str:
     """Return what crm_mon must show after the steps of a remedy; only a clean-up removes failed actions from it."""
     commands = [text for text in finding.remedy if text.startswith("$ ")]
-    is_cleaned = any(CLEANS_UP.search(command) for command in commands)
+    has_cleanup = any(CLEANUP_COMMAND.search(command) for command in commands)
     if finding.resource and finding.severity == "error":
-        if is_cleaned:
+        if has_cleanup:
             return Phrase("Check that {resource} is running and no failed action is listed.", resource=finding.resource)
         return Phrase("Check that {resource} is running.", resource=finding.resource)
     return Phrase("Check that all nodes are online and all resources are running.")
 
 
-def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep], list[RemedyStep]]:
+def remedy_and_verification_steps(
+    finding: Finding, nodes: Collection[str]
+) -> tuple[list[RemedyStep], list[RemedyStep]]:
     """Return the steps of a finding's remedy and of its verification; a repeated command keeps its machine."""
-    # A finding on fencing has the node that was to be fenced, or that on which the device failed.
-    place = None if finding.claim.topic == Topic.FENCING else finding.node
-    remedy = remedy_steps(finding.remedy, nodes, place, finding.resource)
+    # The node of a fencing finding may be the target, so commands cannot be assumed to run there.
+    default_node = None if finding.claim.topic == Topic.FENCING else finding.node
+    remedy = remedy_steps(finding.remedy, nodes, default_node, finding.resource)
     machines = {command.text: command.machine for step in remedy for command in step.commands}
     return remedy, [
         step._replace(
@@ -191,21 +196,21 @@ def all_steps(finding: Finding, nodes: Collection[str]) -> tuple[list[RemedyStep
                 command._replace(machine=command.machine or machines.get(command.text)) for command in step.commands
             )
         )
-        for step in remedy_steps(_verification(finding), nodes, place, finding.resource)
+        for step in remedy_steps(_verification_lines(finding), nodes, default_node, finding.resource)
     ]
 
 
-def plan_of(finding: Finding, nodes: Collection[str]) -> list[RemedyStep]:
+def numbered_steps(finding: Finding, nodes: Collection[str]) -> list[RemedyStep]:
     """Return all steps with their kinds and numbers.
 
     A workaround comes first.  No other step moves, as it may rely on those before it.
     """
-    remedy, verification = all_steps(finding, nodes)
-    workarounds = [step for step in remedy if _is_among(step, finding.workaround)]
+    remedy, verification = remedy_and_verification_steps(finding, nodes)
+    workarounds = [step for step in remedy if _appears_in(step, finding.workaround)]
     steps = [
         *(step._replace(kind="restore") for step in workarounds),
         *(
-            step._replace(kind="restore" if not workarounds and _is_among(step, finding.restore) else "fix")
+            step._replace(kind="restore" if not workarounds and _appears_in(step, finding.restore) else "fix")
             for step in remedy
             if step not in workarounds
         ),
@@ -214,18 +219,20 @@ def plan_of(finding: Finding, nodes: Collection[str]) -> list[RemedyStep]:
     return [step._replace(number=number) for number, step in enumerate(steps, 1)]
 
 
-def _is_among(step: RemedyStep, lines: Collection[str]) -> bool:
+def _appears_in(step: RemedyStep, lines: Collection[str]) -> bool:
     return step.sentence in lines or any(f"$ {command.text}" in lines for command in step.commands)
 
 
-def sections(steps: Sequence[RemedyStep]) -> list[tuple[str, list[RemedyStep]]]:
+def group_under_headings(steps: Sequence[RemedyStep]) -> list[tuple[str, list[RemedyStep]]]:
     """Group consecutive steps of one kind under a heading; instead of repeating a heading, use "Further steps"."""
-    found: dict[str, list[RemedyStep]] = {}
+    by_heading: dict[str, list[RemedyStep]] = {}
     for kind, (first, *others) in groupby(steps, lambda step: step.kind):
-        heading = THEN_RESTORE if kind == "restore" and first.number > 1 else HEADINGS[kind]
-        is_rest = kind != "verify" and (heading in found or FURTHER in found)
-        found.setdefault(FURTHER if is_rest else heading, []).extend((first, *others))
-    return list(found.items())
+        heading = THEN_RESTORE_HEADING if kind == "restore" and first.number > 1 else HEADINGS[kind]
+        belongs_to_further_steps = kind != "verify" and (heading in by_heading or FURTHER_STEPS_HEADING in by_heading)
+        by_heading.setdefault(FURTHER_STEPS_HEADING if belongs_to_further_steps else heading, []).extend(
+            (first, *others)
+        )
+    return list(by_heading.items())
 
 
 def first_steps(steps: Sequence[RemedyStep]) -> list[RemedyStep]:
@@ -243,47 +250,49 @@ def first_steps(steps: Sequence[RemedyStep]) -> list[RemedyStep]:
 def _is_clean_up(step: RemedyStep, before: Iterable[RemedyStep]) -> bool:
     """Return whether a step only cleans up, and follows none that stops, destroys or powers off anything."""
     is_mild = all(command.effect in MILD_EFFECTS for earlier in before for command in earlier.commands)
-    return is_mild and bool(step.commands) and all(CLEANS_UP.search(command.text) for command in step.commands)
+    return is_mild and bool(step.commands) and all(CLEANUP_COMMAND.search(command.text) for command in step.commands)
 
 
-def has_alternatives(steps: Iterable[RemedyStep]) -> bool:
+def has_shell_alternatives(steps: Iterable[RemedyStep]) -> bool:
     """Return whether a step has a command for crm and one for pcs."""
     return any(command.shell for step in steps for command in step.commands)
 
 
-def _commands(
-    sentence: str, lines: Sequence[str], nodes: Collection[str], place: str | None, resource: str | None
+def _step_commands(
+    sentence: str, lines: Sequence[str], nodes: Collection[str], default_node: str | None, resource: str | None
 ) -> tuple[StepCommand, ...]:
     advised = [cast("AdvisedCommand", line) if hasattr(line, "effect") else None for line in lines]
     tools = [None if command is None else command.tool for command in advised]
-    has_both = set(SHELLS) <= set(tools)
+    has_both_shells = set(SHELLS) <= set(tools)
     return tuple(
         StepCommand(
             text=line.removeprefix("$ "),
             effect=None if command is None else command.effect,
-            machine=None if command is None else _machine(command, sentence, nodes, place),
-            shell=tool if has_both and tool in SHELLS else None,
+            machine=None if command is None else _machine_label(command, sentence, nodes, default_node),
+            shell=tool if has_both_shells and tool in SHELLS else None,
             side_effect=None if command is None else command.side_effect,
             blanks=tuple(
-                found.span(1)
-                for found in CAPITALS.finditer(line.removeprefix("$ "))
-                if found[1] in PLACEHOLDERS and found[1] not in nodes and found[1] != resource
+                match.span(1)
+                for match in UPPER_CASE_ARGUMENT.finditer(line.removeprefix("$ "))
+                if match[1] in PLACEHOLDERS and match[1] not in nodes and match[1] != resource
             ),
         )
         for line, command, tool in zip(lines, advised, tools, strict=True)
     )
 
 
-def _machine(command: AdvisedCommand, sentence: str, nodes: Collection[str], place: str | None) -> str | None:
+def _machine_label(
+    command: AdvisedCommand, sentence: str, nodes: Collection[str], default_node: str | None
+) -> str | None:
     """Return where to run a command, based on its node, its tool, or the nodes that the preceding sentence names."""
     if command.node:
         return Phrase("on {machine}", machine=command.node)
     if command.tool in CLUSTER_TOOLS:
         return Phrase("on any online node")
     words = [word.rstrip(".") for word in NAME.findall(sentence)]
-    named = [word for word in dict.fromkeys(words) if word in nodes]
-    if named:
-        return Phrase("on {machine}", machine=list_text(named))
+    named_nodes = [word for word in dict.fromkeys(words) if word in nodes]
+    if named_nodes:
+        return Phrase("on {machine}", machine=list_text(named_nodes))
     if EACH_NODE.search(sentence):
         return Phrase("on each node")
     program = str(command).removeprefix("$ ").partition(" ")[0]
@@ -291,8 +300,8 @@ def _machine(command: AdvisedCommand, sentence: str, nodes: Collection[str], pla
         return Phrase("on any online node")
     if NAMES_LOCATION.search(sentence):
         return None
-    if place:
-        return Phrase("on {machine}", machine=place)
+    if default_node:
+        return Phrase("on {machine}", machine=default_node)
     if program == "corosync-cfgtool":  # it shows only the links of the node on which it runs
         return Phrase("on each node")
     return Phrase("on any online node") if program in NETWORK_CLIENTS else None

@@ -13,13 +13,15 @@ from typing import Any, NamedTuple
 from markupsafe import Markup
 
 from ha_report.incident.model.core import Source
-from reports.content.event_importance import severest
+from reports.content.event_importance import most_severe_row
 from reports.content.report_data import Report
 from reports.exports.report_json import encoded_fields
 from reports.text.control_characters import encodable
 
-LONG = 60_000  # characters; shorter data stays readable and needs no DecompressionStream in the browser
-LEVEL = 3  # of gzip: 6 takes more than twice as long and saves a hundredth of a page
+MAX_UNCOMPRESSED_LENGTH = (
+    60_000  # characters; shorter data stays readable and needs no DecompressionStream in the browser
+)
+GZIP_LEVEL = 3  # of gzip: 6 takes more than twice as long and saves a hundredth of a page
 JSON, COMPRESSED = "application/json", "application/gzip+base64"
 SEVERITIES = ("notice", "warning", "error")
 
@@ -38,10 +40,10 @@ def data_block(name: str, value: object) -> DataBlock:
 
 
 def _json_block(name: str, text: str) -> DataBlock:
-    if len(text) <= LONG:
+    if len(text) <= MAX_UNCOMPRESSED_LENGTH:
         # Neither "</script" nor "<!--" may appear in a script (HTML, "Restrictions for contents of script elements").
         return DataBlock(name, JSON, Markup(text.replace("<", "\\u003c")))  # noqa: S704 -- JSON without "<"
-    compressed = base64.b64encode(gzip.compress(text.encode(), LEVEL, mtime=0)).decode()
+    compressed = base64.b64encode(gzip.compress(text.encode(), GZIP_LEVEL, mtime=0)).decode()
     return DataBlock(name, COMPRESSED, Markup(compressed))  # noqa: S704 -- letters, digits, "+", "/" and "="
 
 
@@ -58,36 +60,36 @@ def event_columns(report: Report) -> dict[str, Any]:
     """Return the events by column, in the order of report.json, followed by the rows of quoted lines.
 
     Further keys: `events` is the number of real events; `whole` has the full log line of each quoted event, for the
-    search; `same` maps a duplicate row to the row that represents it; `graver` has the severity of such a row if a
+    search; `representatives` maps a duplicate row to the row that represents it; `graver` has the severity of such a row if a
     duplicate has a higher one; `key` lists the most important rows.
     """
     events, copies = report.events.with_rows(report.quoted_rows), report.excerpt.copies
-    same = {number: group[0] for group in copies for number in group[1:]}
+    representatives = {number: group[0] for group in copies for number in group[1:]}
     quoted = {Source(line.file, line.line): line.text for evidence in report.proofs for line in evidence}
     severities = [*map(SEVERITIES.index, events.severity)]
-    highest_severity = {group[0]: severities[severest(events, group)] for group in copies}
+    highest_severity = {group[0]: severities[most_severe_row(events, group)] for group in copies}
     quoted_numbers = sorted(
-        events.numbers_at(quoted), key=same.__contains__
+        events.numbers_at(quoted), key=representatives.__contains__
     )  # of two quoted duplicates, the hidden one wins
     return {
         "events": report.events.size,
-        "whole": {same.get(number, number): quoted[events.row(number).source] for number in quoted_numbers},
+        "whole": {representatives.get(number, number): quoted[events.row(number).source] for number in quoted_numbers},
         "time": time_deltas(events.time_us),
-        "node": column(events.node),
-        "kind": column(events.kind),
+        "node": encode_column(events.node),
+        "kind": encode_column(events.kind),
         "severity": severities,
-        "text": column(events.text),
-        "resource": column(events.resource),
-        "operation": column(events.operation),
-        "file": column(events.file),
+        "text": encode_column(events.text),
+        "resource": encode_column(events.resource),
+        "operation": encode_column(events.operation),
+        "file": encode_column(events.file),
         "line": events.line,
-        "same": same,
+        "same": representatives,
         "graver": {number: severity for number, severity in highest_severity.items() if severity != severities[number]},
         "key": [event.numbers[0] for event in report.excerpt.key],
     }
 
 
-def column(values: Sequence[Hashable]) -> dict[str, list[Any]]:
+def encode_column(values: Sequence[Hashable]) -> dict[str, list[Any]]:
     """Return the distinct values, and for each row the number of its value."""
     numbers = {value: number for number, value in enumerate(dict.fromkeys(values))}
     return {"values": list(numbers), "codes": [numbers[value] for value in values]}
@@ -95,8 +97,8 @@ def column(values: Sequence[Hashable]) -> dict[str, list[Any]]:
 
 def time_deltas(times_us: Iterable[int | None]) -> list[int | None]:
     """Return microseconds since 1970, each as the difference to the time before; null for an unknown time."""
-    previous, steps = 0, list[int | None]()
+    previous, deltas = 0, list[int | None]()
     for now in times_us:
-        steps.append(None if now is None else now - previous)
+        deltas.append(None if now is None else now - previous)
         previous = previous if now is None else now
-    return steps
+    return deltas

@@ -73,12 +73,12 @@ def environment(templates: Path = TEMPLATES, say: Language = ENGLISH) -> jinja2.
     return jinja
 
 
-def rendered(template: jinja2.Template, styles: Sequence[str], scripts: Sequence[str] = (), **values: Any) -> str:
+def render_page(template: jinja2.Template, styles: Sequence[str], scripts: Sequence[str] = (), **values: Any) -> str:
     """Return the text of a page, with the style sheets and scripts of these names in it."""
-    return encodable(template.render(values, styles=[*map(asset, styles)], scripts=[*map(asset, scripts)]))
+    return encodable(template.render(values, styles=[*map(load_asset, styles)], scripts=[*map(load_asset, scripts)]))
 
 
-def asset(name: str) -> Asset:
+def load_asset(name: str) -> Asset:
     """Return a style sheet or script of this package, which must not contain its own end tag."""
     text = (TEMPLATES / ("styles" if name.endswith(".css") else "scripts") / name).read_text(encoding="utf-8")
     digest = base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()

@@ -22,7 +22,7 @@ from reports.text.language import ENGLISH, Language
 _TIME_PLACEHOLDER = lazy_compile("\ue000(\\d{1,6})\ue001")
 
 
-def number(value: int) -> Markup:
+def number_html(value: int) -> Markup:
     """Return a number with a comma between its thousands; a dash for 0."""
     return escape(f"{value:,}") if value else Markup('<span class="soft none">–</span>')
 
@@ -36,15 +36,15 @@ def time_element(time: datetime | None, day: date | None) -> str:
 
 def prose(text: str | None, say: Language = ENGLISH) -> Markup:
     """Return sentences, their `quoted` words as code; parts without a translation are marked as English."""
-    return with_time_elements(text or "", lambda marked: in_languages(marked, say, with_code))
+    return with_time_elements(text or "", lambda marked: translated_markup(marked, say, with_code))
 
 
 def phrase(text: str, say: Language = ENGLISH) -> Markup:
     """Return a sentence; parts without a translation are marked as English."""
-    return with_time_elements(text, lambda marked: in_languages(marked, say, lambda part: escape(visible(part))))
+    return with_time_elements(text, lambda marked: translated_markup(marked, say, lambda part: escape(visible(part))))
 
 
-def in_languages(text: str, say: Language, markup: Callable[[str], Markup]) -> Markup:
+def translated_markup(text: str, say: Language, markup: Callable[[str], Markup]) -> Markup:
     """Return a text translated and passed through `markup`; untranslated parts get lang="en"."""
     if say.code == ENGLISH.code:
         return markup(str(text))
@@ -68,7 +68,7 @@ def with_code(text: str) -> Markup:
     )
 
 
-def message(text: str) -> Markup:
+def message_html(text: str) -> Markup:
     """Return a log message; the technical details that Pacemaker appends after "|" are grey."""
     shown = message_text(text)
     details = text.lstrip()[len(shown) :]
@@ -94,17 +94,17 @@ def unbroken(command: str) -> Markup:
 
 
 @lru_cache(maxsize=4096)  # one line is often shown in the context of several others
-def marked(text: str, words: tuple[str, ...]) -> Markup:
+def highlight_words(text: str, words: tuple[str, ...]) -> Markup:
     """Return a text with `words` in <mark>."""
     if not any(word in text for word in words):
         return escape(visible(text))
-    parts = [escape(visible(part)) for part in _any_of(words).split(text)]
+    parts = [escape(visible(part)) for part in _any_of_pattern(words).split(text)]
     parts[1::2] = [Markup(f"<mark>{part}</mark>") for part in parts[1::2]]  # noqa: S704 -- escaped above
     return Markup("".join(parts))  # noqa: S704 -- as above
 
 
 @lru_cache(maxsize=64)
-def _any_of(words: tuple[str, ...]) -> re.Pattern[str]:
+def _any_of_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
     """Return an expression for each of `words`, up to the end of the word in which it ends."""
     return re.compile("(" + "|".join(rf"{re.escape(word)}\w*" for word in words) + ")")
 
@@ -120,13 +120,16 @@ def with_time_elements(text: str, markup: Callable[[str], Markup]) -> Markup:
         return f"\ue000{len(times) - 1}\ue001"
 
     marked = markup(with_words(text, placeholder))
-    return Markup(_TIME_PLACEHOLDER.sub(lambda found: _element(found, times), marked)) if times else marked  # noqa: S704 -- escaped by `markup`
+    if not times:
+        return marked
+    html = _TIME_PLACEHOLDER.sub(lambda match: _time_element_for_placeholder(match, times), marked)
+    return Markup(html)  # noqa: S704 -- escaped by `markup`
 
 
-def _element(found: re.Match[str], times: list[TimeWord]) -> str:
-    number = int(found[1])
+def _time_element_for_placeholder(match: re.Match[str], times: list[TimeWord]) -> str:
+    number = int(match[1])
     if number >= len(times):
-        return found[0]
+        return match[0]
     return f'<time datetime="{iso_time(instant(times[number].time_us))}">{times[number]}</time>'
 
 
@@ -137,7 +140,7 @@ def path_printer(folder: str) -> Callable[[str], Markup]:
 
 def event_table_rows(
     events: Iterable[MergedEvent],
-    key: Collection[int] | None,
+    key_rows: Collection[int] | None,
     node_name: Callable[[str | None], str],
     signs: Mapping[str, str],
     *,
@@ -145,7 +148,7 @@ def event_table_rows(
     path: Callable[[str], str],
     day: date | None,
 ) -> Iterator[Markup]:
-    """Yield the rows of the table of events; those whose number is not in `key` are hidden at first, unless `key` is None.
+    """Yield the rows of the table of events. If `key_rows` is given, all other rows are hidden at first.
 
     Python writes them, as a template takes three times as long for a thousand rows.
     `node_name` and `signs` give the markup of a node and of a severity, `path` that of a path, `printed` that of any other text.
@@ -154,10 +157,10 @@ def event_table_rows(
         (file, line), copies = sources[0], " ".join(f"{source.file}:{source.line}" for source in sources[1:])
         more = f' <span class="soft" title="{printed(copies)}">+{len(sources) - 1}</span>' if copies else ""
         yield Markup(  # noqa: S704 -- each part of it is escaped
-            f'        <tr id="e{numbers[0]}" class="{row.severity}{"" if key is None or numbers[0] in key else " routine"}">\n'
+            f'        <tr id="e{numbers[0]}" class="{row.severity}{"" if key_rows is None or numbers[0] in key_rows else " routine"}">\n'
             f'          <td class="num">{printed(clock_text(row.time, day))}</td>\n'
             f"          <td>{node_name(row.node)}</td>\n"
-            f'          <td class="message">{signs.get(row.severity, "")}{message(row.text)}</td>\n'
+            f'          <td class="message">{signs.get(row.severity, "")}{message_html(row.text)}</td>\n'
             f'          <td class="kind">{printed(row.kind)}</td>\n'
             f'          <td class="where"><span class="place">{path(file)}:{line}</span>{more}</td>\n'
             "        </tr>\n"

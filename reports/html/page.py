@@ -21,10 +21,10 @@ from reports.content.excerpts import shortened_story
 from reports.content.node_cards import counts_by_node, counts_by_resource
 from reports.content.report_data import Report
 from reports.findings.labelled_parts import further_reading, parts_not_in_proof, short_title
-from reports.findings.remedy_steps import has_alternatives, plan_of, remedy_steps, sections
+from reports.findings.remedy_steps import group_under_headings, has_shell_alternatives, numbered_steps, remedy_steps
 from reports.html.embedded_data import data_block, report_blocks
-from reports.html.environment import environment, escaped, rendered
-from reports.html.markup import event_table_rows, marked, number, path_printer, time_element
+from reports.html.environment import environment, escaped, render_page
+from reports.html.markup import event_table_rows, highlight_words, number_html, path_printer, time_element
 from reports.html.placement_table import PlacementTable
 from reports.markdown import ticket
 from reports.postmortem.as_markdown import text_of
@@ -55,7 +55,7 @@ SCRIPTS = (
 NODE_COLOURS = 8  # in the style sheet; the ninth node has the first colour again
 MAX_ROWS = 1_000  # of a plain table
 MAX_FINDINGS = 60  # with a card of their own
-FEW_ROWS = 12  # events: a table as short as this needs no folding
+MAX_UNFOLDED_EVENTS = 12  # events: a table as short as this needs no folding
 MAX_CARDS = 12  # of nodes, that are shown without unfolding
 LONGEST_STORY = 14  # steps that are shown without unfolding
 
@@ -76,12 +76,12 @@ def render(
     blocks = [*report_blocks(report, json_fields), data_block("colours", node_colours(report))]
     report = report.in_local_time
     templates = page_environment(report, language_of(language))
-    return rendered(
+    return render_page(
         templates.get_template("index.html.j2"),
         STYLES,
         SCRIPTS,
         report=report,
-        shell_switch=shell_switch(report),
+        shell_switch=shell_switch_section(report),
         dated=common_day(report.window) is None,
         story=shortened_story(report.story, LONGEST_STORY),
         blocks=blocks,
@@ -105,13 +105,13 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "clock": partial(clock_text, day=day),
         "time": partial(time_element, day=day),
         "local": partial(local, zone=report.zone),
-        "number": number,
+        "number": number_html,
         "size": size_text,
         "result": result_text,
         "window": window_text,
         "short_title": short_title,
         "path": path_printer(folder),
-        "marked": marked,
+        "marked": highlight_words,
         "anchor": row_of_line,
         "colour": colour,
         "further_reading": further_reading,
@@ -124,15 +124,15 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "event_table_rows": partial(event_table_rows, printed=printed, path=path_printer(folder), day=day),
         "fail_counts": partial(counts_by_node, counts=counts_by_resource(report.fail_counts)),
         "finding_id": finding_ids(report),
-        "nodes_of": partial(nodes_of, report),
+        "nodes_of": partial(running_nodes, report),
         "below": findings_below(report),
         "finding_markdown": partial(finding_markdown, report=report, say=say),
-        "sections_of": lambda finding: sections(plan_of(finding, report.node_names)),
+        "sections_of": lambda finding: group_under_headings(numbered_steps(finding, report.node_names)),
         "remedy_steps": partial(remedy_steps, nodes=report.node_names),
-        "risky": risky_settings(report),
+        "risky": findings_by_setting(report),
         "folder": folder,
         "most_rows": MAX_ROWS,
-        "few_rows": FEW_ROWS,
+        "few_rows": MAX_UNFOLDED_EVENTS,
         "in_english": in_english,
         "parts_not_in_proof": parts_not_in_proof,
         "differences": differences_table(report.differences),
@@ -151,7 +151,7 @@ def findings_below(report: Report) -> FindingsBelow:
     return FindingsBelow(shown, advice, len(below) - len(shown))
 
 
-def nodes_of(report: Report, resource: str | None) -> list[str]:
+def running_nodes(report: Report, resource: str | None) -> list[str]:
     """Return the nodes on which a status output shows a resource running."""
     if not report.state.has_status:
         return []
@@ -164,12 +164,12 @@ def finding_ids(report: Report) -> Callable[[Finding], str]:
     return lambda finding: f"finding-{numbers[id(finding)]}"
 
 
-def shell_switch(report: Report) -> str | None:
+def shell_switch_section(report: Report) -> str | None:
     """Return the section that gets the crm/pcs switch: the first with commands for both shells."""
     below = findings_below(report)
     for section, findings in (("verdict", report.headlines), ("findings", (*below.shown, *below.advice))):
         for finding in findings:
-            if has_alternatives(plan_of(finding, report.node_names)):
+            if has_shell_alternatives(numbered_steps(finding, report.node_names)):
                 return section
     return None
 
@@ -179,7 +179,7 @@ def finding_markdown(finding: Finding, report: Report, say: Language) -> str:
     return "\n".join(ticket.finding_lines(finding, report, say))
 
 
-def risky_settings(report: Report) -> dict[Source, Finding]:
+def findings_by_setting(report: Report) -> dict[Source, Finding]:
     """Map the source line of each setting that a finding quotes to the first such finding."""
     quoted = {
         Source(line.file, line.line): finding for finding in reversed(report.findings) for line in finding.evidence

@@ -4,7 +4,7 @@ from ha_report.incident.model.core import base_name
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.results.placement_answers import ClusterAnswers, NodeAnswer, ResourceAnswers
 
-FEW_RESOURCES = 15  # a table as short as this needs no folding
+MAX_UNFOLDED_RESOURCES = 15  # a table as short as this needs no folding
 
 
 class PlacementTable:
@@ -13,16 +13,16 @@ class PlacementTable:
     def __init__(self, answers: ClusterAnswers) -> None:
         """Split the rows into shown and folded; a long table shows only the resources that are kept from running."""
         rows = answers.resources
-        fits = len(rows) <= FEW_RESOURCES and not answers.left_out
+        fits = len(rows) <= MAX_UNFOLDED_RESOURCES and not answers.left_out
         self.shown = tuple(row for row in rows if fits or row.held_back)
         self.folded = tuple(row for row in rows if not (fits or row.held_back))
         # Rows differ in their nodes: a bundle's guest node appears only for the bundled resource.
         self.nodes = tuple(dict.fromkeys(answer.node for row in rows for answer in row.nodes))
         self._ids = {row.resource: f"why-{number}" for number, row in enumerate(rows, 1)}
-        self._stopped: dict[str, str] = {}  # also by the name of the group, clone or bundle
+        self._row_ids_of_stopped: dict[str, str] = {}  # also by the name of the group, clone or bundle
         for row in (row for row in rows if row.runs_nowhere):
             for name in filter(None, (row.resource, row.parent)):
-                self._stopped.setdefault(base_name(name), self._ids[row.resource])
+                self._row_ids_of_stopped.setdefault(base_name(name), self._ids[row.resource])
 
     def cells(self, row: ResourceAnswers) -> list[NodeAnswer | None]:
         """Return the answer for each of `nodes`; None where a node does not concern the resource."""
@@ -36,4 +36,4 @@ class PlacementTable:
     def row_of_stopped(self, subject: Finding | str) -> str | None:
         """Return the id of the row of a resource that runs nowhere, given by its name or by a finding on it."""
         name = subject if isinstance(subject, str) else subject.resource
-        return self._stopped.get(base_name(name)) if name else None
+        return self._row_ids_of_stopped.get(base_name(name)) if name else None

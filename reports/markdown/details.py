@@ -7,10 +7,10 @@ from reports.content.excerpts import shortened_story
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import Report, StoryStep
 from reports.findings.labelled_parts import short_title
-from reports.markdown.escaping import MarkdownSection, code, code_in_cell, escaped, table
+from reports.markdown.escaping import MarkdownSection, code, code_in_cell, escaped, table_section
 from reports.markdown.finding import finding_lines, prose
 from reports.summary.summary_data import FailureGroup
-from reports.summary.unread_files import unread
+from reports.summary.unread_files import unread_file_notes
 from reports.text.formatting import clock_text, common_day, operation_text, result_text
 from reports.text.language import Language
 
@@ -20,7 +20,7 @@ LONGEST_STORY = 30  # steps
 MAX_ROWS = 100
 
 
-def other_findings(report: Report, say: Language, printed: set[str]) -> MarkdownSection:
+def other_findings_section(report: Report, say: Language, printed: set[str]) -> MarkdownSection:
     """Return the errors below the first, then the titles of the other findings; sentences in `printed` are not repeated."""
     dormant = set(map(id, report.dormant_bugs))
     findings = [entry for entry in report.other_findings if id(entry) not in dormant]
@@ -39,7 +39,7 @@ def other_findings(report: Report, say: Language, printed: set[str]) -> Markdown
     return MarkdownSection(title, texts, unmade=len(findings) - len(texts), weight=4, is_folded=is_folded)
 
 
-def story(report: Report, say: Language) -> MarkdownSection:
+def story_section(report: Report, say: Language) -> MarkdownSection:
     """Return what happened, a line for each step."""
     day, lines = common_day(report.window), list[str]()
     for part in shortened_story(report.story, LONGEST_STORY):
@@ -59,7 +59,7 @@ def story_line(step: StoryStep, day: date | None, say: Language) -> str:
     )
 
 
-def failures(report: Report, say: Language) -> MarkdownSection:
+def failures_section(report: Report, say: Language) -> MarkdownSection:
     """Return the table of failed operations."""
     names = (
         say("Time ({zone})", zone=report.zone_name),
@@ -72,7 +72,7 @@ def failures(report: Report, say: Language) -> MarkdownSection:
     )
     title = say("Failed operations ({count})", count=f"{len(report.failed_operations):,}")
     rows = [failure_row(group, say) for group in report.failure_groups[:MAX_ROWS]]
-    return table(title, names, rows)._replace(unmade=len(report.failure_groups) - len(rows), is_folded=True)
+    return table_section(title, names, rows)._replace(unmade=len(report.failure_groups) - len(rows), is_folded=True)
 
 
 def failure_row(group: FailureGroup, say: Language) -> tuple[str, ...]:
@@ -89,13 +89,13 @@ def failure_row(group: FailureGroup, say: Language) -> tuple[str, ...]:
     )
 
 
-def cluster(report: Report, say: Language) -> MarkdownSection:
+def cluster_section(report: Report, say: Language) -> MarkdownSection:
     """Return the nodes with what ran on them at the snapshot."""
     names = (say("Node"), say("State"), say("Runs"), say("Failed there"), say("Fail counts"))
-    return table(say("Cluster"), names, [card_row(card, say) for card in report.cards])._replace(is_folded=True)
+    return table_section(say("Cluster"), names, [card_row(card, say) for card in report.cards])._replace(is_folded=True)
 
 
-def versions(report: Report, say: Language) -> str:
+def versions_line(report: Report, say: Language) -> str:
     """Return the name, the stack and the versions of the cluster in a line."""
     cluster_facts = report.cluster
     quorum = {True: "yes", False: "no", None: None}[cluster_facts.quorum]
@@ -121,8 +121,8 @@ def card_row(card: NodeCard, say: Language) -> tuple[str, ...]:
     )
 
 
-def not_read(report: Report, folder: str, say: Language) -> MarkdownSection:
+def input_limits_section(report: Report, folder: str, say: Language) -> MarkdownSection:
     """Return what could not be read, and the notes on the input."""
     return MarkdownSection(
-        say("Limits of the input"), [f"- {prose(text, say)}" for text in unread(report, folder)], weight=2
+        say("Limits of the input"), [f"- {prose(text, say)}" for text in unread_file_notes(report, folder)], weight=2
     )

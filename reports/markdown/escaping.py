@@ -34,9 +34,9 @@ class MarkdownSection(NamedTuple):
 
     def within(self, room: int, say: Language) -> str:
         """Return the section in at most `room` bytes; "" if that is too little for a piece."""
-        used, count = size(self._text(0, say)) + 2, 0
+        used, count = byte_size(self._text(0, say)) + 2, 0
         for piece in self.pieces:
-            used += size(piece) + 1
+            used += byte_size(piece) + 1
             if used > room:
                 break
             count += 1
@@ -53,12 +53,12 @@ class MarkdownSection(NamedTuple):
         return f"**{self.title}**\n\n{body}\n\n"
 
 
-def size(text: str) -> int:
+def byte_size(text: str) -> int:
     """Return the length of a text in bytes."""
     return len(text.encode(errors="replace"))
 
 
-def table(title: str, names: Sequence[str], rows: Iterable[Sequence[str]]) -> MarkdownSection:
+def table_section(title: str, names: Sequence[str], rows: Iterable[Sequence[str]]) -> MarkdownSection:
     """Return a section that is a table."""
     return MarkdownSection(title, [row(cells) for cells in rows], "\n".join(header(names)))
 
@@ -68,14 +68,14 @@ def escaped(text: str) -> str:
     """Escape a text so that Markdown shows it literally; its `quoted` parts become code spans."""
     shown = ""
     for number, part in enumerate(_QUOTED.split(one_line(visible(text)))):
-        for piece in [code(part)] if number % 2 else _plain(part):
+        for piece in [code(part)] if number % 2 else _escaped_words(part):
             # Two code spans without a space between them would be one.
             shown += f" {piece}" if piece.startswith("`") and shown.endswith("`") else piece
     return _LIST_OR_RULE.sub(r"\1\\\2", shown, count=1) if _LIST_OR_RULE.match(shown) else shown
 
 
-def _plain(text: str) -> Iterator[str]:
-    """Yield the words of a text and what is between them."""
+def _escaped_words(text: str) -> Iterator[str]:
+    """Yield the words of a text and their separators, each escaped or put in a code span."""
     for word in _SEPARATORS.split(text):
         if word:
             yield code(word) if _NEEDS_CODE_SPAN.search(word) else _SPECIAL.sub(r"\\\g<0>", word)
@@ -84,7 +84,7 @@ def _plain(text: str) -> Iterator[str]:
 def code(text: str) -> str:
     """Return a code span that shows the text as it is."""
     shown = one_line(text)
-    ticks = "`" * (_longest_run(shown) + 1)
+    ticks = "`" * (_longest_backtick_run(shown) + 1)
     pad = " " if shown.startswith("`") or shown.endswith("`") else ""
     return f"{ticks}{pad}{shown}{pad}{ticks}" if shown else ""
 
@@ -94,9 +94,9 @@ def code_in_cell(text: str) -> str:
     return escaped(text) if "\\|" in text else code(text)
 
 
-def fenced(lines: Sequence[str], language: str = "text") -> Iterator[str]:
+def code_block(lines: Sequence[str], language: str = "text") -> Iterator[str]:
     """Yield lines in a code fence that is longer than any run of backticks in them."""
-    fence = "`" * max(3, _longest_run("".join(lines)) + 1)
+    fence = "`" * max(3, _longest_backtick_run("".join(lines)) + 1)
     yield from (f"{fence}{language}", *lines, fence, "")
 
 
@@ -115,5 +115,5 @@ def shortened(text: str, most: int) -> str:
     return text if len(text) <= most else f"{text[: most - 1]}…"
 
 
-def _longest_run(text: str) -> int:
+def _longest_backtick_run(text: str) -> int:
     return max((len(run) for run in re.findall("`+", text)), default=0)

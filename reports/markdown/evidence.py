@@ -12,8 +12,8 @@ from ha_report.times import SECOND, local, microseconds
 from ha_report.translation import Phrase
 from reports.content.differences_table import differences_table
 from reports.content.report_data import ConfigurationRow, Report
-from reports.markdown.escaping import MarkdownSection, code, escaped, fenced, shortened, table
-from reports.markdown.finding import proof, prose
+from reports.markdown.escaping import MarkdownSection, code, code_block, escaped, shortened, table_section
+from reports.markdown.finding import proof_block, prose
 from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text, common_day, list_text
 from reports.text.language import Language
@@ -22,7 +22,7 @@ MAX_PASSAGES = 3  # lines that are quoted with their neighbours
 LONGEST_LINE, LONGEST_NEIGHBOUR = 1_000, 200  # characters
 MAX_CHANGES = 10
 MAX_AGENTS = 10
-_ROUTINE = lazy_compile(r"\b(?:pacemaker-(?:based|controld|attrd)|cib|crmd|attrd)\b.{0,80}\sinfo:")
+_ROUTINE_MESSAGE = lazy_compile(r"\b(?:pacemaker-(?:based|controld|attrd)|cib|crmd|attrd)\b.{0,80}\sinfo:")
 _PARENT_KINDS = ("group", "clone", "master", "bundle")
 _AUTOMATIC_PROPERTIES = (
     "cluster-infrastructure",
@@ -32,7 +32,7 @@ _AUTOMATIC_PROPERTIES = (
 )  # set by the cluster
 
 
-def evidence(report: Report, say: Language) -> MarkdownSection:
+def proof_section(report: Report, say: Language) -> MarkdownSection:
     """Return the proof section; the deciding line and the quoted messages are shown with their context."""
     verdict = report.verdict
     lines = report.proof(verdict.evidence)
@@ -41,33 +41,37 @@ def evidence(report: Report, say: Language) -> MarkdownSection:
     cited = [line for part in parts for line in part.proof]
     with_context = list(dict.fromkeys((*lines.first[:1], *quotations)))[:MAX_PASSAGES]
     ordered = dict.fromkeys((*with_context, *lines.first, *cited, *lines.rest))
-    places = {line[:2] for line in ordered}
+    proof_sources = {line[:2] for line in ordered}
     printed: set[tuple[str, int]] = set()
     pieces = []
     for line in ordered:
         if line[:2] not in printed:
             passage = (
-                [neighbour for neighbour in _around(report, line) if neighbour[:2] not in printed]
+                [neighbour for neighbour in _line_with_neighbours(report, line) if neighbour[:2] not in printed]
                 if line in with_context
                 else []
             )
             printed.update(neighbour[:2] for neighbour in passage)
-            pieces.append("\n".join(_passage(line, passage, places) if passage[1:] else proof([line], LONGEST_LINE)))
+            pieces.append(
+                "\n".join(
+                    _passage_block(line, passage, proof_sources) if passage[1:] else proof_block([line], LONGEST_LINE)
+                )
+            )
     return MarkdownSection(say("Proof") if verdict.finding else say("Log lines about it"), pieces, weight=4)
 
 
-def kernel(report: Report, say: Language) -> MarkdownSection:
+def kernel_section(report: Report, say: Language) -> MarkdownSection:
     """Return what the kernel logged just before the failure, unless the proof has it; the latest line first."""
     lines = [line for line in reversed(report.kernel_lines) if line not in report.verdict.evidence]
-    pieces = ["\n".join(proof([line], LONGEST_NEIGHBOUR)) for line in lines]
+    pieces = ["\n".join(proof_block([line], LONGEST_NEIGHBOUR)) for line in lines]
     return MarkdownSection(say("The kernel just before"), pieces, weight=2)
 
 
-def agents(report: Report) -> str | None:
+def agents_line(report: Report) -> str | None:
     """Return the line that names the agent of each resource or fence device that failed, that of the headline first."""
-    known = {base_name(row.id): row.agent for row in report.resources if row.agent}
-    known |= {row.subject: row.value for row in report.settings if row.kind == "primitive" and row.subject}
-    known |= {
+    agent_by_resource = {base_name(row.id): row.agent for row in report.resources if row.agent}
+    agent_by_resource |= {row.subject: row.value for row in report.settings if row.kind == "primitive" and row.subject}
+    agent_by_resource |= {
         base_name(group.first.resource): group.first.agent for group in report.failure_groups if group.first.agent
     }
     failed = [
@@ -76,7 +80,7 @@ def agents(report: Report) -> str | None:
         *(group.first.resource for group in report.failure_groups),
     ]
     names = dict.fromkeys(base_name(name) for name in failed if name)
-    pairs = [f"{name} ({known[name]})" for name in names if name in known]
+    pairs = [f"{name} ({agent_by_resource[name]})" for name in names if name in agent_by_resource]
     return (
         Phrase.counted("Agent: {names}", "Agents: {names}", len(pairs), names=list_text(pairs, MAX_AGENTS))
         if pairs
@@ -84,19 +88,19 @@ def agents(report: Report) -> str | None:
     )
 
 
-def _around(report: Report, line: Evidence) -> list[Evidence]:
+def _line_with_neighbours(report: Report, line: Evidence) -> list[Evidence]:
     """Return a line with its neighbours, trimming Pacemaker's routine messages at both ends."""
     context = report.contexts.get(line)
     lines = [entry.line for entry in context.lines if entry.line.file == line.file] if context else []
     relevant = [
         index
         for index, neighbour in enumerate(lines)
-        if neighbour.line == line.line or not _ROUTINE.search(neighbour.text)
+        if neighbour.line == line.line or not _ROUTINE_MESSAGE.search(neighbour.text)
     ]
     return lines[relevant[0] : relevant[-1] + 1] if relevant else []
 
 
-def _passage(line: Evidence, lines: list[Evidence], quoted: Collection[tuple[str, int]]) -> Iterator[str]:
+def _passage_block(line: Evidence, lines: list[Evidence], quoted: Collection[tuple[str, int]]) -> Iterator[str]:
     """Yield a code block with a line and its neighbours; lines of the proof are marked with ">"."""
     texts = (
         f"  > {shortened(neighbour.text, LONGEST_LINE)}"
@@ -104,73 +108,77 @@ def _passage(line: Evidence, lines: list[Evidence], quoted: Collection[tuple[str
         else f"    {shortened(neighbour.text, LONGEST_NEIGHBOUR)}"
         for neighbour in lines
     )
-    return fenced([f"{one_line(line.file)}:{line.line}", *(text[:4] + one_line(text[4:]) for text in texts)])
+    return code_block([f"{one_line(line.file)}:{line.line}", *(text[:4] + one_line(text[4:]) for text in texts)])
 
 
-def differences(report: Report, say: Language) -> MarkdownSection:
+def differences_section(report: Report, say: Language) -> MarkdownSection:
     """Return the table of what differs between the nodes; what a finding rests on is bold."""
-    nodes, found = differences_table(report.differences)
+    nodes, entries = differences_table(report.differences)
     rows = [
         (
             f"**{prose(entry.name, say)}**" if entry.is_relevant else prose(entry.name, say),
             prose(entry.label, say),
             *(prose(value.text, say) if value else say("not known") for value in entry.values),
         )
-        for entry in found
+        for entry in entries
     ]
     title = say("What differs between the nodes ({count})", count=f"{len(rows):,}")
-    return table(title, (say("Name"), say("Kind"), *map(escaped, nodes)), rows)
+    return table_section(title, (say("Name"), say("Kind"), *map(escaped, nodes)), rows)
 
 
-def changes(report: Report, say: Language) -> MarkdownSection:
+def changes_section(report: Report, say: Language) -> MarkdownSection:
     """Return the changes before the failure, then those after it, each with the latest first."""
     finding, day = report.verdict.finding, common_day(report.window)
     limit_us = microseconds(finding.time) + SECOND if finding and finding.time else None
-    found = sorted(report.changes, key=lambda change: ((change.time_us or 0) > (limit_us or 0), -(change.time_us or 0)))
+    sorted_changes = sorted(
+        report.changes, key=lambda change: ((change.time_us or 0) > (limit_us or 0), -(change.time_us or 0))
+    )
     lines = []
-    for change in found[:MAX_CHANGES]:
+    for change in sorted_changes[:MAX_CHANGES]:
         when = say.text(clock_text(local(change.time_us, report.zone), day))
         where = "".join(f" ({code(f'{source.file}:{source.line}')})" for source in change.sources[:1])
         lines.append(f"- {when} {prose(change.sentence, say)}{where}")
-    return MarkdownSection(say("Changes ({zone})", zone=report.zone_name), lines, unmade=len(found) - len(lines))
+    return MarkdownSection(
+        say("Changes ({zone})", zone=report.zone_name), lines, unmade=len(sorted_changes) - len(lines)
+    )
 
 
-def configuration(report: Report, say: Language) -> MarkdownSection:
+def configuration_section(report: Report, say: Language) -> MarkdownSection:
     """Return the settings of the affected resources, their parents and constraints, the cluster, and their siblings."""
     finding = report.verdict.finding
     names = {base_name(name) for name in (finding.resource, *finding.claim.resources) if name} if finding else set()
     names |= set() if finding else {group.first.resource for group in report.failure_groups[:1]}
     if finding is None and not names:
         return MarkdownSection("", ())
-    affected, peers = set(names), set[str]()
+    affected, siblings = set(names), set[str]()
     for _ in _PARENT_KINDS[:2]:  # a group may be in a clone
         for setting in report.settings:
             if setting.kind in _PARENT_KINDS and setting.subject and not names.isdisjoint(setting.value.split(", ")):
                 names.add(setting.subject)
-                peers.update(setting.value.split(", "))
+                siblings.update(setting.value.split(", "))
 
     def rank(setting: ConfigurationRow) -> int | None:
         subjects = set(setting.subject.split(", ")) if setting.subject else set()
         if not subjects:
             return None if setting.name in _AUTOMATIC_PROPERTIES else 2
-        is_of_peer = subjects <= peers and setting.kind in ("primitive", "parameter")
+        describes_sibling = subjects <= siblings and setting.kind in ("primitive", "parameter")
         if subjects <= affected:
             return 0
         if subjects & names:
             return 1
-        return 3 if is_of_peer else None
+        return 3 if describes_sibling else None
 
     chosen = sorted(
         (setting for setting in report.settings if rank(setting) is not None), key=lambda setting: rank(setting) or 0
     )
     lines = [
-        f"- {escaped(subject or say('Cluster'))}: {', '.join(code(shortened(_setting(setting), LONGEST_NEIGHBOUR)) for setting in run)}"
+        f"- {escaped(subject or say('Cluster'))}: {', '.join(code(shortened(_setting_text(setting), LONGEST_NEIGHBOUR)) for setting in run)}"
         for subject, run in groupby(chosen, lambda setting: setting.subject)
     ]
     return MarkdownSection(say("Configuration"), lines, weight=2)
 
 
-def _setting(setting: ConfigurationRow) -> str:
+def _setting_text(setting: ConfigurationRow) -> str:
     if setting.kind in ("primitive", "template", *_PARENT_KINDS):
         return f"{setting.kind} {setting.value}"
     if setting.kind == "operation":
@@ -179,13 +187,13 @@ def _setting(setting: ConfigurationRow) -> str:
     return f"{setting.name}={setting.value}" if is_pair else setting.value
 
 
-def files_to_attach(report: Report) -> str | None:
+def attachment_request(report: Report) -> str | None:
     """Return a sentence on which files would reveal the cause of an error; None if the cause is known."""
     verdict, finding = report.verdict, report.verdict.finding
     if finding is None or verdict.severity != "error":
         return None
-    is_open = any(part.aspect is Aspect.OPEN for part in finding.parts) and verdict.confidence != "certain"
-    if verdict.confidence not in (None, "possible") and not is_open:
+    has_open_question = any(part.aspect is Aspect.OPEN for part in finding.parts) and verdict.confidence != "certain"
+    if verdict.confidence not in (None, "possible") and not has_open_question:
         return None
     node = finding.node or Phrase("each node")
     if finding.claim.topic is Topic.LOST_NODE and finding.node:

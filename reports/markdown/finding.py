@@ -7,8 +7,8 @@ from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Finding
 from reports.content.report_data import Report
 from reports.findings.labelled_parts import further_reading, labelled_parts, short_title
-from reports.findings.remedy_steps import MILD_EFFECTS, RemedyStep, StepCommand, plan_of, sections
-from reports.markdown.escaping import escaped, fenced, shortened
+from reports.findings.remedy_steps import MILD_EFFECTS, RemedyStep, StepCommand, group_under_headings, numbered_steps
+from reports.markdown.escaping import code_block, escaped, shortened
 from reports.summary.summary_data import Verdict
 from reports.text.control_characters import one_line
 from reports.text.language import Language
@@ -27,17 +27,17 @@ def finding_lines(
     """
     printed = set() if printed is None else printed
     yield from (f"## {prose(short_title(finding.title), say)}", "")
-    yield from (certainty(finding, say), "")
-    for part in parts(finding, say, printed):
+    yield from (certainty_line(finding, say), "")
+    for part in explanation_blocks(finding, say, printed):
         yield from part
     lines = report.proof(finding.evidence)
-    yield from proof(lines.first if is_short else (*lines.first, *lines.rest))
-    for step in remedy(finding, report.node_names, say, printed):
+    yield from proof_block(lines.first if is_short else (*lines.first, *lines.rest))
+    for step in remedy_blocks(finding, report.node_names, say, printed):
         yield from step
-    yield from references(finding, say)
+    yield from reference_lines(finding, say)
 
 
-def parts(subject: Finding | Verdict, say: Language, printed: set[str]) -> Iterator[list[str]]:
+def explanation_blocks(subject: Finding | Verdict, say: Language, printed: set[str]) -> Iterator[list[str]]:
     """Yield the lines of each part of an explanation, without the sentences that are in `printed`."""
     for labelled in labelled_parts(subject):
         label = f"**{prose(labelled.label, say)}:**"
@@ -46,7 +46,7 @@ def parts(subject: Finding | Verdict, say: Language, printed: set[str]) -> Itera
             new = [line for words in quotations if words not in printed for line in (f"> {words}", "")]
             printed.update(quotations)
             yield [label, "", *new] if new else []
-        elif text := new_sentences(prose(labelled.text, say), printed):
+        elif text := take_new_sentences(prose(labelled.text, say), printed):
             yield [text if isinstance(subject, Verdict) and not subject.finding else f"{label} {text}", ""]
 
 
@@ -55,7 +55,7 @@ def prose(text: str, say: Language) -> str:
     return escaped(shortened(say.text(text), MAX_TEXT_LENGTH))
 
 
-def new_sentences(text: str, printed: set[str]) -> str:
+def take_new_sentences(text: str, printed: set[str]) -> str:
     """Return the sentences of `text` that are not yet in `printed`, and add them to it."""
     sentences = _BETWEEN_SENTENCES.split(text)
     new = [sentence for sentence in sentences if sentence not in printed]
@@ -63,14 +63,14 @@ def new_sentences(text: str, printed: set[str]) -> str:
     return ("" if "。" in text else " ").join(new)
 
 
-def certainty(finding: Finding, say: Language) -> str:
+def certainty_line(finding: Finding, say: Language) -> str:
     """Return the line with a finding's severity, confidence and rule."""
     confidence = "cause not known" if finding.claim.lacks_cause else finding.confidence
     words = {"severity": say(finding.severity), "confidence": say(confidence), "rule": escaped(finding.rule)}
     return say("Severity: {severity}. Confidence: {confidence}. Rule: {rule}.", **words)
 
 
-def proof(evidence: Iterable[Evidence], longest: int = MAX_TEXT_LENGTH) -> Iterator[str]:
+def proof_block(evidence: Iterable[Evidence], longest: int = MAX_TEXT_LENGTH) -> Iterator[str]:
     """Yield log lines in a fence, each below its file and line number."""
     lines = [
         text
@@ -78,13 +78,13 @@ def proof(evidence: Iterable[Evidence], longest: int = MAX_TEXT_LENGTH) -> Itera
         for text in (f"{one_line(line.file)}:{line.line}", f"    {one_line(shortened(line.text, longest))}")
     ]
     if lines:
-        yield from fenced(lines)
+        yield from code_block(lines)
 
 
-def remedy(finding: Finding, nodes: Collection[str], say: Language, printed: set[str]) -> Iterator[list[str]]:
+def remedy_blocks(finding: Finding, nodes: Collection[str], say: Language, printed: set[str]) -> Iterator[list[str]]:
     """Yield the lines of each step of the remedy and the verification, numbered consecutively."""
     number = 0
-    for title, steps in sections(plan_of(finding, nodes)):
+    for title, steps in group_under_headings(numbered_steps(finding, nodes)):
         heading = [f"**{say.text(title)}**", ""]
         for step in steps:
             lines = step_lines(step, number + 1, say, printed)
@@ -98,7 +98,7 @@ def step_lines(step: RemedyStep, number: int, say: Language, printed: set[str]) 
     """Return a step: its sentence, and its commands in fences, as they are typed; nothing if all is in `printed`."""
     text = prose(step.sentence or "", say)
     has_risk = any(command.effect not in MILD_EFFECTS for command in step.commands)
-    sentence = text if has_risk else new_sentences(text, printed)
+    sentence = text if has_risk else take_new_sentences(text, printed)
     commands = [line for command in step.commands for line in command_lines(command, say)]
     all_commands = "\n".join(commands)
     if not sentence and (not commands or all_commands in printed):
@@ -116,16 +116,16 @@ def command_lines(command: StepCommand, say: Language) -> Iterator[str]:
     marks = [*([command.shell] if command.shell else []), *map(say.text, command.marks_in_line)]
     if marks:
         yield f"{escaped(', '.join(marks))}:"
-    yield from fenced([one_line(command.guarded)], "sh")
+    yield from code_block([one_line(command.guarded)], "sh")
 
 
-def references(finding: Finding, say: Language) -> Iterator[str]:
+def reference_lines(finding: Finding, say: Language) -> Iterator[str]:
     """Yield the references for further reading."""
     if further := further_reading(finding):
-        yield from (say("See {references}.", references=", ".join(map(reference, further))), "")
+        yield from (say("See {references}.", references=", ".join(map(reference_markdown, further))), "")
 
 
-def reference(text: str) -> str:
+def reference_markdown(text: str) -> str:
     """Return a reference as Markdown; a URL at its end stays a link."""
-    found = _LINK.search(text)
-    return f"{escaped(text[: found.start()])}{' ' * bool(found.start())}{found[0]}" if found else escaped(text)
+    match = _LINK.search(text)
+    return f"{escaped(text[: match.start()])}{' ' * bool(match.start())}{match[0]}" if match else escaped(text)

@@ -23,11 +23,11 @@ Window = tuple[datetime, datetime]
 
 MAX_ROWS, MAX_IN_SECTION = 32, 8
 LONGEST_NAME = 40  # characters of a name in the chart
-SHORTEST_PART = 60  # a normal state that lasts less than 1/60 of the window is left out
+MIN_DURATION_DIVISOR = 60  # a normal state that lasts less than 1/60 of the window is left out
 MAX_TICKS = 8
 CHARACTER_WIDTH, MARGIN, MIN_PADDING, MAX_PADDING = 7, 24, 75, 320  # pixels on the left, for the names of sections
 # Texts of states; "{node}" is the node that runs a resource.
-STATES = {
+STATE_TEXTS = {
     "online": "online",
     "starting": "starting",
     "standby": "standby",
@@ -54,9 +54,9 @@ STATES = {
     "twice": "runs on two nodes at once",
     "parted": "the cluster is split: {node}",
 }
-TROUBLE = frozenset({"lost", "unclean", "fenced", "cut-off", "down", "twice", "promoted-twice", "parted"})
-DOUBTFUL = frozenset({"possibly", "unsure"})
-EVENTS = {
+TROUBLE_STATES = frozenset({"lost", "unclean", "fenced", "cut-off", "down", "twice", "promoted-twice", "parted"})
+DOUBTFUL_STATES = frozenset({"possibly", "unsure"})
+MARK_TEXTS = {
     "failed": "failed {operation} of {resource} on {node}",
     "not-fenced": "fencing failed",
     "fenced": "fenced",
@@ -84,7 +84,7 @@ class GanttRow(NamedTuple):
     tags: str  # "crit" is red, "active" lasts until the end, "done" ended before; "milestone" is one moment
     begin: datetime
     end: datetime
-    outage: Fact | None = None  # it has the length, which is less exact than the drawn one
+    outage: Fact | None = None  # gives the duration for the label, including its uncertainty
 
     @property
     def is_trouble(self) -> bool:
@@ -97,17 +97,17 @@ def gantt(report: Report, say: Language) -> list[str]:
     if report.timeline is None:
         return []
     window = report.timeline.focus or (report.timeline.begin, report.timeline.end)
-    shown = list(affected(report.timeline.lanes, window, say))
+    shown = list(lanes_with_trouble(report.timeline.lanes, window, say))
     if not shown:
         return []
     names = [section_name(lane, say) for lane, _ in shown]
-    lines = [*settings(window, names, say("Timeline ({zone})", zone=report.zone_name))]
+    lines = [*header_lines(window, names, say("Timeline ({zone})", zone=report.zone_name))]
     for name, (_, rows) in zip(names, shown, strict=True):
-        lines += [f"    section {name}", *map(line_of, rows)]
+        lines += [f"    section {name}", *map(task_line, rows)]
     return lines
 
 
-def affected(lanes: Iterable[Lane], window: Window, say: Language) -> Iterator[tuple[Lane, list[GanttRow]]]:
+def lanes_with_trouble(lanes: Iterable[Lane], window: Window, say: Language) -> Iterator[tuple[Lane, list[GanttRow]]]:
     """Yield the lanes that something went wrong in, each with its rows, as many as a chart can show."""
     room = MAX_ROWS
     for lane in lanes:
@@ -117,7 +117,7 @@ def affected(lanes: Iterable[Lane], window: Window, say: Language) -> Iterator[t
             yield lane, rows
 
 
-def settings(window: Window, names: Sequence[str], title: str) -> Iterator[str]:
+def header_lines(window: Window, names: Sequence[str], title: str) -> Iterator[str]:
     """Yield the lines before the first section; a chart has 75 pixels for names unless it asks for more."""
     padding = min(max(CHARACTER_WIDTH * max(map(len, names)) + MARGIN, MIN_PADDING), MAX_PADDING)
     yield f'%%{{init: {{"gantt": {{"leftPadding": {padding}}}}}}}%%'
@@ -138,9 +138,9 @@ def tick_interval(span: timedelta) -> str:
 
 def rows_of(lane: Lane, window: Window, say: Language) -> list[GanttRow]:
     """Return the states and failures of a lane within the window, in order of time."""
-    shortest = (window[1] - window[0]) / SHORTEST_PART
-    bars = [row for bar in lane.bars if bar.state in STATES for row in bar_rows(bar, window, say)]
-    bars = joined(row for row in bars if row.is_trouble or row.end - row.begin >= shortest)
+    shortest = (window[1] - window[0]) / MIN_DURATION_DIVISOR
+    bars = [row for bar in lane.bars if bar.state in STATE_TEXTS for row in bar_rows(bar, window, say)]
+    bars = merge_adjacent_rows(row for row in bars if row.is_trouble or row.end - row.begin >= shortest)
     troubles = {row.begin for row in bars if row.is_trouble}
     marks = [row for row in mark_rows(lane.marks, window, say) if row.begin not in troubles]
     rows = sorted([*(with_duration(row, window, say) for row in bars), *marks], key=lambda row: row.begin)
@@ -152,7 +152,7 @@ def bar_rows(bar: Bar, window: Window, say: Language) -> Iterator[GanttRow]:
     """Yield the part of a bar within the window."""
     begin, end = max(bar.begin, window[0]), min(bar.end, window[1])
     if begin < end:
-        text = say(STATES[bar.state], node=name_of(bar.node or ""))
+        text = say(STATE_TEXTS[bar.state], node=short_name(bar.node or ""))
         if bar.state == "down" and bar.number:  # other members of the group ran for a part of the time
             text = say("interrupted")
         elif bar.state == "clone" and bar.number == 1:
@@ -162,14 +162,14 @@ def bar_rows(bar: Bar, window: Window, say: Language) -> Iterator[GanttRow]:
 
 def tags_of(state: str, *, lasts: bool) -> str:
     """Return how a state looks: trouble is red, what is doubtful has a red frame, the rest is grey once it is over."""
-    if state in TROUBLE:
+    if state in TROUBLE_STATES:
         return "crit"
-    if state in DOUBTFUL:
+    if state in DOUBTFUL_STATES:
         return "active, crit"
     return "active" if lasts else "done"
 
 
-def joined(rows: Iterable[GanttRow]) -> list[GanttRow]:
+def merge_adjacent_rows(rows: Iterable[GanttRow]) -> list[GanttRow]:
     """Merge adjacent rows that have the same text."""
     merged: list[GanttRow] = []
     for row in rows:
@@ -192,10 +192,10 @@ def with_duration(row: GanttRow, window: Window, say: Language) -> GanttRow:
 
 def mark_rows(marks: Sequence[Mark], window: Window, say: Language) -> Iterator[GanttRow]:
     """Yield the failures within the window; the same failure again and again is a single row."""
-    inside = [mark for mark in marks if mark.kind in EVENTS and window[0] <= mark.time <= window[1]]
+    inside = [mark for mark in marks if mark.kind in MARK_TEXTS and window[0] <= mark.time <= window[1]]
     for (kind, words), group in groupby(inside, key=lambda mark: (mark.kind, mark.words)):
         repeats = list(group)
-        text = say(EVENTS[kind], **{name: name_of(word) for name, word in words})
+        text = say(MARK_TEXTS[kind], **{name: short_name(word) for name, word in words})
         times = sum(mark.times for mark in repeats)
         if times > 1:
             text = say("{what}, {count} times", what=text, count=f"{times:,}")
@@ -204,10 +204,10 @@ def mark_rows(marks: Sequence[Mark], window: Window, say: Language) -> Iterator[
 
 def section_name(lane: Lane, say: Language) -> str:
     """Return the name of a row's section."""
-    return mermaid_safe(say("partition") if lane.kind == "partitions" else name_of(lane.name)) or "?"
+    return mermaid_safe(say("partition") if lane.kind == "partitions" else short_name(lane.name)) or "?"
 
 
-def line_of(row: GanttRow) -> str:
+def task_line(row: GanttRow) -> str:
     """Return a row as Mermaid reads it: text, tags, begin, end."""
     begin, end = (
         time.strftime("%Y-%m-%d %H:%M:%S.") + f"{time.microsecond // 1000:03}" for time in (row.begin, row.end)
@@ -216,7 +216,7 @@ def line_of(row: GanttRow) -> str:
     return f"    {'– ' if KEYWORD.match(text) else ''}{text} :{row.tags}, {begin}, {end}"
 
 
-def name_of(text: str) -> str:
+def short_name(text: str) -> str:
     """Return a name that fits into the chart."""
     return shortened(one_line(text), LONGEST_NAME)
 

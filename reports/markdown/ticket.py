@@ -9,8 +9,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from reports.content.report_data import Report
 from reports.findings.labelled_parts import short_title
 from reports.markdown import details, evidence
-from reports.markdown.escaping import MarkdownSection, fenced, size
-from reports.markdown.finding import certainty, finding_lines, parts, prose, references, remedy
+from reports.markdown.escaping import MarkdownSection, byte_size, code_block
+from reports.markdown.finding import (
+    certainty_line,
+    explanation_blocks,
+    finding_lines,
+    prose,
+    reference_lines,
+    remedy_blocks,
+)
 from reports.markdown.mermaid_gantt import gantt
 from reports.text.formatting import common_folder, window_text
 from reports.text.language import Language, language_of
@@ -30,28 +37,35 @@ def render(report: Report, language: str = "en") -> str:
     origin = say(
         "Window: {window}. Made by ha-report {version}.", window=window_text(report.window), version=report.version
     )
-    footer = "\n\n".join(filter(None, (details.versions(report, say), origin))) + "\n"
+    footer = "\n\n".join(filter(None, (details.versions_line(report, say), origin))) + "\n"
     printed = set[str]()  # sentences and commands, to print each once
-    top = fit_top([*headline(report, say), *explanation(report, say, printed)], say)
-    others = sum(finding.severity == "error" for finding in report.other_findings)
-    room = max(min(BASE_BUDGET + others * BUDGET_PER_OTHER_ERROR, MAX_BYTES) - size(top + footer), MIN_SECTIONS_BUDGET)
-    chart, changes, story = gantt(report, say), evidence.changes(report, say), details.story(report, say)
+    top = fit_top([*headline_blocks(report, say), *cause_and_remedy_blocks(report, say, printed)], say)
+    other_error_count = sum(finding.severity == "error" for finding in report.other_findings)
+    room = max(
+        min(BASE_BUDGET + other_error_count * BUDGET_PER_OTHER_ERROR, MAX_BYTES) - byte_size(top + footer),
+        MIN_SECTIONS_BUDGET,
+    )
+    chart, changes, story = (
+        gantt(report, say),
+        evidence.changes_section(report, say),
+        details.story_section(report, say),
+    )
     sections = [
-        evidence.evidence(report, say),
-        evidence.kernel(report, say),
-        evidence.differences(report, say),
+        evidence.proof_section(report, say),
+        evidence.kernel_section(report, say),
+        evidence.differences_section(report, say),
         changes,
-        evidence.configuration(report, say),
-        details.other_findings(report, say, printed),
+        evidence.configuration_section(report, say),
+        details.other_findings_section(report, say, printed),
         story._replace(pieces=[line for line in story.pieces if line not in changes.pieces]),
         MarkdownSection(
             say("Timeline ({zone})", zone=report.zone_name),
-            ["\n".join(fenced(chart, "mermaid"))] if chart else [],
+            ["\n".join(code_block(chart, "mermaid"))] if chart else [],
             is_folded=True,
         ),
-        details.failures(report, say),
-        details.cluster(report, say),
-        details.not_read(report, folder, say),
+        details.failures_section(report, say),
+        details.cluster_section(report, say),
+        details.input_limits_section(report, folder, say),
     ]
     sections = [
         section._replace(pieces=[without_folder(piece, folder) for piece in section.pieces]) for section in sections
@@ -61,11 +75,11 @@ def render(report: Report, language: str = "en") -> str:
 
 def fit_sections(sections: Sequence[MarkdownSection], room: int, say: Language) -> list[str]:
     """Return the sections in `room` bytes, shared by weight; what the short ones do not need goes to the long ones."""
-    needs = [size(section.within(room, say)) / section.weight for section in sections]
+    needs = [byte_size(section.within(room, say)) / section.weight for section in sections]
     weights, texts = sum(section.weight for section in sections), [""] * len(sections)
     for number in sorted(range(len(sections)), key=needs.__getitem__):
         texts[number] = sections[number].within(room * sections[number].weight // weights, say)
-        room, weights = room - size(texts[number]), weights - sections[number].weight
+        room, weights = room - byte_size(texts[number]), weights - sections[number].weight
     return texts
 
 
@@ -88,7 +102,7 @@ def fit_top(pieces: Iterable[list[str]], say: Language) -> str:
     return "".join(texts)
 
 
-def headline(report: Report, say: Language) -> Iterator[list[str]]:
+def headline_blocks(report: Report, say: Language) -> Iterator[list[str]]:
     """Yield what is down now, in one line, and the headline."""
     texts = [(part.label, prose(part.whole, say)) for part in report.answer]
     answer = [" · ".join(f"**{text}**" if label else text for label, text in texts), ""] if texts else []
@@ -96,16 +110,16 @@ def headline(report: Report, say: Language) -> Iterator[list[str]]:
     yield from (answer, sentence)
 
 
-def explanation(report: Report, say: Language, printed: set[str]) -> Iterator[list[str]]:
+def cause_and_remedy_blocks(report: Report, say: Language, printed: set[str]) -> Iterator[list[str]]:
     """Yield the cause, the files to attach if it is unknown, and the steps."""
     verdict = report.verdict
     if verdict.finding:
-        yield [certainty(verdict.finding, say), ""]
-    if agents := evidence.agents(report):
+        yield [certainty_line(verdict.finding, say), ""]
+    if agents := evidence.agents_line(report):
         yield [prose(agents, say), ""]
-    yield from parts(verdict, say, printed)
-    if deciding := evidence.files_to_attach(report):
-        yield [prose(deciding, say), ""]
-    if advised := verdict.finding or verdict.reminder:
-        yield from remedy(advised, report.node_names, say, printed)
-        yield [*references(advised, say)]
+    yield from explanation_blocks(verdict, say, printed)
+    if request := evidence.attachment_request(report):
+        yield [prose(request, say), ""]
+    if remedy_finding := verdict.finding or verdict.reminder:
+        yield from remedy_blocks(remedy_finding, report.node_names, say, printed)
+        yield [*reference_lines(remedy_finding, say)]

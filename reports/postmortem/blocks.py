@@ -11,9 +11,9 @@ MAX_ITEMS = 12
 
 def paragraph(sentences: Iterable[str | Statement]) -> tuple[PostmortemBlock, ...]:
     """Return sentences as a paragraph; nothing if there are none."""
-    listed = list(sentences)
-    text = Phrase.joined(dict.fromkeys(map(_text, listed)))
-    facts = tuple(fact for sentence in listed for fact in _facts(sentence))
+    items = list(sentences)
+    text = Phrase.joined(dict.fromkeys(map(_text, items)))
+    facts = tuple(fact for sentence in items for fact in _fact_ids(sentence))
     return (PostmortemBlock("paragraph", ((text,),), (facts,)),) if text else ()
 
 
@@ -24,13 +24,13 @@ def bullets(sentences: Iterable[str | Statement]) -> tuple[PostmortemBlock, ...]
         return paragraph(items)
     if rest := items[MAX_ITEMS:]:
         more = Phrase("{count} more entries are omitted", count=f"{len(rest) + 1:,}")
-        items[MAX_ITEMS - 1 :] = [Statement(more, tuple(fact for item in rest for fact in _facts(item)), ())]
-    return (PostmortemBlock("list", tuple((_text(item),) for item in items), tuple(map(_facts, items))),)
+        items[MAX_ITEMS - 1 :] = [Statement(more, tuple(fact for item in rest for fact in _fact_ids(item)), ())]
+    return (PostmortemBlock("list", tuple((_text(item),) for item in items), tuple(map(_fact_ids, items))),)
 
 
 def _text(sentence: str | Statement) -> str:
     return sentence.sentence if isinstance(sentence, Statement) else sentence
 
 
-def _facts(sentence: str | Statement) -> tuple[str, ...]:
+def _fact_ids(sentence: str | Statement) -> tuple[str, ...]:
     return sentence.facts if isinstance(sentence, Statement) else ()

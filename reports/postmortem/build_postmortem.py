@@ -20,19 +20,19 @@ from ha_report.incident.wording.statements import (
 from ha_report.incident.wording.times import time_formatter
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
-from reports.content.excerpts import important_steps, story_step
+from reports.content.excerpts import important_step_indexes, story_step
 from reports.content.report_data import Postmortem, PostmortemBlock, Report
 from reports.postmortem import impact
 from reports.postmortem.blocks import bullets, paragraph
 from reports.postmortem.cause import as_sentence, cause_blocks, cause_statement, has_cause
-from reports.postmortem.internal_details import without_accounts
+from reports.postmortem.internal_details import without_user_names
 from reports.postmortem.scope import PostmortemScope
 from reports.postmortem.sequence import relevant_steps
 
 MAX_LINES = 14  # of the timeline
 UNKNOWN_IMPACT = Phrase("The records do not show whether users were affected.")
 UNKNOWN_REPAIR = Phrase("As far as the records show, the cause has yet to be corrected.")
-_TRIGGERS = (FactKind.FAILED, FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.FENCING_FAILED)
+_TRIGGER_KINDS = (FactKind.FAILED, FactKind.ABSENT, FactKind.SPLIT, FactKind.LINK_DOWN, FactKind.FENCING_FAILED)
 _UNRESOLVED_KINDS = (
     FactKind.ABSENT,
     FactKind.SPLIT,
@@ -43,11 +43,11 @@ _UNRESOLVED_KINDS = (
 )
 _RUN_KINDS = (FactKind.RAN, FactKind.PROMOTED, FactKind.DOWN, *TRANSFERS)
 _ACTION_KINDS = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCED, FactKind.FENCING_CONFIRMED)
-_FENCING = Phrase("To fence a server is to force it off, so that another can safely take over.")
+_FENCING_DEFINITION = Phrase("To fence a server is to force it off, so that another can safely take over.")
 _GLOSSARY = {
-    FactKind.FENCED: _FENCING,
-    FactKind.FENCING_FAILED: _FENCING,
-    FactKind.FENCING_REQUESTED: _FENCING,
+    FactKind.FENCED: _FENCING_DEFINITION,
+    FactKind.FENCING_FAILED: _FENCING_DEFINITION,
+    FactKind.FENCING_REQUESTED: _FENCING_DEFINITION,
     FactKind.NO_QUORUM: Phrase("Quorum is the majority that servers need in order to run services."),
     FactKind.PROMOTED: Phrase("The promoted copy of a service is its primary."),
 }
@@ -57,19 +57,21 @@ def postmortem_of(incident: Incident, report: Report, story: Sequence[FactStep])
     """Return the postmortem of the incident that the headline of the report is about."""
     scope = PostmortemScope(incident, report)
     if report.verdict.severity != "error" and not (report.state.has_trouble or scope.finding):
-        summary = paragraph([as_sentence(report.verdict.sentence), *_period(scope)])
-        return Postmortem(_title(scope, None), ((Phrase("Summary"), without_accounts(incident, summary)),))
+        summary = paragraph([as_sentence(report.verdict.sentence), *_as_of_sentence(scope)])
+        return Postmortem(_title(scope, None), ((Phrase("Summary"), without_user_names(incident, summary)),))
     steps = relevant_steps(scope, story)
     sections = {
-        Phrase("Summary"): (*paragraph(_summary(scope)), *paragraph(_period(scope))),
-        Phrase("Impact"): bullets(_impact(scope)),
-        Phrase("Timeline"): tuple(_timeline(scope, steps)),
+        Phrase("Summary"): (*paragraph(_summary_sentences(scope)), *paragraph(_as_of_sentence(scope))),
+        Phrase("Impact"): bullets(_impact_sentences(scope)),
+        Phrase("Timeline"): tuple(_timeline_blocks(scope, steps)),
         Phrase("Cause"): tuple(cause_blocks(scope)),
         Phrase("What was done"): bullets(_actions_taken(scope, steps)),
-        Phrase("What remains"): bullets(_remaining(scope, steps)),
+        Phrase("What remains"): bullets(_remaining_problems(scope, steps)),
     }
-    filled = tuple((heading, without_accounts(incident, blocks)) for heading, blocks in sections.items() if blocks)
-    return Postmortem(_title(scope, scope.onset_us), filled)
+    nonempty_sections = tuple(
+        (heading, without_user_names(incident, blocks)) for heading, blocks in sections.items() if blocks
+    )
+    return Postmortem(_title(scope, scope.onset_us), nonempty_sections)
 
 
 def _title(scope: PostmortemScope, onset_us: int | None) -> str:
@@ -78,10 +80,10 @@ def _title(scope: PostmortemScope, onset_us: int | None) -> str:
     return Phrase("{title}, {time}", title=title, time=TimeWord(onset_us, dated=True)) if onset_us else title
 
 
-def _summary(scope: PostmortemScope) -> Iterator[str | Statement]:
+def _summary_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
     """Yield what went wrong first and why, how long service was interrupted, and whether it is over."""
     state = scope.report.state
-    yield from _opening(scope)
+    yield from _opening_sentences(scope)
     if outages := impact.outages(scope) or scope.of_kind(FactKind.NOT_PROMOTED):
         yield service_interruption(scope.incident, outages)
     elif state.outages:
@@ -92,9 +94,9 @@ def _summary(scope: PostmortemScope) -> Iterator[str | Statement]:
         yield statement_of(Phrase("The cluster now reports all services as running"), running)
 
 
-def _opening(scope: PostmortemScope) -> Iterator[str | Statement]:
+def _opening_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
     """Yield the first thing that went wrong and the cause; only the cause if its sentence covers both."""
-    finding, first = scope.origin or scope.finding, _first_trouble(scope)
+    finding, first = scope.origin or scope.finding, _first_trouble_statement(scope)
     if finding is None or not has_cause(finding):
         yield first or as_sentence(scope.report.verdict.sentence)
         return
@@ -103,9 +105,9 @@ def _opening(scope: PostmortemScope) -> Iterator[str | Statement]:
     yield from cause_statement(finding)
 
 
-def _first_trouble(scope: PostmortemScope) -> Statement | None:
+def _first_trouble_statement(scope: PostmortemScope) -> Statement | None:
     """Return the first thing that went wrong; the failures of one operation are counted over all nodes."""
-    unplanned = [fact for fact in scope.of_kind(*_TRIGGERS) if fact.how != "request"]
+    unplanned = [fact for fact in scope.of_kind(*_TRIGGER_KINDS) if fact.how != "request"]
     outages = [
         fact._replace(end=None) for fact in scope.of_kind(FactKind.DOWN, FactKind.NOT_PROMOTED, FactKind.RAN_TWICE)
     ]
@@ -121,13 +123,13 @@ def _first_trouble(scope: PostmortemScope) -> Statement | None:
     )
 
 
-def _period(scope: PostmortemScope) -> Iterator[str]:
+def _as_of_sentence(scope: PostmortemScope) -> Iterator[str]:
     if end_us := scope.report.state.time_us:
         words = {"time": TimeWord(end_us, dated=True), "zone": scope.report.zone.tzname(None)}
         yield Phrase("This report describes the state at {time}. All times are in {zone}.", **words)
 
 
-def _impact(scope: PostmortemScope) -> Sequence[str | Statement]:
+def _impact_sentences(scope: PostmortemScope) -> Sequence[str | Statement]:
     if statements := list(impact.impact_statements(scope)):
         return statements
     if impact.is_uninterrupted(scope):
@@ -135,12 +137,12 @@ def _impact(scope: PostmortemScope) -> Sequence[str | Statement]:
     return [UNKNOWN_IMPACT]
 
 
-def _timeline(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[PostmortemBlock]:
+def _timeline_blocks(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[PostmortemBlock]:
     """Yield the table of the main steps, and what its terms mean."""
     if not steps:
         return
     clock = time_formatter(scope.incident)
-    shown = [steps[number] for number in sorted(important_steps([*map(story_step, steps)], MAX_LINES))]
+    shown = [steps[number] for number in sorted(important_step_indexes([*map(story_step, steps)], MAX_LINES))]
     rows = ((clock(step.time_us or 0), step.statement.sentence) for step in shown)
     yield PostmortemBlock(
         "table", ((Phrase("Time"), Phrase("Event")), *rows), ((), *(step.statement.facts for step in shown))
@@ -155,7 +157,7 @@ def _timeline(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[Pos
 
 def _actions_taken(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[Statement]:
     """Yield what people and the cluster did after the onset: changes, fencing, and the starts that restored a service."""
-    first_failure_us = next((fact.time_us for fact in scope.of_kind(*_TRIGGERS)), None)
+    first_failure_us = next((fact.time_us for fact in scope.of_kind(*_TRIGGER_KINDS)), None)
     later = [step for step in steps if (step.time_us or 0) > (first_failure_us or scope.onset_us or scope.end_us)]
     last_steps = {fact.resource: step for step in later for fact in step.facts if fact.kind in _RUN_KINDS}
     has_recovered = not any(fact.lasts for fact in scope.of_kind(*OUTAGES))
@@ -167,7 +169,7 @@ def _actions_taken(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterato
             yield describe_start(scope.incident, final, None)
 
 
-def _remaining(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[str | Statement]:
+def _remaining_problems(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[str | Statement]:
     """Yield what is still wrong when the files end; bans are listed only for services that are running."""
     incident, finding = scope.incident, scope.origin or scope.finding
     troubles = list(scope.lasting_outages())

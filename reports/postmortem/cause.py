@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.incident.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
-from reports.findings.labelled_parts import with_predicate, without_quotation
+from reports.findings.labelled_parts import reword_failure, without_quotation
 from reports.postmortem.blocks import paragraph
 from reports.postmortem.internal_details import with_full_paths, without_source_location
 from reports.postmortem.scope import PostmortemScope
@@ -25,15 +25,15 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
     """Yield the cause with its details, and related errors; if the cause is unknown, what is known instead."""
     finding = scope.origin or scope.finding
     if finding is None or not has_cause(finding):
-        yield from paragraph([Phrase("The records do not establish the cause."), *_triggers(scope)])
-        yield from _quotation(scope, "")
+        yield from paragraph([Phrase("The records do not establish the cause."), *_trigger_sentences(scope)])
+        yield from _quotation_blocks(scope, "")
         return
     others = _other_causes(scope, finding)[:MAX_OTHER_CAUSES]
-    details = _details(scope, finding)
+    details = _detail_sentences(scope, finding)
     yield from paragraph(cause_statement(finding))
     yield from paragraph(details)
     if not (finding.claim.faulty and details):
-        yield from _quotation(scope, without_quotation(finding.title))
+        yield from _quotation_blocks(scope, without_quotation(finding.title))
     for other in others:
         label = Phrase("Also found") if other.confidence == "certain" else Phrase("Also likely")
         yield from paragraph([Phrase("{label}: {text}", label=label, text=_cause_sentence(other))])
@@ -53,7 +53,7 @@ def cause_statement(finding: Finding) -> Iterator[str]:
 
 
 def _cause_sentence(finding: Finding) -> str:
-    title = with_predicate(_title_without_recovery(finding), "monitor", Phrase("failed a health check"))
+    title = reword_failure(_title_without_recovery(finding), "monitor", Phrase("failed a health check"))
     return as_sentence(with_full_paths(title, finding))
 
 
@@ -65,28 +65,28 @@ def _title_without_recovery(finding: Finding) -> str:
     return title
 
 
-def _details(scope: PostmortemScope, finding: Finding) -> list[str]:
+def _detail_sentences(scope: PostmortemScope, finding: Finding) -> list[str]:
     """Return the changes that led to the cause, then what the files show of it.
 
     Sentences without proof would fit any incident of the kind, and those that state facts are in the timeline.
     """
     parts = [*scope.parts(Aspect.CAUSE), *scope.parts(Aspect.DIFFERS)]
     details = [part.sentence for part in parts if part.proof and not part.facts]
-    changes = _triggers(scope) or _changes_to(scope, finding.claim.faulty)[-1:]
+    changes = _trigger_sentences(scope) or _sentences_on_changes_to(scope, finding.claim.faulty)[-1:]
     return [*changes, *details[:MAX_DETAILS]]
 
 
-def _triggers(scope: PostmortemScope) -> list[str]:
+def _trigger_sentences(scope: PostmortemScope) -> list[str]:
     return [part.sentence for part in scope.parts(Aspect.CHANGED) if part.is_trigger]
 
 
-def _changes_to(scope: PostmortemScope, faulty: str | None) -> list[str]:
+def _sentences_on_changes_to(scope: PostmortemScope, faulty: str | None) -> list[str]:
     """Return the changes whose evidence names the faulty path or setting."""
     changes = scope.parts(Aspect.CHANGED)
     return [part.sentence for part in changes if faulty and any(faulty in line.text for line in part.proof)]
 
 
-def _quotation(scope: PostmortemScope, title: str) -> Iterator[PostmortemBlock]:
+def _quotation_blocks(scope: PostmortemScope, title: str) -> Iterator[PostmortemBlock]:
     """Yield the deciding message, unless the title has it."""
     for part in scope.parts(Aspect.SAID)[:1]:
         if part.words and part.words not in title:
@@ -97,13 +97,13 @@ def _quotation(scope: PostmortemScope, title: str) -> Iterator[PostmortemBlock]:
 def _other_causes(scope: PostmortemScope, first: Finding) -> list[Finding]:
     """Return the errors that explain other facts of the incident by another cause."""
     unexplained = {fact.id for fact in scope.facts} - {*first.claim.facts}
-    found = {_cause_key(first): first}
+    by_cause = {_cause_key(first): first}
     for other in scope.report.findings:
         is_specific = other.symptom or other.claim.faulty or other.claim.topic is not Topic.FAULT
-        is_part = other is scope.finding or (is_specific and not unexplained.isdisjoint(other.claim.facts))
-        if is_part and other.severity == "error" and has_cause(other):
-            found.setdefault(_cause_key(other), other)
-    return list(found.values())[1:]
+        belongs_to_incident = other is scope.finding or (is_specific and not unexplained.isdisjoint(other.claim.facts))
+        if belongs_to_incident and other.severity == "error" and has_cause(other):
+            by_cause.setdefault(_cause_key(other), other)
+    return list(by_cause.values())[1:]
 
 
 def _cause_key(finding: Finding) -> tuple[str | None, ...]:

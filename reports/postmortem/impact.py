@@ -33,8 +33,10 @@ def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
     )
     for group in grouped(summed, lambda service_outages: _downtime_key(scope, service_outages)).values():
         yield total_downtime(scope.incident, [fact for service_outages in group for fact in service_outages])
-    doubts = {fact.resource: fact for fact in scope.of_kind(FactKind.UNSEEN) if fact.resource not in by_service}
-    others = [*scope.of_kind(FactKind.NOT_PROMOTED, FactKind.RAN_TWICE), *doubts.values()]
+    possible_outages = {
+        fact.resource: fact for fact in scope.of_kind(FactKind.UNSEEN) if fact.resource not in by_service
+    }
+    others = [*scope.of_kind(FactKind.NOT_PROMOTED, FactKind.RAN_TWICE), *possible_outages.values()]
     yield from describe_facts(scope.incident, others, time_formatter(scope.incident))
 
 
@@ -52,12 +54,18 @@ def running_services(scope: PostmortemScope) -> list[Fact]:
 def is_uninterrupted(scope: PostmortemScope) -> bool:
     """Return whether logs and status together show that the services ran throughout."""
     incident, state, finding = scope.incident, scope.report.state, scope.finding
-    is_seen = state.has_status and running_services(scope) and not state.resources_unknown and has_logs(incident)
+    has_status_and_logs = (
+        state.has_status and running_services(scope) and not state.resources_unknown and has_logs(incident)
+    )
     kinds = (*OUTAGES, FactKind.FAILED, FactKind.SPLIT, FactKind.NO_QUORUM)
     troubles = facts_during(incident, (scope.onset_us or 0, scope.end_us), *kinds)
-    is_disturbed = any(is_user_service(incident, fact.resource or "") and fact.how != "disabled" for fact in troubles)
-    is_faulty = (
+    has_service_trouble = any(
+        is_user_service(incident, fact.resource or "") and fact.how != "disabled" for fact in troubles
+    )
+    has_service_error = (
         finding and finding.severity == "error" and finding.resource and is_user_service(incident, finding.resource)
     )
     lacks_quorum = scope.report.cluster.quorum is False
-    return bool(is_seen) and not (state.outages or state.hidden or is_disturbed or is_faulty or lacks_quorum)
+    return bool(has_status_and_logs) and not (
+        state.outages or state.hidden or has_service_trouble or has_service_error or lacks_quorum
+    )

@@ -15,30 +15,34 @@ _PATH = lazy_compile(r"/[\w./@+-]+")
 _SOURCE_LOCATION = lazy_compile(r"^[\w./-]{1,200}\.c:\d+: (?:error:[0-9A-F]{8}:)?")
 
 
-def without_accounts(incident: Incident, blocks: Iterable[PostmortemBlock]) -> tuple[PostmortemBlock, ...]:
+def without_user_names(incident: Incident, blocks: Iterable[PostmortemBlock]) -> tuple[PostmortemBlock, ...]:
     """Return `blocks` with personal user names replaced by "an administrator"."""
     accounts = {change.user for change in changes_of(incident) if change.user} - _SYSTEM_ACCOUNTS
     return tuple(
         block._replace(
-            rows=tuple(tuple(_anonymous(cell, accounts, is_first=True) for cell in row) for row in block.rows)
+            rows=tuple(tuple(_replace_user_names(cell, accounts, is_first=True) for cell in row) for row in block.rows)
         )
         for block in blocks
     )
 
 
-def _anonymous(text: str, accounts: Collection[str], *, is_first: bool) -> str:
+def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool) -> str:
     """Replace the user names `accounts` in a text; `is_first` is true if the text begins a sentence."""
     if not isinstance(text, Phrase) or not any(account in text for account in accounts):
         return text
     if text.template is None:
         starts = [is_first, *(part.rstrip().endswith(".") for part in text.parts[:-1])]
-        parts = (_anonymous(part, accounts, is_first=start) for part, start in zip(text.parts, starts, strict=True))
+        parts = (
+            _replace_user_names(part, accounts, is_first=start) for part, start in zip(text.parts, starts, strict=True)
+        )
         return Phrase.joined(parts, text.gap)
     words = {}
     for name, word in text.words.items():
         leads = is_first and text.template.startswith("{" + name)
         person = Phrase("An administrator") if leads else Phrase("an administrator")
-        words[name] = person if name == "user" and word in accounts else _anonymous(word, accounts, is_first=leads)
+        words[name] = (
+            person if name == "user" and word in accounts else _replace_user_names(word, accounts, is_first=leads)
+        )
     if text.plural is None or text.number is None:
         return Phrase(text.template, **words)
     return Phrase.counted(text.template, text.plural, text.number, **words)

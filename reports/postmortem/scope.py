@@ -15,7 +15,14 @@ from ha_report.incident.tolerances import BRIEF_OUTAGE, CHAPTERS_APART, NEW_MEMB
 from ha_report.times import microseconds
 from reports.content.report_data import Report
 
-_TROUBLES = (FactKind.FAILED, FactKind.ABSENT, FactKind.SPLIT, FactKind.FENCING_FAILED, FactKind.RAN_TWICE, *OUTAGES)
+_TROUBLE_KINDS = (
+    FactKind.FAILED,
+    FactKind.ABSENT,
+    FactKind.SPLIT,
+    FactKind.FENCING_FAILED,
+    FactKind.RAN_TWICE,
+    *OUTAGES,
+)
 
 
 @dataclass(eq=False, repr=False)
@@ -44,26 +51,26 @@ class PostmortemScope:
     @cached_property
     def facts(self) -> list[Fact]:
         """The facts that the headline explains and the ongoing outages, with their causes and effects."""
-        explained = _last_episode(with_effects(self.incident, self._explained()))
+        explained = _last_episode(with_effects(self.incident, self._explained_facts()))
         outages = (fact for fact in explained if fact.kind in OUTAGES and fact.lasts)
         since_us = min(map(order_of, explained)) - BRIEF_OUTAGE if any(outages) else 0
-        known = [*explained, *(fact for fact in self.lasting_outages() if order_of(fact) >= since_us)]
-        causes = [fact_with_id(self.incident, fact.follows) for fact in known if fact.follows]
+        core_facts = [*explained, *(fact for fact in self.lasting_outages() if order_of(fact) >= since_us)]
+        causes = [fact_with_id(self.incident, fact.follows) for fact in core_facts if fact.follows]
         causes += [
             failure
-            for fact in known
+            for fact in core_facts
             if fact.kind is FactKind.DOWN and fact.lasts
-            for failure in self._failures_in(fact)
+            for failure in self._failures_during(fact)
         ]
-        facts = with_effects(self.incident, [*known, *causes])
+        facts = with_effects(self.incident, [*core_facts, *causes])
         relevant = [
             fact
             for fact in facts
             if fact.kind is FactKind.FAILED or is_user_service(self.incident, fact.resource or "")
         ]
-        return _without_earlier_moves([fact for fact in relevant if not self._is_intended(fact)])
+        return _without_earlier_moves([fact for fact in relevant if not self._is_intended_stop(fact)])
 
-    def _is_intended(self, fact: Fact) -> bool:
+    def _is_intended_stop(self, fact: Fact) -> bool:
         stopped = self.report.state.stopped_as_configured
         return (
             fact.kind is FactKind.DOWN
@@ -84,17 +91,17 @@ class PostmortemScope:
         }
         return [fact for fact in facts_of(self.incident, FactKind.CHANGED) if not lines.isdisjoint(fact.sources[:1])]
 
-    def _failures_in(self, outage: Fact) -> Iterator[Fact]:
+    def _failures_during(self, outage: Fact) -> Iterator[Fact]:
         failures = facts_of_resource(self.incident, outage.resource or "", FactKind.FAILED)
         return (failure for failure in failures if order_of(failure) >= order_of(outage))
 
-    def _explained(self) -> Iterator[Fact]:
+    def _explained_facts(self) -> Iterator[Fact]:
         """Yield the facts that the findings claim; if a finding claims none, the failures and outages at its time."""
         for finding in filter(None, (self.finding, self.origin)):
             yield from (fact_with_id(self.incident, fact_id) for fact_id in finding.claim.facts)
             if finding.time and not finding.claim.facts:
                 time_us = microseconds(finding.time)
-                yield from facts_during(self.incident, (time_us, time_us + NEW_MEMBERSHIP), *_TROUBLES)
+                yield from facts_during(self.incident, (time_us, time_us + NEW_MEMBERSHIP), *_TROUBLE_KINDS)
         if self.finding is None:
             yield from facts_of(self.incident, FactKind.FAILED)
 
@@ -119,7 +126,7 @@ class PostmortemScope:
     def onset_us(self) -> int | None:
         """When the first thing failed or stopped; None if the files do not show it."""
         seen = (fact for fact in self.facts if fact.begin.earliest_us or fact.kind is FactKind.ABSENT)
-        times = [fact.time_us for fact in seen if fact.time_us and fact.kind in (*_TROUBLES, FactKind.LINK_DOWN)]
+        times = [fact.time_us for fact in seen if fact.time_us and fact.kind in (*_TROUBLE_KINDS, FactKind.LINK_DOWN)]
         return min(times, default=microseconds(self.finding.time) if self.finding and self.finding.time else None)
 
     @cached_property
@@ -144,7 +151,7 @@ def _last_episode(facts: Sequence[Fact]) -> Sequence[Fact]:
     """Return the facts after the last long quiet period, since a finding also covers equal failures of earlier days."""
     first, end_us = 0, 0
     for index, fact in enumerate(facts):
-        if fact.time_us is not None and fact.kind in _TROUBLES:
+        if fact.time_us is not None and fact.kind in _TROUBLE_KINDS:
             begin_us = fact.span[0] if fact.kind in OUTAGES else fact.time_us
             if end_us and begin_us - end_us > CHAPTERS_APART:
                 first = index

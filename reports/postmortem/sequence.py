@@ -17,8 +17,8 @@ from ha_report.times import microseconds
 from ha_report.translation import Phrase
 from reports.postmortem.scope import PostmortemScope
 
-_INTERNAL = (FactKind.DC, FactKind.BANNED, FactKind.DEVICE_TRIED, FactKind.UNSEEN)
-_DECISIONS = (FactKind.CHANGED, FactKind.STANDBY)
+_INTERNAL_KINDS = (FactKind.DC, FactKind.BANNED, FactKind.DEVICE_TRIED, FactKind.UNSEEN)
+_ADMIN_ACTION_KINDS = (FactKind.CHANGED, FactKind.STANDBY)
 _CLUSTER_WIDE_KINDS = (
     FactKind.ABSENT,
     FactKind.SPLIT,
@@ -32,16 +32,16 @@ _CLUSTER_WIDE_KINDS = (
 def relevant_steps(scope: PostmortemScope, story: Sequence[FactStep]) -> list[FactStep]:
     """Return the steps on the incident's trigger, its facts, and other events of its services and nodes."""
     relevant_ids = {fact.id for fact in scope.facts}
-    hidden = (*_INTERNAL, FactKind.FENCING_REQUESTED) if scope.of_kind(*FENCING_RESULTS) else _INTERNAL
+    hidden = (*_INTERNAL_KINDS, FactKind.FENCING_REQUESTED) if scope.of_kind(*FENCING_RESULTS) else _INTERNAL_KINDS
     timed = [step for step in story if step.time_us and step.facts[0].kind not in hidden]
-    shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_half_joined(scope, step)]
-    relevant_ids |= {fact.id for step in _triggers(scope, shown) for fact in step.facts}
-    relevant_ids |= _repairs(scope)
+    shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_incomplete_rejoin(scope, step)]
+    relevant_ids |= {fact.id for step in _trigger_steps(scope, shown) for fact in step.facts}
+    relevant_ids |= _repair_fact_ids(scope)
     steps = [
-        _with_outcome(scope, step)
+        _reword_failed_retry(scope, step)
         for step in shown
         if any(
-            fact.id in relevant_ids or (scope.covers(step.time_us) and _concerns(scope, fact)) for fact in step.facts
+            fact.id in relevant_ids or (scope.covers(step.time_us) and _is_in_scope(scope, fact)) for fact in step.facts
         )
     ]
     return sorted([*_missing_cause_steps(scope, steps), *steps], key=lambda step: step.time_us or 0)
@@ -57,7 +57,7 @@ def _missing_cause_steps(scope: PostmortemScope, steps: Sequence[FactStep]) -> l
     ]
 
 
-def _with_outcome(scope: PostmortemScope, step: FactStep) -> FactStep:
+def _reword_failed_retry(scope: PostmortemScope, step: FactStep) -> FactStep:
     """Reword a clean-up that was followed by another failure as a failed retry, so that it does not read as a repair."""
     cleaned = {fact.resource for fact in step.facts if fact.kind is FactKind.CLEANED_UP}
     failures = scope.of_kind(FactKind.FAILED) if cleaned else []
@@ -67,23 +67,23 @@ def _with_outcome(scope: PostmortemScope, step: FactStep) -> FactStep:
     return step._replace(statement=step.statement._replace(text=text)) if names else step
 
 
-def _triggers(scope: PostmortemScope, story: Sequence[FactStep]) -> list[FactStep]:
+def _trigger_steps(scope: PostmortemScope, story: Sequence[FactStep]) -> list[FactStep]:
     """Return the last change that the explanation cites, a request that stopped a service, and standbys that keep it down."""
-    named = {(line.file, line.line) for part in scope.parts(Aspect.CHANGED) for line in part.proof}
+    cited_lines = {(line.file, line.line) for part in scope.parts(Aspect.CHANGED) for line in part.proof}
     onset_us = scope.onset_us or scope.end_us
-    changes = [step for step in story if step.facts[0].kind in _DECISIONS and (step.time_us or 0) <= onset_us]
-    found = [step for step in changes if any(not named.isdisjoint(fact.sources) for fact in step.facts)][-1:]
+    changes = [step for step in story if step.facts[0].kind in _ADMIN_ACTION_KINDS and (step.time_us or 0) <= onset_us]
+    triggers = [step for step in changes if any(not cited_lines.isdisjoint(fact.sources) for fact in step.facts)][-1:]
     is_shutdown = any(absence.how == "request" and absence.lasts for absence in scope.of_kind(FactKind.ABSENT))
     if not is_shutdown and any(outage.how == "request" for outage in scope.of_kind(FactKind.DOWN)[:1]):
         requests = (step for step in changes if step.facts[0].how in (*CONFIGURATION_KINDS, "request"))
-        found += [step for step in requests if onset_us - (step.time_us or 0) <= BRIEF_OUTAGE][-1:]
+        triggers += [step for step in requests if onset_us - (step.time_us or 0) <= BRIEF_OUTAGE][-1:]
     if any(outage.lasts for outage in scope.of_kind(FactKind.DOWN)):
         standby_times = {fact.time_us for fact in lasting(scope.incident, FactKind.STANDBY)}
-        found += [step for step in changes if step.time_us in standby_times]
-    return found
+        triggers += [step for step in changes if step.time_us in standby_times]
+    return triggers
 
 
-def _is_half_joined(scope: PostmortemScope, step: FactStep) -> bool:
+def _is_incomplete_rejoin(scope: PostmortemScope, step: FactStep) -> bool:
     """Return whether a node's rejoin was incomplete: corosync can join while Pacemaker fails to start."""
     finding = scope.finding
     if step.kind != "back" or finding is None or finding.time is None or finding.resource or finding.claim.over_us:
@@ -91,7 +91,7 @@ def _is_half_joined(scope: PostmortemScope, step: FactStep) -> bool:
     return finding.node == step.node and microseconds(finding.time) >= (step.time_us or 0) - ROUNDING
 
 
-def _repairs(scope: PostmortemScope) -> set[str]:
+def _repair_fact_ids(scope: PostmortemScope) -> set[str]:
     """Return the ids of the edits and package changes during an outage that then ended; a new ctime does not count."""
     end_us = max((fact.span[1] for fact in scope.of_kind(*OUTAGES) if not fact.lasts), default=0)
     return {
@@ -104,7 +104,7 @@ def _repairs(scope: PostmortemScope) -> set[str]:
     }
 
 
-def _concerns(scope: PostmortemScope, fact: Fact) -> bool:
+def _is_in_scope(scope: PostmortemScope, fact: Fact) -> bool:
     if fact.kind is FactKind.CHANGED and fact.how in NODE_KINDS:
         return False
     if fact.resource:

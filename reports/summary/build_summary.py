@@ -13,7 +13,7 @@ from ha_report.times import utc
 from reports.content.node_cards import node_names
 from reports.summary.headline import chapter_tabs, verdict_of
 from reports.summary.healthy_headline import has_logs
-from reports.summary.remaining_risks import other_causes, safety_parts
+from reports.summary.remaining_risks import other_causes, remaining_risk_lines
 from reports.summary.state_lines import state_lines_of
 from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
 
@@ -23,7 +23,7 @@ def build_summary(incident: Incident, findings: Sequence[Finding], *, version: s
 
     If `quotes` is false, the evidence lines are not put in display order.
     """
-    summary = summary_as_read(incident, findings, version)
+    summary = base_summary(incident, findings, version)
     if quotes:
         from reports.findings.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
 
@@ -31,7 +31,7 @@ def build_summary(incident: Incident, findings: Sequence[Finding], *, version: s
     return in_original_lines(summary, incident.line_maps)
 
 
-def summary_as_read(incident: Incident, findings: Sequence[Finding], version: str) -> Summary:
+def base_summary(incident: Incident, findings: Sequence[Finding], version: str) -> Summary:
     """Return the summary without proofs; its line numbers are not yet mapped back to the original files."""
     failure_groups = group_failures(incident.failed_operations)
     begin, end = incident.window_us
@@ -60,13 +60,13 @@ def summary_as_read(incident: Incident, findings: Sequence[Finding], version: st
         findings=tuple(findings),
         proofs={},
         chapters=tabs,
-        safety=safety_parts(incident, state),
+        safety=remaining_risk_lines(incident, state),
         other_causes=other_causes(findings, verdict),
-        running=_running(incident),
+        running=_running_by_resource(incident),
     )
 
 
-def _running(incident: Incident) -> tuple[tuple[str, bool], ...]:
+def _running_by_resource(incident: Incident) -> tuple[tuple[str, bool], ...]:
     names = {base_name(instance.id) for instance in incident.resources} | down_resources(incident)
     return tuple((name, not is_down) for name in sorted(names) if (is_down := is_down_now(incident, name)) is not None)
 
@@ -88,10 +88,10 @@ def group_failures(failed_operations: Iterable[FailedOperation]) -> tuple[Failur
     for failed in failed_operations:
         key = (failed.node, failed.resource, failed.operation, failed.interval_ms, failed.rc, failed.status)
         groups.setdefault(key, []).append(failed)
-    return tuple(map(_group, groups.values()))
+    return tuple(map(_failure_group, groups.values()))
 
 
-def _group(failures: list[FailedOperation]) -> FailureGroup:
+def _failure_group(failures: list[FailedOperation]) -> FailureGroup:
     """Return failures that differ only in time, call and exit reason as a group."""
     times = [failed.time for failed in failures if failed.time]
     return FailureGroup(

@@ -14,8 +14,8 @@ from ha_report.incident.story.chapters import Chapter, chapters, is_outdated
 from ha_report.incident.tolerances import AROUND_INCIDENT, LONG_AGO
 from ha_report.times import instant, utc
 from ha_report.translation import Phrase
-from reports.findings.labelled_parts import with_predicate
-from reports.summary.healthy_headline import counted_failures, no_failure_verdict, snapshot_problems
+from reports.findings.labelled_parts import reword_failure
+from reports.summary.healthy_headline import fail_count_sentences, no_failure_verdict, snapshot_problem_sentences
 from reports.summary.summary_data import ChapterTab, FailureGroup, Verdict
 from reports.text.formatting import list_text
 
@@ -40,19 +40,19 @@ def verdict_of(
         from reports.summary.unexplained_headline import failures_verdict  # noqa: PLC0415 - a rule nearly always has a finding
 
         return failures_verdict(incident, current)
-    problems = [*snapshot_problems(incident), *counted_failures(incident, explained)]
+    problems = [*snapshot_problem_sentences(incident), *fail_count_sentences(incident, explained)]
     no_failure = no_failure_verdict(incident, recent, state, problems)
     if not recent or recent[0].claim.depth == Depth.ADVICE:
         return no_failure
     first = recent[0]
     is_node_down = first.node in {node.name for node in state.members.down}
-    is_noteworthy = not (no_failure.is_healthy or problems or is_long_over(incident, first))
-    is_still_listed = failure_groups and any(finding.claim.over_us is None for finding in old_records)
-    leads = first.severity == "warning" or is_node_down or is_noteworthy or is_still_listed
-    return finding_verdict(first) if leads else no_failure
+    is_noteworthy = not (no_failure.is_healthy or problems or is_old_notice(incident, first))
+    status_lists_old_failure = failure_groups and any(finding.claim.over_us is None for finding in old_records)
+    makes_headline = first.severity == "warning" or is_node_down or is_noteworthy or status_lists_old_failure
+    return finding_verdict(first) if makes_headline else no_failure
 
 
-def is_long_over(incident: Incident, finding: Finding) -> bool:
+def is_old_notice(incident: Incident, finding: Finding) -> bool:
     """Return whether a finding is a mere notice on a node that is up, from long before the end of the files."""
     if finding.severity != "notice" or finding.time is None or not is_node_up(incident, finding.node or ""):
         return False
@@ -66,7 +66,7 @@ def error_verdict(incident: Incident, finding: Finding) -> Verdict:
     if not running or finding.node in running:
         return verdict
     predicate = Phrase("runs on {nodes}, but could not start", nodes=list_text(list(running)))
-    return verdict._replace(sentence=with_predicate(verdict.sentence, "start", predicate))
+    return verdict._replace(sentence=reword_failure(verdict.sentence, "start", predicate))
 
 
 def finding_verdict(finding: Finding) -> Verdict:
@@ -85,26 +85,28 @@ def chapter_tabs(incident: Incident, findings: Sequence[Finding], verdict: Verdi
     recent = [chapter for chapter in others if not all(is_outdated(incident, finding) for finding in chapter.findings)]
     if verdict.finding is None or not recent:
         return ()
-    elsewhere = {id(finding) for chapter in others for finding in chapter.findings} | {id(verdict.finding)}
+    excluded_ids = {id(finding) for chapter in others for finding in chapter.findings} | {id(verdict.finding)}
     concurrent_errors = tuple(
-        finding for finding in findings if finding.severity == "error" and id(finding) not in elsewhere
+        finding for finding in findings if finding.severity == "error" and id(finding) not in excluded_ids
     )
     return (
-        tab(verdict.finding, verdict, concurrent_errors, lead),
+        chapter_tab(verdict.finding, verdict, concurrent_errors, lead),
         *(
-            tab(chapter.findings[0], error_verdict(incident, chapter.findings[0]), chapter.findings[1:], chapter)
+            chapter_tab(
+                chapter.findings[0], error_verdict(incident, chapter.findings[0]), chapter.findings[1:], chapter
+            )
             for chapter in recent[: MAX_TABS - 1]
         ),
     )
 
 
-def tab(finding: Finding, verdict: Verdict, others: tuple[Finding, ...], chapter: Chapter | None) -> ChapterTab:
+def chapter_tab(finding: Finding, verdict: Verdict, others: tuple[Finding, ...], chapter: Chapter | None) -> ChapterTab:
     """Return the tab of an incident; without a `chapter` its time span is unknown."""
     begin, end = (chapter.begin_us - AROUND_INCIDENT, chapter.end_us + AROUND_INCIDENT) if chapter else (None, None)
-    return ChapterTab(name_of(finding), finding.time, utc(begin), utc(end), verdict, others)
+    return ChapterTab(incident_name(finding), finding.time, utc(begin), utc(end), verdict, others)
 
 
-def name_of(finding: Finding) -> str:
+def incident_name(finding: Finding) -> str:
     """Return a few words for an incident: "node07 lost", "app_web11"."""
     if finding.claim.topic == Topic.SPLIT:
         return Phrase("split brain")
@@ -115,9 +117,9 @@ def name_of(finding: Finding) -> str:
 
 def older_failures(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:
     """Return the failures from before the logs, which only a status output or the CIB still records."""
-    found: dict[tuple[str | None, str | None], Finding] = {}  # one for each resource and node
+    by_resource_and_node: dict[tuple[str | None, str | None], Finding] = {}  # one for each resource and node
     for finding in findings:
         is_failure = finding.severity == "error" or finding.claim.topic == Topic.OLD_RECORD
         if is_failure and finding is not verdict.finding and is_outdated(incident, finding):
-            found.setdefault((finding.resource, finding.node), finding)
-    return tuple(found.values())
+            by_resource_and_node.setdefault((finding.resource, finding.node), finding)
+    return tuple(by_resource_and_node.values())

@@ -15,12 +15,15 @@ from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.times import local
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import labelled_parts
-from reports.summary.state_lines import count_parts
+from reports.summary.state_lines import count_lines
 from reports.summary.summary_data import Verdict
 from reports.text.formatting import list_text, window_text
 
 COVERAGE_CAVEAT = Phrase("There may be failures that these files do not cover.")
-COUNTED = {"error": ("{count} error", "{count} errors"), "warning": ("{count} warning", "{count} warnings")}
+SEVERITY_COUNT_TEXTS = {
+    "error": ("{count} error", "{count} errors"),
+    "warning": ("{count} warning", "{count} warnings"),
+}
 NO_FAILURE = ("No failed operation found in {count} file", "No failed operation found in {count} files")
 NO_CLUSTER = ("No cluster data found in {count} file", "No cluster data found in {count} files")
 
@@ -29,37 +32,39 @@ def no_failure_verdict(
     incident: Incident, findings: Sequence[Finding], state: ServiceState, problems: Sequence[str]
 ) -> Verdict:
     """Return the verdict that no failure was found; `problems` are sentences on signs of trouble nonetheless."""
-    read = [entry for entry in incident.inputs if not entry.skipped]
+    files_read = [entry for entry in incident.inputs if not entry.skipped]
     if not problems and is_healthy(state, findings):
-        return healthy_verdict(incident, findings, read, state)
-    about_cluster = incident.event_rows or any(snapshot.nodes or snapshot.resources for snapshot in incident.snapshots)
-    sentence = Phrase.counted(*(NO_FAILURE if about_cluster else NO_CLUSTER), len(read))
-    if not about_cluster and any(
+        return healthy_verdict(incident, findings, files_read, state)
+    has_cluster_data = incident.event_rows or any(
+        snapshot.nodes or snapshot.resources for snapshot in incident.snapshots
+    )
+    sentence = Phrase.counted(*(NO_FAILURE if has_cluster_data else NO_CLUSTER), len(files_read))
+    if not has_cluster_data and any(
         configuration.resources or configuration.nodes for configuration in configurations(incident)
     ):
         sentence = Phrase("The files show the configuration, but not what runs; `ha-report audit` checks it")
-    if not read:
+    if not files_read:
         sentence = Phrase("Nothing could be read, so it is not known whether anything failed")
-    severities = _severities(incident)
+    severities = _severity_counts(incident)
     has_warning = any(finding.severity == "warning" for finding in findings)
-    is_doubtful = not about_cluster or problems or severities["error"] or has_warning
+    is_doubtful = not has_cluster_data or problems or severities["error"] or has_warning
     cause = Phrase.joined(
         [
             *problems,
-            *disabled_resources(incident),
-            *coverage(incident, read),
-            *log_problems(severities),
-            *other_findings(findings),
+            *disabled_sentences(incident),
+            *coverage_sentences(incident, files_read),
+            *log_problem_sentences(severities),
+            *finding_count_sentences(findings),
             COVERAGE_CAVEAT,
         ]
     )
     return Verdict(sentence, "warning" if is_doubtful else "notice", None, cause, None)
 
 
-def _severities(incident: Incident) -> Counter[str]:
-    from reports.content.event_importance import table_of  # noqa: PLC0415 - the short outputs need no events for other headlines
+def _severity_counts(incident: Incident) -> Counter[str]:
+    from reports.content.event_importance import event_table_of  # noqa: PLC0415 - the short outputs need no events for other headlines
 
-    return Counter(table_of(incident).severity)
+    return Counter(event_table_of(incident).severity)
 
 
 def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
@@ -73,10 +78,10 @@ def is_healthy(state: ServiceState, findings: Sequence[Finding]) -> bool:
 
 
 def healthy_verdict(
-    incident: Incident, findings: Sequence[Finding], read: Sequence[InputFile], state: ServiceState
+    incident: Incident, findings: Sequence[Finding], files_read: Sequence[InputFile], state: ServiceState
 ) -> Verdict:
     """Return how many nodes and resources are up, then what an administrator changed, such as a node in standby."""
-    counts = Phrase.joined([part.whole for part in count_parts(incident, state) if part.label is None], ", ")
+    counts = Phrase.joined([part.whole for part in count_lines(incident, state) if part.label is None], ", ")
     changes = [
         finding for finding in findings if not finding.claim.is_about_future and finding.claim.topic != Topic.OLD_RECORD
     ]
@@ -86,17 +91,17 @@ def healthy_verdict(
                 Phrase("{title}. {cause}", title=finding.title, cause=_short_explanation(finding))
                 for finding in changes[:1]
             ),
-            *disabled_resources(incident),
-            *coverage(incident, read),
+            *disabled_sentences(incident),
+            *coverage_sentences(incident, files_read),
         ]
     )
     sentence = _healthy_sentence(incident, findings, counts)
     held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
-    of_nodes = (finding for finding in held if finding.node in state.members.standby)
-    of_services = (
+    standby_findings = (finding for finding in held if finding.node in state.members.standby)
+    service_findings = (
         finding for finding in held if finding.resource and not history_of(incident).unwanted_now(finding.resource)
     )
-    reminder = next(chain(of_nodes, of_services), None)
+    reminder = next(chain(standby_findings, service_findings), None)
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
 
 
@@ -125,12 +130,12 @@ def has_logs(incident: Incident) -> bool:
     return any(entry.logs(*incident.window_us) for entry in incident.inputs)
 
 
-def coverage(incident: Incident, read: Sequence[InputFile]) -> Iterator[str]:
+def coverage_sentences(incident: Incident, files_read: Sequence[InputFile]) -> Iterator[str]:
     """Yield which nodes and times the files cover, which shows how far "no failure" can be trusted."""
     begin, end = incident.window_us
-    names = {entry.node for entry in read if entry.node}
+    names = {entry.node for entry in files_read if entry.node}
     nodes = sorted(names & {node.name for node in incident.nodes} or names)  # not the name of an archive
-    if not incident.event_rows and any(entry.is_log and entry.first_time_us for entry in read):
+    if not incident.event_rows and any(entry.is_log and entry.first_time_us for entry in files_read):
         yield Phrase("The logs contain no message that ha-report knows.")
     elif not incident.event_rows:
         yield Phrase("The files contain no cluster messages.")
@@ -143,7 +148,7 @@ def coverage(incident: Incident, read: Sequence[InputFile]) -> Iterator[str]:
         )
 
 
-def snapshot_problems(incident: Incident) -> Iterator[str]:
+def snapshot_problem_sentences(incident: Incident) -> Iterator[str]:
     """Yield the nodes and resources that a snapshot shows in trouble, though it lists no failed operation."""
     down = [
         Phrase("{node} was {state}", node=node.name, state=node.state)
@@ -157,13 +162,13 @@ def snapshot_problems(incident: Incident) -> Iterator[str]:
         for resource in incident.resources
         if resource.blocked or resource.failed
     ]
-    missing, _ = not_running(incident)
+    missing, _ = down_and_disabled_resources(incident)
     nowhere = [Phrase("{resource} was not running", resource=name) for name in missing]
     if down or stuck or nowhere:
         yield Phrase("In the snapshot, {states}.", states=list_text([*down, *stuck, *nowhere]))
 
 
-def counted_failures(incident: Incident, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
+def fail_count_sentences(incident: Incident, explained: Collection[tuple[str | None, str | None]]) -> Iterator[str]:
     """Yield a sentence on the fail counts, except those of the (resource, node) pairs in `explained`."""
     counts = [
         Phrase("{resource} {count} on {node}", resource=count.resource, count=count.value, node=count.node)
@@ -174,33 +179,37 @@ def counted_failures(incident: Incident, explained: Collection[tuple[str | None,
         yield Phrase("Fail counts show failures that are not in these files: {counts}.", counts=list_text(counts))
 
 
-def disabled_resources(incident: Incident) -> Iterator[str]:
+def disabled_sentences(incident: Incident) -> Iterator[str]:
     """Yield the resources that are stopped on purpose."""
-    _, disabled = not_running(incident)
+    _, disabled = down_and_disabled_resources(incident)
     if disabled:
         yield Phrase("Disabled by target-role, which is not a failure: {resources}.", resources=list_text(disabled))
 
 
-def log_problems(severities: Counter[str]) -> Iterator[str]:
+def log_problem_sentences(severities: Counter[str]) -> Iterator[str]:
     """Yield the number of errors and warnings in the logs."""
-    lines = [Phrase.counted(*COUNTED[severity], severities[severity]) for severity in COUNTED if severities[severity]]
+    lines = [
+        Phrase.counted(*SEVERITY_COUNT_TEXTS[severity], severities[severity])
+        for severity in SEVERITY_COUNT_TEXTS
+        if severities[severity]
+    ]
     if lines:
         yield Phrase("The logs contain {lines}.", lines=list_text(lines))
 
 
-def other_findings(findings: Sequence[Finding]) -> Iterator[str]:
+def finding_count_sentences(findings: Sequence[Finding]) -> Iterator[str]:
     """Yield a sentence with the number of findings that are listed below the headline."""
-    if listed := [
+    if findings_below := [
         finding for finding in findings if finding.claim.topic is not Topic.KNOWN_BUG or finding.severity != "notice"
     ]:
         yield Phrase.counted(
             "{count} finding is listed below.",
             "{count} findings are listed below.",
-            len(listed),
+            len(findings_below),
         )
 
 
-def not_running(incident: Incident) -> tuple[list[str], list[str]]:
+def down_and_disabled_resources(incident: Incident) -> tuple[list[str], list[str]]:
     """Return the resources that run nowhere: first those that should run, then those that are disabled."""
     stopped = [name for name in stopped_everywhere(incident) if name not in stopped_as_configured(incident)]
     disabled = [name for name in stopped if history_of(incident).unwanted_now(name)]

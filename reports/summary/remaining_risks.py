@@ -23,33 +23,38 @@ from reports.text.formatting import list_text
 MAX_OTHER_CAUSES = 2
 
 
-def safety_parts(incident: Incident, state: ServiceState) -> tuple[StateLine, ...]:
+def remaining_risk_lines(incident: Incident, state: ServiceState) -> tuple[StateLine, ...]:
     """Return which services still run in a cluster with trouble, and which further failure it would not survive."""
     if not state.has_status or state.members.is_split:
         return ()
-    return (*_still_running(incident, state), *_fencing(incident, state), *_replicas(incident), *_quorum(incident))
+    return (
+        *_still_running_lines(incident, state),
+        *_fencing_risk_lines(incident, state),
+        *_replica_risk_lines(incident),
+        *_quorum_risk_lines(incident),
+    )
 
 
 def other_causes(findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:
     """Return the first finding on each outage that the headline does not explain."""
-    explained, found = set(verdict.finding.claim.outages if verdict.finding else ()), []
+    explained, causes = set(verdict.finding.claim.outages if verdict.finding else ()), []
     for finding in findings:
         if not explained.issuperset(finding.claim.outages):
             explained.update(finding.claim.outages)
-            found.append(finding)
-    return tuple(found[:MAX_OTHER_CAUSES])
+            causes.append(finding)
+    return tuple(causes[:MAX_OTHER_CAUSES])
 
 
-def _promoted(incident: Incident) -> list[str]:
+def _promoted_resources(incident: Incident) -> list[str]:
     return sorted({base_name(row.id) for row in incident.resources if row.role in PROMOTED and not row.failed})
 
 
-def _still_running(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def _still_running_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
     if not state.has_trouble or any(outage.trouble == "not monitored" for outage in state.outages):
         return
     affected = {name for outage in state.outages for name in (outage.name, outage.group)}
-    left_out = impaired_resources(incident) | (multi_node_resources(incident) - {*_promoted(incident)})
+    left_out = impaired_resources(incident) | (multi_node_resources(incident) - {*_promoted_resources(incident)})
     left_out |= {service.name for service in state.flapping}
     names = dict.fromkeys(base_name(row.id) for row in incident.resources)
     running = (name for name in names if name not in left_out and resource_location(incident, name).running)
@@ -60,7 +65,7 @@ def _still_running(incident: Incident, state: ServiceState) -> Iterator[StateLin
         yield StateLine("good", Phrase("Still running"), list_text(unaffected))
 
 
-def _fencing(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def _fencing_risk_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     down = {node.name for node in state.members.down}
     failed = (
         [fact for fact in facts_of(incident, FactKind.FENCING_FAILED) if fact.lasts and fact.node in down]
@@ -74,8 +79,8 @@ def _fencing(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
         yield StateLine("doubtful", Phrase("Fencing may not work"), Phrase("no fence device is running"))
 
 
-def _replicas(incident: Incident) -> Iterator[StateLine]:
-    if names := [name for name in _promoted(incident) if _lacks_replica(incident, name)]:
+def _replica_risk_lines(incident: Incident) -> Iterator[StateLine]:
+    if names := [name for name in _promoted_resources(incident) if _lacks_replica(incident, name)]:
         yield StateLine("doubtful", Phrase("No replica to take over"), list_text(names))
 
 
@@ -87,7 +92,7 @@ def _lacks_replica(incident: Incident, name: str) -> bool:
     return len(instances) > 1 and sum(row.role in PROMOTED or not score.startswith("-") for row, score in scores) == 1
 
 
-def _quorum(incident: Incident) -> Iterator[StateLine]:
+def _quorum_risk_lines(incident: Incident) -> Iterator[StateLine]:
     """Yield a warning if votes are missing and the loss of one more would cost quorum."""
     for facts in [stack for stack in stack_facts(incident) if stack.quorate and stack.total_votes][-1:]:
         votes, expected = facts.total_votes or 0, facts.expected_votes or 0

@@ -35,7 +35,7 @@ LABELS = {
 }
 CERTAIN_TROUBLES = ("down", "runs twice", "not promoted")
 MAX_NAMES_WITH_TIMES = 3
-_KINDS = {
+_FACT_KINDS_BY_TROUBLE = {
     "down": (FactKind.DOWN,),
     "runs twice": (FactKind.RAN_TWICE,),
     "not promoted": (FactKind.NOT_PROMOTED,),
@@ -44,7 +44,7 @@ _KINDS = {
 
 UNKNOWN_STATE = Phrase("Current state not known")
 NOTHING_FAILED = Phrase("nothing failed in this period")
-NONE_LISTED = Phrase("no failure is listed, but no log for this period was read")
+NO_FAILURE_LISTED = Phrase("no failure is listed, but no log for this period was read")
 
 
 def state_lines_of(
@@ -64,51 +64,51 @@ def state_lines_of(
     a service that the cluster considers healthy.
     """
     if is_healthy:
-        is_done = not (has_reminder or state.members.standby)
-        text = Phrase("Nothing is down, nothing to do") if is_done else nothing_down(state, is_sure=True)
+        needs_no_action = not (has_reminder or state.members.standby)
+        text = Phrase("Nothing is down, nothing to do") if needs_no_action else nothing_down_text(state, is_sure=True)
         nothing = StateLine("good", text, None, _running_fact_ids(incident))
-        interrupted = recovered_parts(incident, state, Phrase("Interrupted"))
-        return (nothing, *disabled_parts(incident, state), *interrupted, *source_parts(incident, state))
+        interrupted = recovered_lines(incident, state, Phrase("Interrupted"))
+        return (nothing, *disabled_lines(incident, state), *interrupted, *as_of_lines(incident, state))
     return (
-        *outage_parts(incident, state.outages),
-        *node_parts(incident, state.members.down),
-        *degraded_parts(incident, state),
-        *overall_parts(incident, state, is_sure=is_sure),
-        *count_parts(incident, state),
-        *recovered_parts(incident, state, Phrase("Earlier outage") if has_incidents else Phrase("Was down")),
-        *(() if has_failures or state.has_trouble else nothing_failed(state, has_logs=has_logs)),
-        *source_parts(incident, state),
+        *outage_lines(incident, state.outages),
+        *node_lines(incident, state.members.down),
+        *degraded_lines(incident, state),
+        *overall_lines(incident, state, is_sure=is_sure),
+        *count_lines(incident, state),
+        *recovered_lines(incident, state, Phrase("Earlier outage") if has_incidents else Phrase("Was down")),
+        *(() if has_failures or state.has_trouble else nothing_failed_lines(state, has_logs=has_logs)),
+        *as_of_lines(incident, state),
     )
 
 
-def outage_parts(incident: Incident, outages: Sequence[Outage]) -> Iterator[StateLine]:
-    """Yield the services in trouble, a part for each kind of trouble."""
+def outage_lines(incident: Incident, outages: Sequence[Outage]) -> Iterator[StateLine]:
+    """Yield the services in trouble, a line for each kind of trouble."""
     for trouble, label in LABELS.items():
-        if facts := {outage.name: _facts_of(incident, outage) for outage in outages if outage.trouble == trouble}:
-            yield _with_times(incident, "bad" if trouble in CERTAIN_TROUBLES else "doubtful", label, facts)
+        if facts := {outage.name: _outage_facts(incident, outage) for outage in outages if outage.trouble == trouble}:
+            yield _line_with_start_times(incident, "bad" if trouble in CERTAIN_TROUBLES else "doubtful", label, facts)
 
 
-def _facts_of(incident: Incident, outage: Outage) -> list[Fact]:
+def _outage_facts(incident: Incident, outage: Outage) -> list[Fact]:
     if outage.trouble == "not monitored":
         return lasting(incident, FactKind.MAINTENANCE)
-    found = lasting_of_services(incident, [outage.name], *_KINDS[outage.trouble])
-    return found or facts_of_services(incident, [outage.name], FactKind.FAILED)[-1:]
+    ongoing_facts = lasting_of_services(incident, [outage.name], *_FACT_KINDS_BY_TROUBLE[outage.trouble])
+    return ongoing_facts or facts_of_services(incident, [outage.name], FactKind.FAILED)[-1:]
 
 
-def node_parts(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
+def node_lines(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
     """Yield the nodes that are known to be down, then those that the other nodes lost contact with."""
     members = {row.name for row in incident.nodes if "(online)" in (row.state or "")}  # UNCLEAN, as after a failed stop
     if unclean := [node.name for node in nodes if node.name in members and not node.is_known]:
         kinds = FactKind.MEMBER, FactKind.FAILED, FactKind.FENCING_REQUESTED
         reasons = (fact for name in unclean for fact in facts_of_node(incident, name, *kinds)[-1:])
         yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(reasons))
-    for label, is_known in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
-        names = (node.name for node in nodes if node.is_known is is_known and node.name not in unclean)
+    for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
+        names = (node.name for node in nodes if node.is_known is is_confirmed_down and node.name not in unclean)
         if facts := {name: lasting_of_nodes(incident, [name], FactKind.ABSENT) for name in names}:
-            yield _with_times(incident, "bad", label, facts)
+            yield _line_with_start_times(incident, "bad", label, facts)
 
 
-def degraded_parts(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def degraded_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield the services that are flapping, and the clones that lack instances."""
     flapping = [
         Phrase("{name} (fails every {length})", name=service.name, length=duration_text(service.every_us // SECOND))
@@ -128,7 +128,7 @@ def degraded_parts(incident: Incident, state: ServiceState) -> Iterator[StateLin
         yield StateLine("bad", Phrase("Degraded"), list_text(degraded), ids_of(runs))
 
 
-def _with_times(incident: Incident, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
+def _line_with_start_times(incident: Incident, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
     """Return a line that lists the names in `facts` with their start times; a common time is given once."""
     begins = {name: begin for name, name_facts in facts.items() if (begin := _begin_of(incident, name_facts))}
     times = sorted(begin.latest_us or 0 for begin in begins.values())
@@ -153,18 +153,18 @@ def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
     first = min(facts, key=order_of, default=None)
     if first is None or first.time_us is None:
         return None
-    is_status = any(
+    is_time_of_status = any(
         abs((snapshot.time_us or 0) - first.time_us) < SECOND
         for snapshot in incident.snapshots
         if snapshot.format != "cib"
     )
-    is_last = (incident.window_us[1] or 0) - first.time_us <= ONE_GATHERING
-    if first.begin.earliest_us is None and first.follows is None and is_status and is_last:
+    is_at_end_of_files = (incident.window_us[1] or 0) - first.time_us <= ONE_GATHERING
+    if first.begin.earliest_us is None and first.follows is None and is_time_of_status and is_at_end_of_files:
         return None
     return Bounds(first.begin.earliest_us or 0, first.time_us)
 
 
-def overall_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
+def overall_lines(incident: Incident, state: ServiceState, *, is_sure: bool) -> Iterator[StateLine]:
     """Yield the line on the cluster as a whole: it is split, nothing is down, or its state is unknown."""
     if state.members.is_split:
         sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
@@ -180,10 +180,10 @@ def overall_parts(incident: Incident, state: ServiceState, *, is_sure: bool) -> 
                               "{count} resources that the status does not name", state.hidden)  # fmt: skip
         yield StateLine("doubtful", LABELS["down"], text)
     elif state.fence_devices_down:
-        yield _stopped_part(incident, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
+        yield _stopped_line(incident, "doubtful", Phrase("Fence device down"), state.fence_devices_down)
         yield StateLine("good", Phrase("No service is down"), None, _running_fact_ids(incident))
     else:
-        yield StateLine("good", nothing_down(state, is_sure=is_sure), None, _running_fact_ids(incident))
+        yield StateLine("good", nothing_down_text(state, is_sure=is_sure), None, _running_fact_ids(incident))
 
 
 def is_state_unknown(state: ServiceState) -> bool:
@@ -191,13 +191,13 @@ def is_state_unknown(state: ServiceState) -> bool:
     return state.is_cut_off or not (state.has_status and (state.members.total or state.resources))
 
 
-def nothing_down(state: ServiceState, *, is_sure: bool) -> str:
+def nothing_down_text(state: ServiceState, *, is_sure: bool) -> str:
     """Return "Nothing is down", or a weaker sentence if an outage could go unnoticed."""
-    is_watched = not (state.in_maintenance and state.resources_unknown)
-    return Phrase("Nothing is down") if is_sure and is_watched else Phrase("Nothing is reported down")
+    is_monitored = not (state.in_maintenance and state.resources_unknown)
+    return Phrase("Nothing is down") if is_sure and is_monitored else Phrase("Nothing is reported down")
 
 
-def count_parts(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def count_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield how many nodes are online and how many resources run, where the files show any of that."""
     members = state.members
     if members.is_counted and (members.online or members.down):
@@ -211,18 +211,18 @@ def count_parts(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
             else Phrase("{count} of {all} resources running", **resources)
         )
         yield from () if members.is_split else [StateLine("plain", None, text, _running_fact_ids(incident))]
-    yield from disabled_parts(incident, state)
+    yield from disabled_lines(incident, state)
 
 
-def disabled_parts(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def disabled_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield the resources that are stopped on purpose."""
     if state.disabled:
-        yield _stopped_part(incident, "plain", Phrase("Disabled"), state.disabled)
+        yield _stopped_line(incident, "plain", Phrase("Disabled"), state.disabled)
     if state.stopped_as_configured:
-        yield _stopped_part(incident, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
+        yield _stopped_line(incident, "plain", Phrase("Stopped as configured"), state.stopped_as_configured)
 
 
-def _stopped_part(incident: Incident, kind: str, label: str, names: Sequence[str]) -> StateLine:
+def _stopped_line(incident: Incident, kind: str, label: str, names: Sequence[str]) -> StateLine:
     return StateLine(
         kind, label, list_text(names), ids_of(lasting_of_services(incident, names, FactKind.DOWN, FactKind.HELD))
     )
@@ -253,7 +253,7 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
     return text
 
 
-def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iterator[StateLine]:
+def recovered_lines(incident: Incident, state: ServiceState, label: str) -> Iterator[StateLine]:
     """Yield the services that were down and run again; requested interruptions get a separate line."""
     unplanned: dict[str, list[Interruption]] = {}
     requested: dict[str, list[Interruption]] = {}
@@ -263,12 +263,15 @@ def recovered_parts(incident: Incident, state: ServiceState, label: str) -> Iter
             (requested if is_requested else unplanned).setdefault(recovery.name, []).append(interruption)
     for heading, by_name in ((label, unplanned), (Phrase("Interrupted on request"), requested)):
         if facts := ids_of(
-            fact for of_service in by_name.values() for interruption in of_service for fact in interruption.outages
+            fact
+            for service_interruptions in by_name.values()
+            for interruption in service_interruptions
+            for fact in interruption.outages
         ):
-            yield StateLine("plain", heading, _with_lengths(incident, by_name), facts)
+            yield StateLine("plain", heading, _interruptions_text(incident, by_name), facts)
 
 
-def _with_lengths(incident: Incident, by_name: Mapping[str, Sequence[Interruption]]) -> str:
+def _interruptions_text(incident: Incident, by_name: Mapping[str, Sequence[Interruption]]) -> str:
     """Return services with the length and time of their longest interruption."""
     all_interruptions = [
         interruption for service_interruptions in by_name.values() for interruption in service_interruptions
@@ -306,13 +309,13 @@ def _likely_length(interruption: Interruption) -> int:
     return ((least_us or 0) + (most_us or least_us or 0)) // 2
 
 
-def nothing_failed(state: ServiceState, *, has_logs: bool) -> Iterator[StateLine]:
+def nothing_failed_lines(state: ServiceState, *, has_logs: bool) -> Iterator[StateLine]:
     """Yield "nothing failed", provided that the state of some node or resource is known."""
     if state.members.online or state.resources > state.resources_unknown:
-        yield StateLine("plain", None, NOTHING_FAILED if has_logs else NONE_LISTED)
+        yield StateLine("plain", None, NOTHING_FAILED if has_logs else NO_FAILURE_LISTED)
 
 
-def source_parts(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
+def as_of_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield the time of the reported state, with a caveat if it was derived from logs alone."""
     if state.time_us is None:
         return

@@ -7,15 +7,15 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, FailedOperation
 from ha_report.incident.tolerances import ROUNDING, USUAL_AGENT_RUN
 from ha_report.translation import Phrase
-from reports.content.event_importance import table_of
+from reports.content.event_importance import event_table_of
 from reports.content.event_table import EventRow, EventTable
 from reports.summary.summary_data import FailureGroup, Verdict
 from reports.text.formatting import message_text, operation_text, result_text
 
-UNKNOWN = Phrase("No rule in ha-report explains this yet. The log lines about the failure are the best lead.")
+NO_EXPLANATION = Phrase("No rule in ha-report explains this yet. The log lines about the failure are the best lead.")
 MAX_LINES = 4  # of evidence where no rule knows the cause
-RESULT = "operation-result"
-FAILED = {
+RESULT_KIND = "operation-result"
+FAILURE_TEMPLATES = {
     "start": "{resource} failed to start on {node}",
     "stop": "{resource} failed to stop on {node}",
     "promote": "{resource} failed to promote on {node}",
@@ -24,7 +24,7 @@ FAILED = {
     "migrate_from": "{resource} failed to migrate to {node}",
     "reload": "{resource} failed to reload on {node}",
 }
-FAILED_OTHERWISE = "{resource} failed its {operation} on {node}"
+DEFAULT_FAILURE_TEMPLATE = "{resource} failed its {operation} on {node}"
 
 
 def failures_verdict(incident: Incident, failure_groups: Sequence[FailureGroup]) -> Verdict:
@@ -38,14 +38,21 @@ def failures_verdict(incident: Incident, failure_groups: Sequence[FailureGroup])
             other_failures,
             failure=sentence,
         )
-    return Verdict(sentence, "error", None, UNKNOWN, None, lines_about(failure_groups[0].first, table_of(incident)))
+    return Verdict(
+        sentence,
+        "error",
+        None,
+        NO_EXPLANATION,
+        None,
+        lines_about_failure(failure_groups[0].first, event_table_of(incident)),
+    )
 
 
 def failure_text(group: FailureGroup) -> str:
     """Return "r_ip failed to start on node02 3 times: error (rc 1), exit reason: no nic"."""
     failed = group.first
     what = Phrase(
-        FAILED.get(failed.operation, FAILED_OTHERWISE),
+        FAILURE_TEMPLATES.get(failed.operation, DEFAULT_FAILURE_TEMPLATE),
         resource=failed.resource,
         operation=operation_text(failed.operation, failed.interval_ms),
         node=failed.node or Phrase("an unknown node"),
@@ -58,7 +65,7 @@ def failure_text(group: FailureGroup) -> str:
     return Phrase("{failure}: {result}, exit reason: {reason}", failure=what, result=result_text(failed), reason=reason)
 
 
-def lines_about(failed: FailedOperation, events: EventTable) -> tuple[Evidence, ...]:
+def lines_about_failure(failed: FailedOperation, events: EventTable) -> tuple[Evidence, ...]:
     """Return the agent's errors about a failure, then the lines of the cluster, its result last.
 
     Where no rule knows the cause, these lines are the best lead there is.
@@ -71,8 +78,8 @@ def lines_about(failed: FailedOperation, events: EventTable) -> tuple[Evidence, 
             message = message_text(row.text)
             rows[message] = max(rows.get(message, row), row, key=lambda copy: len(copy.text))
     ordered = sorted(rows.values(), key=lambda row: not row.kind.startswith("agent"))
-    results = [row for row in ordered if row.kind == RESULT][:1]
-    ordered = [*[row for row in ordered if row.kind != RESULT][: MAX_LINES - len(results)], *results]
+    results = [row for row in ordered if row.kind == RESULT_KIND][:1]
+    ordered = [*[row for row in ordered if row.kind != RESULT_KIND][: MAX_LINES - len(results)], *results]
     return tuple(Evidence(row.source.file, row.source.line, row.text) for row in ordered)
 
 

@@ -10,7 +10,7 @@ from reports.text.formatting import list_text
 _MAX_FILES = 3  # that are named for each reason
 
 
-def unread(report: Report, folder: str = "") -> list[str]:
+def unread_file_notes(report: Report, folder: str = "") -> list[str]:
     """Return the skipped files, without `folder`, in a line for each reason; then the notes on the input."""
     by_reason: dict[str, list[str]] = defaultdict(list)
     for entry in report.inputs:

@@ -9,13 +9,13 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.results.finding import Aspect
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import LabelledParts, labelled_parts, short_title
-from reports.findings.remedy_steps import RemedyStep, first_steps, plan_of
+from reports.findings.remedy_steps import RemedyStep, first_steps, numbered_steps
 from reports.summary.summary_data import Summary, Verdict
-from reports.terminal.finding import confidence_of, quotation, quoted_line, state_lines, steps
-from reports.terminal.style import Terminal, columns
+from reports.terminal.finding import confidence_of, plan_lines, quotation, quoted_line, state_lines
+from reports.terminal.style import Terminal, display_width
 
 ROWS = 23  # of a screen of 24, so that the prompt after them leaves the first one visible
-ANSWER_ROWS, TITLE_ROWS = 6, 3
+STATE_ROWS, TITLE_ROWS = 6, 3
 EXPLANATION_ROWS = 5  # reserved for the explanation, unless that leaves no room for a command
 MAX_OTHERS = 3  # findings, where there is room
 _FIRST_ROWS = 2  # each part gets these before any gets more
@@ -37,61 +37,61 @@ _COLOUR = lazy_compile(r"\x1b\[[\d;]*m")
 def state_and_headline(report: Summary, terminal: Terminal) -> list[str]:
     """Return what is down, and the headline."""
     report = report.in_local_time
-    return [*_state(report, terminal), *_title(report.verdict, terminal)]
+    return [*_state_rows(report, terminal), *_title_rows(report.verdict, terminal)]
 
 
 def lines(report: Summary, terminal: Terminal) -> list[str]:
     """Return lines that take at most ROWS rows of the terminal."""
     report = report.in_local_time
     headline = report.verdict
-    head = [*_state(report, terminal), "", *_title(headline, terminal)]
+    head = [*_state_rows(report, terminal), "", *_title_rows(headline, terminal)]
     finding = headline.finding or headline.reminder
-    plan = plan_of(finding, report.node_names) if finding else []
+    plan = numbered_steps(finding, report.node_names) if finding else []
     room = ROWS - len(head) - len(_footer(len(plan), terminal))
-    reserved = len(_explanation(headline, terminal, EXPLANATION_ROWS))
+    reserved = len(_explanation_rows(headline, terminal, EXPLANATION_ROWS))
     shown = _fitting_steps(plan, terminal, room - min(reserved, _FIRST_ROWS), room - reserved)
-    todo = _step_block(shown, terminal)
-    why = _explanation(headline, terminal, room - _rows(todo, terminal))
-    body = [*why, *todo]
-    for extra in (*_other_findings(report, terminal), _deciding_line(report, terminal)):
-        body += extra if _rows([*body, *extra], terminal) <= room else []
+    step_rows = _step_block(shown, terminal)
+    explanation = _explanation_rows(headline, terminal, room - _row_count(step_rows, terminal))
+    body = [*explanation, *step_rows]
+    for extra in (*_other_finding_rows(report, terminal), _deciding_line_rows(report, terminal)):
+        body += extra if _row_count([*body, *extra], terminal) <= room else []
     return [*head, *body, *_footer(sum(step not in shown for step in plan), terminal)]
 
 
-def _state(report: Summary, terminal: Terminal) -> list[str]:
+def _state_rows(report: Summary, terminal: Terminal) -> list[str]:
     state = list(state_lines(report, terminal))
-    return state if len(state) <= ANSWER_ROWS else [*state[: ANSWER_ROWS - 1], "  …"]
+    return state if len(state) <= STATE_ROWS else [*state[: STATE_ROWS - 1], "  …"]
 
 
-def _title(headline: Verdict, terminal: Terminal) -> list[str]:
+def _title_rows(headline: Verdict, terminal: Terminal) -> list[str]:
     confidence = confidence_of(headline, terminal)
     title = terminal.say.text(short_title(headline.sentence))
-    rows = _cut(title, TITLE_ROWS, terminal, after=f" ({confidence})" if confidence else "", later="")
+    rows = _wrap_and_truncate(title, TITLE_ROWS, terminal, after=f" ({confidence})" if confidence else "", later="")
     return [terminal.paint(row, headline.severity) for row in rows]
 
 
-def _explanation(headline: Verdict, terminal: Terminal, room: int) -> list[str]:
+def _explanation_rows(headline: Verdict, terminal: Terminal, room: int) -> list[str]:
     """Return the parts of the explanation in at most `room` rows; the less important ones are cut first."""
     groups = labelled_parts(headline)
-    texts = [_labelled(group, terminal) if headline.finding else terminal.say.text(group.text) for group in groups]
+    texts = [_labelled_text(group, terminal) if headline.finding else terminal.say.text(group.text) for group in groups]
     order = sorted(range(len(groups)), key=lambda number: _IMPORTANCE.index(groups[number].aspect))
     shown: list[list[str]] = [[] for _ in groups]
     for most in (_FIRST_ROWS, room):
         for number in order:
             free = room - sum(map(len, shown)) + len(shown[number])
-            rows = _cut(texts[number], min(most, free), terminal, later="  " if headline.finding else "")
+            rows = _wrap_and_truncate(texts[number], min(most, free), terminal, later="  " if headline.finding else "")
             # One row of a longer text says too little.
             shown[number] = [] if len(rows) == 1 and rows[0].endswith(" …") else rows
     return [row for rows in shown for row in rows]
 
 
-def _labelled(group: LabelledParts, terminal: Terminal) -> str:
+def _labelled_text(group: LabelledParts, terminal: Terminal) -> str:
     words = group.parts[0].words
     text = quotation(words) if words else group.text
     return terminal.say("{label}: {text}", label=group.label, text=text)
 
 
-def _cut(text: str, most: int, terminal: Terminal, *, later: str, after: str = "") -> list[str]:
+def _wrap_and_truncate(text: str, most: int, terminal: Terminal, *, later: str, after: str = "") -> list[str]:
     """Return a text and `after` in at most `most` rows: its first sentences, or else its first words."""
     if most <= 0:
         return []
@@ -99,23 +99,26 @@ def _cut(text: str, most: int, terminal: Terminal, *, later: str, after: str = "
     if len(rows) <= most:
         return rows
     start = text[: most * terminal.width]
-    ends = [found.start() for found in _SENTENCE_END.finditer(start)]
+    ends = [match.start() for match in _SENTENCE_END.finditer(start)]
     cuts = (
         *(start[:end] for end in reversed(ends) if not _OPEN_QUOTATION.search(start, 0, end)),
-        *(f"{start[:end].rstrip()} …" for end in range(len(start) - 1, 0, -1) if _may_end(start, end)),
+        *(f"{start[:end].rstrip()} …" for end in range(len(start) - 1, 0, -1) if _can_break_at(start, end)),
     )
     tried = (terminal.wrapped(cut + after, "", later) for cut in cuts)
     return next((fitting for fitting in tried if len(fitting) <= most), rows[:most])
 
 
-def _may_end(text: str, index: int) -> bool:
-    return text[index] == " " or columns(text[index]) > 1
+def _can_break_at(text: str, index: int) -> bool:
+    return text[index] == " " or display_width(text[index]) > 1
 
 
-def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, most: int, usual: int) -> list[RemedyStep]:
-    """Return the first step of each kind and the first command in `most` rows, and more steps in `usual` rows."""
+def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, hard_limit: int, soft_limit: int) -> list[RemedyStep]:
+    """Return the steps that fit on the screen.
+
+    The first step of each kind and the first command may fill `hard_limit` rows. More are added up to `soft_limit`.
+    """
     first = first_steps(plan)
-    if _rows(_step_block(first, terminal), terminal) > most:
+    if _row_count(_step_block(first, terminal), terminal) > hard_limit:
         first = []
     shown = {step.number: step for step in first}
     for step in (step for step in plan if step.number not in shown):
@@ -124,7 +127,8 @@ def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, most: int, usual:
             (
                 part
                 for part in ((step,) if has_command else _truncations(step))
-                if _rows(_step_block([*shown.values(), part], terminal), terminal) <= (usual if has_command else most)
+                if _row_count(_step_block([*shown.values(), part], terminal), terminal)
+                <= (soft_limit if has_command else hard_limit)
             ),
             None,
         )
@@ -142,18 +146,18 @@ def _truncations(step: RemedyStep) -> Iterator[RemedyStep]:
 
 
 def _step_block(shown: Iterable[RemedyStep], terminal: Terminal) -> list[str]:
-    rows = list(steps(sorted(shown, key=lambda step: step.number), terminal, spaced=False))
+    rows = list(plan_lines(sorted(shown, key=lambda step: step.number), terminal, spaced=False))
     return ["", *rows] if rows else []
 
 
-def _other_findings(report: Summary, terminal: Terminal) -> Iterator[list[str]]:
+def _other_finding_rows(report: Summary, terminal: Terminal) -> Iterator[list[str]]:
     """Yield the rows of the first other findings that need attention."""
     for finding in report.pressing_findings[:MAX_OTHERS]:
         text = terminal.say("{label}: {text}", label=Phrase("Also found"), text=short_title(finding.title))
-        yield _cut(text, _FIRST_ROWS, terminal, later="  ")
+        yield _wrap_and_truncate(text, _FIRST_ROWS, terminal, later="  ")
 
 
-def _deciding_line(report: Summary, terminal: Terminal) -> list[str]:
+def _deciding_line_rows(report: Summary, terminal: Terminal) -> list[str]:
     proof = report.proof(report.verdict.evidence)
     return ["", *quoted_line(proof.first[0], proof.marked, terminal)] if proof.first else []
 
@@ -172,6 +176,6 @@ def _footer(steps_left: int, terminal: Terminal) -> list[str]:
     return terminal.wrapped(text, style="soft")
 
 
-def _rows(text: Iterable[str], terminal: Terminal) -> int:
+def _row_count(text: Iterable[str], terminal: Terminal) -> int:
     """Return how many rows lines take; the terminal itself wraps a long command."""
-    return sum(max(-(-columns(_COLOUR.sub("", line)) // terminal.width), 1) for line in text)
+    return sum(max(-(-display_width(_COLOUR.sub("", line)) // terminal.width), 1) for line in text)

@@ -11,15 +11,15 @@ from ha_report.translation import Phrase
 from reports.content.excerpts import key_steps
 from reports.content.report_data import Report, StoryStep
 from reports.findings.labelled_parts import parts_not_in_state_lines, short_title
-from reports.findings.remedy_steps import RemedyStep, plan_of
-from reports.summary.unread_files import unread
+from reports.findings.remedy_steps import RemedyStep, numbered_steps
+from reports.summary.unread_files import unread_file_notes
 from reports.terminal.finding import (
+    file_and_line,
     headline_lines,
     labelled_lines,
-    place_of,
+    plan_lines,
     quotation,
     state_lines,
-    steps,
     story_lines,
 )
 from reports.terminal.style import Terminal
@@ -30,7 +30,7 @@ MAX_FACTS = 5
 MAX_OTHER_FINDINGS = 3
 MAX_FURTHER_OUTAGES = 20
 MAX_NOTES = 3
-_ESSENTIAL = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
+_ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
 
 
 class _Selection(NamedTuple):
@@ -48,22 +48,22 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
     """
     report = report.in_local_time
     finding = report.verdict.finding or report.verdict.reminder
-    plan = plan_of(finding, report.node_names) if finding else []
+    plan = numbered_steps(finding, report.node_names) if finding else []
     if report.verdict.is_healthy:
-        return _healthy(report, len(plan), terminal)
-    unmentioned, printed = _unmentioned_steps(report), []
-    most_lines = MAX_LINES + len([*_headlines(_further_outages(report), terminal)])
+        return _healthy_lines(report, len(plan), terminal)
+    unmentioned, printed = _unmentioned_story_steps(report), []
+    most_lines = MAX_LINES + len([*_headlines(_further_outage_findings(report), terminal)])
     for selection in _selections(plan):
         printed = [
             *state_lines(report, terminal),
             "",
             *headline_lines(report.verdict, terminal),
-            *_explanation(report, terminal, selection.aspects),
-            *_other_findings(report, terminal),
-            *steps(plan[: selection.steps], terminal),
-            *_facts(unmentioned, selection.facts, report, terminal),
+            *_explanation_lines(report, terminal, selection.aspects),
+            *_other_finding_lines(report, terminal),
+            *plan_lines(plan[: selection.steps], terminal),
+            *_other_event_lines(unmentioned, selection.facts, report, terminal),
             "",
-            *_notes(report, terminal),
+            *_note_lines(report, terminal),
             *_footer(len(plan) - selection.steps, terminal),
         ]
         if len(printed) <= most_lines:
@@ -76,18 +76,18 @@ def _selections(plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
     aspects = frozenset(Aspect) - {Aspect.RULED_OUT}
     for facts in range(MAX_FACTS, -1, -1):
         yield _Selection(aspects, len(plan), facts)
-    remedy = sum(step.kind != "verify" for step in plan)
-    yield _Selection(aspects, remedy, 0)
-    yield _Selection(aspects - {Aspect.IMPACT, Aspect.MEANING}, remedy, 0)
-    first_command = next((step.number for step in plan[:remedy] if step.commands), min(remedy, 1))
-    for count in range(remedy, first_command - 1, -1):
-        yield _Selection(_ESSENTIAL, count, 0)
+    remedy_count = sum(step.kind != "verify" for step in plan)
+    yield _Selection(aspects, remedy_count, 0)
+    yield _Selection(aspects - {Aspect.IMPACT, Aspect.MEANING}, remedy_count, 0)
+    first_command = next((step.number for step in plan[:remedy_count] if step.commands), min(remedy_count, 1))
+    for count in range(remedy_count, first_command - 1, -1):
+        yield _Selection(_ESSENTIAL_ASPECTS, count, 0)
 
 
-def _healthy(report: Report, optional_steps: int, terminal: Terminal) -> list[str]:
+def _healthy_lines(report: Report, optional_steps: int, terminal: Terminal) -> list[str]:
     """Return the lines for a healthy cluster, with details if there is room."""
     head = [*state_lines(report, terminal), *headline_lines(report.verdict, terminal)]
-    foot = [*_other_findings(report, terminal), *_notes(report, terminal), *_footer(optional_steps, terminal)]
+    foot = [*_other_finding_lines(report, terminal), *_note_lines(report, terminal), *_footer(optional_steps, terminal)]
     if reminder := report.verdict.reminder:
         return [*head, *terminal.wrapped(reminder.title), *foot]
     details = terminal.wrapped(report.verdict.cause or "")
@@ -96,7 +96,7 @@ def _healthy(report: Report, optional_steps: int, terminal: Terminal) -> list[st
     return [*head, *details, *foot]
 
 
-def _explanation(report: Report, terminal: Terminal, aspects: frozenset[Aspect]) -> Iterator[str]:
+def _explanation_lines(report: Report, terminal: Terminal, aspects: frozenset[Aspect]) -> Iterator[str]:
     """Yield the chosen parts of the explanation, and the deciding line unless one of them cites it."""
     groups = [group for group in parts_not_in_state_lines(report.verdict, report) if group.aspect in aspects]
     title = short_title(report.verdict.sentence)
@@ -109,13 +109,13 @@ def _explanation(report: Report, terminal: Terminal, aspects: frozenset[Aspect])
         return
     words = " … ".join(proof.marked) or line.text.strip()
     if words in title or not proof.deciding:
-        text = Phrase("See {place}", place=place_of(line))
+        text = Phrase("See {place}", place=file_and_line(line))
     else:
-        text = Phrase("{label}: {text}", label=place_of(line), text=quotation(words))
+        text = Phrase("{label}: {text}", label=file_and_line(line), text=quotation(words))
     yield from terminal.wrapped(text, "  ", "    ", style="soft")
 
 
-def _other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
+def _other_finding_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the headlines of the other findings that need attention."""
     others = report.pressing_findings
     if others:
@@ -132,22 +132,22 @@ def _headlines(findings: Iterable[Finding], terminal: Terminal) -> Iterator[str]
 
 
 def _listed_findings(report: Report) -> list[Finding]:
-    return [*report.pressing_findings[:MAX_OTHER_FINDINGS], *_further_outages(report)]
+    return [*report.pressing_findings[:MAX_OTHER_FINDINGS], *_further_outage_findings(report)]
 
 
-def _further_outages(report: Report) -> list[Finding]:
+def _further_outage_findings(report: Report) -> list[Finding]:
     """Return the findings beyond the first few that say why yet another resource is down."""
-    others, found = report.pressing_findings, []
+    others, further_findings = report.pressing_findings, []
     first = filter(None, (report.verdict.finding, *others[:MAX_OTHER_FINDINGS]))
     explained = {name for finding in first for name in finding.claim.outages}
     for finding in others[MAX_OTHER_FINDINGS:]:
         if not (finding.claim.is_cause_unknown or explained.issuperset(finding.claim.outages)):
             explained.update(finding.claim.outages)
-            found.append(finding)
-    return found[:MAX_FURTHER_OUTAGES]
+            further_findings.append(finding)
+    return further_findings[:MAX_FURTHER_OUTAGES]
 
 
-def _unmentioned_steps(report: Report) -> list[StoryStep]:
+def _unmentioned_story_steps(report: Report) -> list[StoryStep]:
     """Return the failures and recoveries since the leading finding that the screen does not mention yet."""
     shown_facts = {fact for part in report.answer for fact in part.facts}
     shown_facts.update(fact for other in _listed_findings(report) for fact in other.claim.facts)
@@ -159,7 +159,7 @@ def _unmentioned_steps(report: Report) -> list[StoryStep]:
     return [step for step in unmentioned if step.time and step.time >= finding.time]
 
 
-def _facts(story: Sequence[StoryStep], most: int, report: Report, terminal: Terminal) -> Iterator[str]:
+def _other_event_lines(story: Sequence[StoryStep], most: int, report: Report, terminal: Terminal) -> Iterator[str]:
     if not (story and most):
         return
     yield from terminal.heading(terminal.say("What else happened"))
@@ -167,9 +167,9 @@ def _facts(story: Sequence[StoryStep], most: int, report: Report, terminal: Term
         yield from story_lines(step, report, terminal)
 
 
-def _notes(report: Report, terminal: Terminal) -> Iterator[str]:
+def _note_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield which logs are missing, and what could not be read."""
-    notes = unread(report)
+    notes = unread_file_notes(report)
     if report.verdict.finding:
         gaps = (finding for finding in report.other_findings if finding.claim.topic is Topic.MISSING_DATA)
         notes[:0] = [gap.title for gap in gaps if gap not in report.pressing_findings]

@@ -7,27 +7,27 @@ from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Finding
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import LabelledParts, labelled_parts, short_title
-from reports.findings.remedy_steps import RemedyStep, StepCommand, plan_of, sections
+from reports.findings.remedy_steps import RemedyStep, StepCommand, group_under_headings, numbered_steps
 from reports.summary.summary_data import Summary, Verdict
-from reports.terminal.style import Terminal, columns, padded
+from reports.terminal.style import Terminal, display_width, padded
 from reports.text.control_characters import one_line
 from reports.text.formatting import clock_text, common_day
 
 if TYPE_CHECKING:
     from reports.content.report_data import StoryStep
 
-ANSWER_STYLES = {"bad": "error", "doubtful": "warning", "good": "notice"}
+STATE_LINE_STYLES = {"bad": "error", "doubtful": "warning", "good": "notice"}
 WIDEST_LABEL = 18  # columns; a longer label has a line of its own
 COMMAND_INDENT = "     "
-_RUNNING_TEXT = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their parts are one paragraph
+_PARAGRAPH_ASPECTS = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their parts are one paragraph
 
 
 def state_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield what is down now; a line for each kind of trouble, then the rest."""
     for part in (*report.answer, *report.safety):
-        if part.kind in ANSWER_STYLES:
-            yield from terminal.wrapped(part.whole, "", "  ", ANSWER_STYLES[part.kind])
-    rest = (terminal.say.text(part.whole) for part in report.answer if part.kind not in ANSWER_STYLES)
+        if part.kind in STATE_LINE_STYLES:
+            yield from terminal.wrapped(part.whole, "", "  ", STATE_LINE_STYLES[part.kind])
+    rest = (terminal.say.text(part.whole) for part in report.answer if part.kind not in STATE_LINE_STYLES)
     yield from terminal.wrapped("; ".join(rest), style="soft")
 
 
@@ -44,16 +44,18 @@ def headline_lines(headline: Verdict, terminal: Terminal) -> list[str]:
     return terminal.wrapped(f"{title} ({confidence})" if confidence else title, style=headline.severity)
 
 
-def verdict(report: Summary, terminal: Terminal) -> Iterator[str]:
+def verdict_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield the headline, its explanation, what to do, and the proof."""
     say, headline = terminal.say, report.verdict
     yield from terminal.wrapped(headline.sentence, style=headline.severity)
     rule = say("rule {rule}", rule=headline.finding.rule) if headline.finding else ""
     yield from terminal.wrapped(", ".join(filter(None, [confidence_of(headline, terminal), rule])), style="soft")
     yield ""
-    yield from explanation(headline.finding, terminal) if headline.finding else terminal.wrapped(headline.cause or "")
-    if found := headline.finding or headline.reminder:
-        yield from steps(plan_of(found, report.node_names), terminal)
+    yield from (
+        explanation_lines(headline.finding, terminal) if headline.finding else terminal.wrapped(headline.cause or "")
+    )
+    if finding := headline.finding or headline.reminder:
+        yield from plan_lines(numbered_steps(finding, report.node_names), terminal)
     if headline.evidence:
         proof = report.proof(headline.evidence)
         yield from terminal.heading(say("Proof") if headline.finding else say("Log lines about it"))
@@ -61,7 +63,7 @@ def verdict(report: Summary, terminal: Terminal) -> Iterator[str]:
             yield from quoted_line(line, proof.marked, terminal)
 
 
-def explanation(finding: Finding, terminal: Terminal, indent: str = "") -> Iterator[str]:
+def explanation_lines(finding: Finding, terminal: Terminal, indent: str = "") -> Iterator[str]:
     """Yield all parts of a finding."""
     return labelled_lines(labelled_parts(finding), terminal, indent, title=finding.title)
 
@@ -74,11 +76,11 @@ def labelled_lines(groups: Sequence[LabelledParts], terminal: Terminal, indent: 
         return
     labels = [one_line(terminal.say.text(group.label)) for group in groups]
     widest = min(WIDEST_LABEL, terminal.width // 4)
-    column = max((columns(label) for label in labels if columns(label) <= widest), default=0) + 2
+    column = max((display_width(label) for label in labels if display_width(label) <= widest), default=0) + 2
     margin = indent + " " * column
     for label, group in zip(labels, groups, strict=True):
         lines = list(_part_lines(group, margin, terminal))
-        if columns(label) > widest or not lines:
+        if display_width(label) > widest or not lines:
             yield from terminal.wrapped(label, indent, style="head")
         else:
             yield indent + terminal.paint(label, "head") + padded(label, column)[len(label) :] + lines.pop(0).lstrip()
@@ -89,19 +91,19 @@ def _without_quotations(group: LabelledParts, title: str) -> LabelledParts:
     """Replace quotations with their file and line number if the title already contains them."""
     if not all(part.words and part.proof and part.words in title for part in group.parts):
         return group
-    places = (part._replace(sentence=place_of(part.proof[0]), words=None, proof=()) for part in group.parts)
+    places = (part._replace(sentence=file_and_line(part.proof[0]), words=None, proof=()) for part in group.parts)
     return group._replace(label=Phrase("Logged in"), parts=tuple(places))
 
 
 def _part_lines(group: LabelledParts, margin: str, terminal: Terminal) -> Iterator[str]:
     """Yield the text under one label; each quotation and each fact has the file and line that show it."""
-    if group.aspect in _RUNNING_TEXT:
+    if group.aspect in _PARAGRAPH_ASPECTS:
         yield from terminal.wrapped(group.text, margin)
         return
     for part in group.parts:
         lines = terminal.wrapped(quotation(part.words) if part.words else part.sentence, margin)
-        place = place_of(part.proof[0]) if part.proof else ""
-        if place and lines and columns(f"{lines[-1]}  {place}") <= terminal.width:
+        place = file_and_line(part.proof[0]) if part.proof else ""
+        if place and lines and display_width(f"{lines[-1]}  {place}") <= terminal.width:
             lines[-1] += "  " + terminal.paint(place, "soft")
         elif place:
             lines.append(margin + terminal.paint(place, "soft"))
@@ -113,14 +115,14 @@ def quotation(words: str) -> str:
     return Phrase("“{words}”", words=words)
 
 
-def place_of(line: Evidence) -> str:
+def file_and_line(line: Evidence) -> str:
     """Return "node02/syslog:138"."""
     return f"{one_line(line.file)}:{line.line}"
 
 
 def quoted_line(line: Evidence, marked: Sequence[str], terminal: Terminal) -> Iterator[str]:
     """Yield a line of the proof below its file and line number, with the deciding words marked."""
-    yield f"  {terminal.paint(place_of(line), 'soft')}"
+    yield f"  {terminal.paint(file_and_line(line), 'soft')}"
     yield from terminal.marked(terminal.wrapped(line.text, "    "), marked)
 
 
@@ -133,11 +135,11 @@ def story_lines(step: "StoryStep", report: Summary, terminal: Terminal) -> Itera
     yield from terminal.wrapped(text, "  ", "      ", style)
 
 
-def steps(plan: Iterable[RemedyStep], terminal: Terminal, *, spaced: bool = True) -> Iterator[str]:
+def plan_lines(plan: Iterable[RemedyStep], terminal: Terminal, *, spaced: bool = True) -> Iterator[str]:
     """Yield numbered steps below the heading of their kind."""
-    for heading, found in sections(list(plan)):
+    for heading, section_steps in group_under_headings(list(plan)):
         yield from terminal.heading(terminal.say.text(heading))[not spaced :]
-        for step in found:
+        for step in section_steps:
             yield from step_lines(step, terminal)
 
 
@@ -147,7 +149,7 @@ def step_lines(step: RemedyStep, terminal: Terminal) -> Iterator[str]:
     shells = [command.shell for command in step.commands if command.shell]
     previous_label = ""
     for command in step.commands:
-        label = ", ".join(map(terminal.say.text, (*_shell_mark(command, shells), *command.marks_in_line)))
+        label = ", ".join(map(terminal.say.text, (*_shell_label(command, shells), *command.marks_in_line)))
         if label and label != previous_label:
             style = "soft" if command.effect in (None, "reads") and not command.blanks else "warning"
             yield from terminal.wrapped(f"{label}:", COMMAND_INDENT, style=style)
@@ -155,7 +157,7 @@ def step_lines(step: RemedyStep, terminal: Terminal) -> Iterator[str]:
         previous_label = label
 
 
-def _shell_mark(command: StepCommand, shells: Sequence[str]) -> tuple[str, ...]:
+def _shell_label(command: StepCommand, shells: Sequence[str]) -> tuple[str, ...]:
     """Return the label "with crm" or "or with pcs" for alternative commands, so that nobody runs both."""
     if command.shell is None:
         return ()

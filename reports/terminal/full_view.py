@@ -9,7 +9,7 @@ from reports.content.excerpts import shortened_story
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import MergedEvent, Report
 from reports.summary.summary_data import FailureGroup
-from reports.terminal.finding import explanation, state_lines, story_lines, verdict
+from reports.terminal.finding import explanation_lines, state_lines, story_lines, verdict_lines
 from reports.terminal.style import WIDTH, Terminal, padded
 from reports.text.formatting import (
     clock_text,
@@ -47,33 +47,33 @@ def lines(
     return [
         *state_lines(report, terminal),
         "",
-        *verdict(report, terminal),
-        *timeline(report, terminal, encoding),
-        *what_happened(report, terminal),
-        *failures(report, terminal),
-        *other_findings(report, terminal),
-        *cluster(report, terminal),
-        *inputs(report, terminal),
+        *verdict_lines(report, terminal),
+        *timeline_section(report, terminal, encoding),
+        *story_section(report, terminal),
+        *failures_section(report, terminal),
+        *other_findings_section(report, terminal),
+        *cluster_section(report, terminal),
+        *inputs_section(report, terminal),
     ]
 
 
-def timeline(report: Report, terminal: Terminal, encoding: str) -> Iterator[str]:
+def timeline_section(report: Report, terminal: Terminal, encoding: str) -> Iterator[str]:
     """Yield the timeline, a line for each node and resource."""
     if report.timeline is None:
         return
-    say, names = terminal.say, terminal_plot.NAME_WIDTH
+    say, name_width = terminal.say, terminal_plot.NAME_WIDTH
     columns = terminal.width - (WIDTH - terminal_plot.COLUMNS)
     day = common_day(report.window)
     begin, end = clock_text(report.timeline.begin, day), clock_text(report.timeline.end, day)
     rows = terminal_plot.rows(report.timeline, encoding, say, columns)
     yield from terminal.heading(say("Timeline ({zone})", zone=report.zone_name))
-    yield f"{begin} {end:>{max(columns - len(begin) - 1, 0)}}".rjust(2 + names + columns)
+    yield f"{begin} {end:>{max(columns - len(begin) - 1, 0)}}".rjust(2 + name_width + columns)
     for row in rows:
-        name = padded(terminal_plot.short_name(row.name), names)
+        name = padded(terminal_plot.short_name(row.name), name_width)
         yield f"  {name}{with_red_signs(row.cells, terminal)}".rstrip()
     legend = terminal_plot.legend(rows, report.timeline, encoding, say)
     yield from terminal.wrapped(legend, "  ", style="soft")
-    left_out = zip(terminal_plot.left_out(report.timeline), MORE_LANES, strict=True)
+    left_out = zip(terminal_plot.omitted_lane_counts(report.timeline), MORE_LANES, strict=True)
     if more := [Phrase.counted(*words, number) for number, words in left_out if number]:
         yield say("  ... and {lanes}", lanes=list_text(more))
 
@@ -83,7 +83,7 @@ def with_red_signs(cells: str, terminal: Terminal) -> str:
     return re.sub(terminal_plot.FAILURE_SIGNS, lambda match: terminal.paint(match[0], "error"), cells)
 
 
-def failures(report: Report, terminal: Terminal) -> Iterator[str]:
+def failures_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the failed operations, repeated ones once."""
     if not report.failure_groups:
         return
@@ -91,7 +91,7 @@ def failures(report: Report, terminal: Terminal) -> Iterator[str]:
     yield from terminal.heading(title)
     for group in report.failure_groups[:MAX_ROWS]:
         yield from failure_lines(group, report, terminal)
-    yield from more_entries(len(report.failure_groups), MORE_ROWS, terminal)
+    yield from omitted_count_lines(len(report.failure_groups), MORE_ROWS, terminal)
 
 
 def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> Iterator[str]:
@@ -109,7 +109,7 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
     yield from terminal.wrapped(result, "    ", style="error")
 
 
-def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
+def other_findings_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
     already_shown = (report.verdict.cause or "") if report.verdict.is_healthy else ""
@@ -124,20 +124,20 @@ def other_findings(report: Report, terminal: Terminal) -> Iterator[str]:
         confidence = say("cause not known") if finding.claim.lacks_cause else say(finding.confidence)
         title = f"{say.text(finding.title)} ({confidence})"
         yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
-        yield from explanation(finding, terminal, "    ")
-    yield from more_entries(len(findings), MORE_FINDINGS, terminal)
+        yield from explanation_lines(finding, terminal, "    ")
+    yield from omitted_count_lines(len(findings), MORE_FINDINGS, terminal)
     advice = report.advice
     if advice:
         yield from terminal.heading(say("Configuration advice and known bugs"))
     for finding in advice[:MAX_ROWS]:
         yield from terminal.wrapped(say.text(finding.title), "  ", "    ")
-    yield from more_entries(len(advice), MORE_FINDINGS, terminal)
+    yield from omitted_count_lines(len(advice), MORE_FINDINGS, terminal)
 
 
-def what_happened(report: Report, terminal: Terminal) -> Iterator[str]:
+def story_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the story, or if it has no steps, the events that matter most."""
     if not report.story:
-        yield from key_events(report, terminal)
+        yield from key_events_section(report, terminal)
         return
     yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
     for part in shortened_story(report.story, MAX_ROWS):
@@ -147,14 +147,14 @@ def what_happened(report: Report, terminal: Terminal) -> Iterator[str]:
             yield from (line for step in part.steps for line in story_lines(step, report, terminal))
 
 
-def key_events(report: Report, terminal: Terminal) -> Iterator[str]:
+def key_events_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the events that matter most."""
     events = report.excerpt.key[-MAX_ROWS:]
     if events:
         yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
     for event in events:
         yield from event_lines(event, report, terminal)
-    yield from more_entries(report.excerpt.total, MORE_EVENTS, terminal, shown=len(events))
+    yield from omitted_count_lines(report.excerpt.total, MORE_EVENTS, terminal, shown=len(events))
 
 
 def event_lines(event: MergedEvent, report: Report, terminal: Terminal) -> Iterator[str]:
@@ -165,7 +165,7 @@ def event_lines(event: MergedEvent, report: Report, terminal: Terminal) -> Itera
     yield from terminal.wrapped(text, "  ", "      ", None if row.severity == "notice" else row.severity)
 
 
-def cluster(report: Report, terminal: Terminal) -> Iterator[str]:
+def cluster_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the nodes with what runs on them."""
     say = terminal.say
     yield from terminal.heading(say("Cluster"))
@@ -180,7 +180,7 @@ def cluster(report: Report, terminal: Terminal) -> Iterator[str]:
     if report.unplaced:
         names = [resource.id for resource in report.unplaced]
         yield from terminal.wrapped(say("not running: {resources}", resources=list_text(names, MAX_ROWS)), "  ", "    ")
-    yield from more_entries(len(report.cards), MORE_NODES, terminal)
+    yield from omitted_count_lines(len(report.cards), MORE_NODES, terminal)
 
 
 def card_text(card: NodeCard, terminal: Terminal) -> str:
@@ -190,7 +190,7 @@ def card_text(card: NodeCard, terminal: Terminal) -> str:
     return f"{card.node.name} ({state})" + (f": {terminal.say.text(resources)}" if resources else "")
 
 
-def inputs(report: Report, terminal: Terminal) -> Iterator[str]:
+def inputs_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield all files, and all notes on them."""
     say = terminal.say
     yield from terminal.heading(say("Read"))
@@ -214,7 +214,9 @@ def input_text(entry: InputFile, terminal: Terminal) -> str:
     return f"{entry.path}: {', '.join(facts)}"
 
 
-def more_entries(number: int, words: tuple[str, str], terminal: Terminal, shown: int = MAX_ROWS) -> Iterator[str]:
+def omitted_count_lines(
+    number: int, words: tuple[str, str], terminal: Terminal, shown: int = MAX_ROWS
+) -> Iterator[str]:
     """Yield how many of `number` entries are not shown."""
     if number > shown:
         more = Phrase.counted(*words, number - shown)

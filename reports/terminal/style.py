@@ -22,7 +22,7 @@ NEVER_ENDS_LINE = "（［｛「『【〈《"
 _FIRST_WIDE = "\u2e80"  # for a quick test, since _WIDE takes 4 ms to compile
 _WIDE = f"[{_FIRST_WIDE}-\u9fff\uf900-\ufaff\uff01-\uff60\uffe0-\uffe6]"
 # Compiled on first use, since that takes 5 ms.
-_UNIT = rf"\s+|[{NEVER_ENDS_LINE}]*{_WIDE}[{NEVER_STARTS_LINE}]*|(?:(?!{_WIDE})\S)+[{NEVER_STARTS_LINE}]*"
+_UNBREAKABLE_UNIT = rf"\s+|[{NEVER_ENDS_LINE}]*{_WIDE}[{NEVER_STARTS_LINE}]*|(?:(?!{_WIDE})\S)+[{NEVER_STARTS_LINE}]*"
 
 
 class Terminal(NamedTuple):
@@ -53,8 +53,8 @@ class Terminal(NamedTuple):
         if not (self.colour and patterns and lines):
             return list(lines)
 
-        def paint(found: re.Match[str]) -> str:
-            return re.sub(r"\S(?:.*\S)?", lambda part: self.paint(part[0], "mark"), found[0])
+        def paint(match: re.Match[str]) -> str:
+            return re.sub(r"\S(?:.*\S)?", lambda part: self.paint(part[0], "mark"), match[0])
 
         return re.sub("|".join(patterns), paint, "\n".join(lines)).split("\n")
 
@@ -64,25 +64,25 @@ def wrapped(text: str, width: int, first: str, later: str) -> list[str]:
     if max(text, default="") < _FIRST_WIDE or not re.search(_WIDE, text):
         return textwrap.wrap(text, width, initial_indent=first, subsequent_indent=later, break_on_hyphens=False)
     lines = [first]
-    for unit in _units(text, width - max(columns(first), columns(later))):
-        if columns(lines[-1]) + columns(unit.rstrip()) > width:
+    for unit in _unbreakable_units(text, width - max(display_width(first), display_width(later))):
+        if display_width(lines[-1]) + display_width(unit.rstrip()) > width:
             lines[-1] = lines[-1].rstrip()
             lines.append(later)
         lines[-1] += "" if unit.isspace() and lines[-1] in (first, later) else unit
     return [line.rstrip() for line in lines if line.strip()]
 
 
-def _units(text: str, most: int) -> Iterator[str]:
+def _unbreakable_units(text: str, most: int) -> Iterator[str]:
     """Yield the parts of a text within which no line may end."""
-    for unit in re.findall(_UNIT, text):
-        yield from (unit[at : at + most] for at in range(0, len(unit), most)) if columns(unit) > most else (unit,)
+    for unit in re.findall(_UNBREAKABLE_UNIT, text):
+        yield from (unit[at : at + most] for at in range(0, len(unit), most)) if display_width(unit) > most else (unit,)
 
 
-def columns(text: str) -> int:
+def display_width(text: str) -> int:
     """Return how many columns of a terminal a text takes."""
     return sum(2 if east_asian_width(letter) in "WF" else 1 for letter in text)
 
 
 def padded(text: str, width: int) -> str:
     """Pad a text with trailing spaces to `width` columns."""
-    return text + " " * (width - columns(text))
+    return text + " " * (width - display_width(text))

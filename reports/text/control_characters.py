@@ -20,12 +20,12 @@ def visible(text: str) -> str:
     return text if is_plain else INVISIBLE.sub(escape_of, text)
 
 
-def escape_of(found: re.Match[str]) -> str:
+def escape_of(match: re.Match[str]) -> str:
     """Return the escape of one character; a byte that was not UTF-8 shows as that byte (PEP 383)."""
     try:
-        [code] = found[0].encode("latin-1", "surrogateescape")
+        [code] = match[0].encode("latin-1", "surrogateescape")
     except UnicodeEncodeError:
-        return f"\\u{ord(found[0]):04x}"
+        return f"\\u{ord(match[0]):04x}"
     return f"\\x{code:02x}"
 
 

@@ -16,7 +16,7 @@ from ha_report.translation import Phrase
 
 # For codes without a text in the log; Pacemaker's texts differ by version (lib/common/results.c).
 RC_WORDS = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc} | {OcfRc.UNKNOWN_ERROR.value: "error"}
-UNITS = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"), (10**3, "kB"))
+SIZE_UNITS = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"), (10**3, "kB"))
 TWO_DIGITS = 10
 LINES_AT_ONCE = 1000  # of a long file that are joined and written
 _MINUTE = 60 * SECOND
@@ -57,7 +57,7 @@ def list_text(items: Sequence[str], most: int = 3) -> str:
 
 def size_text(number: int) -> str:
     """Return bytes as "812 B", "78 kB", "1.2 GB" (decimal, as `ls --si` has it)."""
-    unit = next((unit for unit in UNITS if number >= unit[0]), (1, "B"))
+    unit = next((unit for unit in SIZE_UNITS if number >= unit[0]), (1, "B"))
     size = number / unit[0]
     return f"{size:.1f} {unit[1]}" if unit[0] > 1 and size < TWO_DIGITS else f"{size:.0f} {unit[1]}"
 
@@ -80,8 +80,8 @@ def operation_text(operation: str, interval_ms: int | None) -> str:
 def result_text(failed: FailedOperation) -> str:
     """Return the result as Pacemaker words it: "error (rc 1)", "Timed Out (rc 1)"; else "result unknown"."""
     status = failed.status if failed.status and failed.status.lower() != COMPLETE else None
-    known = RC_WORDS.get(failed.rc) if failed.rc is not None else None
-    words = status or failed.rc_text or known or Phrase("result unknown")
+    default_rc_text = RC_WORDS.get(failed.rc) if failed.rc is not None else None
+    words = status or failed.rc_text or default_rc_text or Phrase("result unknown")
     return words if failed.rc is None else Phrase("{result} (rc {rc})", result=words, rc=str(failed.rc))
 
 

@@ -5,13 +5,15 @@ from itertools import chain, dropwhile
 
 from reports.content.report_data import Lane
 
-_UP = frozenset({"online", "starting"})  # states of a node that only started
-_RUNNING = frozenset({"started", "promoted", "unpromoted"})
+_UP_STATES = frozenset({"online", "starting"})  # states of a node that only started
+_RUNNING_STATES = frozenset({"started", "promoted", "unpromoted"})
 MIN_FOLDED_LANES = 3  # folding fewer saves too little space
 FEW_LANES = 12  # if all lanes are quiet, up to this many stay unfolded
 
 
-def fold_quiet(nodes: Sequence[Lane], resources: Sequence[Lane]) -> tuple[list[Lane], list[Lane], list[Lane]]:
+def split_off_quiet_lanes(
+    nodes: Sequence[Lane], resources: Sequence[Lane]
+) -> tuple[list[Lane], list[Lane], list[Lane]]:
     """Return the affected node lanes, the affected resource lanes, and the quiet lanes to fold."""
     failed_on = set(_nodes_of_failures(resources))
     quiet = [lane for lane in nodes if is_quiet(lane) and lane.name not in failed_on]
@@ -52,11 +54,14 @@ def is_quiet(lane: Lane) -> bool:
     if lane.marks or not all(map(is_quiet, lane.members)):
         return False
     if lane.kind == "node":
-        return all(bar.state in _UP for bar in lane.bars)
+        return all(bar.state in _UP_STATES for bar in lane.bars)
     if lane.kind == "clone":
-        numbers = [bar.number if bar.state in ("clone", "promoted") else 0 for bar in lane.bars]
-        return numbers == sorted(numbers) and len({bar.node for bar in lane.bars if bar.state == "promoted"}) <= 1
+        instance_counts = [bar.number if bar.state in ("clone", "promoted") else 0 for bar in lane.bars]
+        return (
+            instance_counts == sorted(instance_counts)
+            and len({bar.node for bar in lane.bars if bar.state == "promoted"}) <= 1
+        )
     # While a group starts, a part of it runs.
     bars = list(dropwhile(lambda bar: bar.state == "part", lane.bars))
-    places = {bar.node for bar in lane.bars}
-    return len(bars) == 1 and bars[0].state in _RUNNING and len(places) == 1
+    nodes = {bar.node for bar in lane.bars}
+    return len(bars) == 1 and bars[0].state in _RUNNING_STATES and len(nodes) == 1

@@ -26,14 +26,16 @@ _KINDS_BY_STATE: dict[str, tuple[FactKind, ...]] = {
 def with_facts(incident: Incident, lane: Lane, *, only_outages: bool) -> Lane:
     """Return a lane with fact ids on its bars; "possibly running", log gaps and merged bars get none."""
     states = {bar.state for bar in lane.bars}.intersection(["down"] if only_outages else _KINDS_BY_STATE)
-    indexes = {state: TimeIndex(_of_lane(incident, lane, _KINDS_BY_STATE[state]), _drawn_span) for state in states}
+    indexes = {
+        state: TimeIndex(_facts_of_lane(incident, lane, _KINDS_BY_STATE[state]), _drawn_span) for state in states
+    }
     return lane._replace(
         bars=tuple(_bar_with_facts(bar, indexes[bar.state]) if bar.state in states else bar for bar in lane.bars),
         members=tuple(with_facts(incident, member, only_outages=only_outages) for member in lane.members),
     )
 
 
-def _of_lane(incident: Incident, lane: Lane, kinds: tuple[FactKind, ...]) -> list[Fact]:
+def _facts_of_lane(incident: Incident, lane: Lane, kinds: tuple[FactKind, ...]) -> list[Fact]:
     if lane.kind == "partitions":
         return facts_of(incident, *kinds)
     if lane.kind == "node":

@@ -22,10 +22,10 @@ from ha_report.incident.tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDE
 from ha_report.incident.wording.phrases import listed
 from ha_report.numerals import natural_sort_key
 from ha_report.times import instant, microseconds, utc
-from reports.content.event_importance import table_of
+from reports.content.event_importance import event_table_of
 from reports.content.report_data import Bar, Lane, Mark, Timeline
 from reports.text.formatting import message_text
-from reports.timeline.affected_lanes import fold_quiet, with_members
+from reports.timeline.affected_lanes import split_off_quiet_lanes, with_members
 from reports.timeline.bar_facts import with_facts
 from reports.timeline.density import density_of
 from reports.timeline.marks import (
@@ -38,10 +38,10 @@ from reports.timeline.marks import (
     node_marks,
     transition_marks,
 )
-from reports.timeline.node_lanes import Lines, dated_periods, missing_lines, node_bars, node_spans
+from reports.timeline.node_lanes import Lines, dated_periods, log_gap_bars, node_bars, node_spans
 from reports.timeline.resource_lanes import LaneData, outage_bars, resource_lanes
 
-UNNAMED = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
+UNNAMED_NODES = frozenset({"(null)"})  # in logs of Pacemaker, a node whose name is not known yet
 MAX_BARS = 3_000
 MAX_MARKS = 1_500
 RESOLUTION = 20_000  # parts of the whole time: what is closer than one part looks the same at most zoom levels
@@ -50,39 +50,39 @@ LONGEST_FOCUS = 0.6  # of the whole time
 
 
 def build_timeline(
-    incident: Incident, names: Iterable[str], wanted: datetime | None, *, for_terminal: bool
+    incident: Incident, names: Iterable[str], focus_time: datetime | None, *, for_terminal: bool
 ) -> Timeline | None:
-    """Return the timeline with its focus around the time `wanted`; None if no event has a time.
+    """Return the timeline with its focus around the time `focus_time`; None if no event has a time.
 
     `names` are the nodes that the page shows.  A terminal draws neither the lanes of the whole cluster nor errors, and
     quotes no line of a bar.
     """
-    names = sorted({*names, *known_nodes(incident)} - UNNAMED, key=natural_sort_key)
+    names = sorted({*names, *known_nodes(incident)} - UNNAMED_NODES, key=natural_sort_key)
     begin, end = _window(incident)
     if begin is None or end is None or begin >= end:
         return None
     end_us = microseconds(end)
     spans = {name: node_spans(incident, name) for name in names}
-    lines = {} if for_terminal else _lines(incident, spans)
+    lines = {} if for_terminal else _evidence_by_source(incident, spans)
     nodes = _node_lanes(incident, spans, lines, end_us)
     resources = resource_lanes(
-        incident, LaneData(_marks(incident), lines, end_us, outage_bars(incident, lines, end_us))
+        incident, LaneData(_resource_marks(incident), lines, end_us, outage_bars(incident, lines, end_us))
     )
     cluster = [] if for_terminal and (nodes or resources) else _cluster_lanes(incident, end)
     if not nodes and not resources and not any(lane.marks for lane in cluster):
         return None
-    sections = [[_within(lane, begin, end) for lane in lanes] for lanes in (nodes, resources, cluster)]
+    sections = [[_clip_lane(lane, begin, end) for lane in lanes] for lanes in (nodes, resources, cluster)]
     nodes, resources, cluster = (
         [with_facts(incident, lane, only_outages=for_terminal) for lane in lanes]
-        for lanes in _bounded(sections, end - begin)
+        for lanes in _merge_to_limits(sections, end - begin)
     )
-    letters = _letters([*(lane.name for lane in nodes), *names], resources)
-    nodes, resources, quiet = fold_quiet(nodes, resources)
-    errors = [] if for_terminal else [severity == "error" for severity in table_of(incident).severity]
+    letters = _node_letters([*(lane.name for lane in nodes), *names], resources)
+    nodes, resources, quiet = split_off_quiet_lanes(nodes, resources)
+    errors = [] if for_terminal else [severity == "error" for severity in event_table_of(incident).severity]
     return Timeline(
         begin=begin,
         end=end,
-        focus=_focus([*nodes, *resources, *quiet], begin, end, wanted),
+        focus=_focus_window([*nodes, *resources, *quiet], begin, end, focus_time),
         letters=letters,
         nodes=tuple(nodes),
         resources=tuple(resources),
@@ -107,11 +107,11 @@ def _window(incident: Incident) -> tuple[datetime | None, datetime | None]:
     if begin is None or end is None:
         return begin, end
     later += [instant(entry.last_time_us) for entry in incident.inputs if entry.last_time_us is not None]
-    soon = end + max((end - begin) / 4, timedelta(microseconds=STATUS_AFTER_INCIDENT))
-    return begin, max([end, *(time for time in later if time <= soon)])
+    latest_end = end + max((end - begin) / 4, timedelta(microseconds=STATUS_AFTER_INCIDENT))
+    return begin, max([end, *(time for time in later if time <= latest_end)])
 
 
-def _marks(incident: Incident) -> dict[str, list[Mark]]:
+def _resource_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of each resource in order of time."""
     rows = events_at(incident, {source for failed in incident.failed_operations for source in failed.sources})
     marks: dict[str, list[Mark]] = defaultdict(list)
@@ -123,7 +123,7 @@ def _marks(incident: Incident) -> dict[str, list[Mark]]:
 
 
 def _node_lanes(incident: Incident, spans: Mapping[str, Sequence[Span]], lines: Lines, end_us: int) -> list[Lane]:
-    marks, missing = node_marks(incident), missing_lines(incident)
+    marks, missing = node_marks(incident), log_gap_bars(incident)
     bars = {
         name: (*node_bars(dated_periods(incident, name), spans[name], lines, end_us), *missing.get(name, ()))
         for name in spans
@@ -132,17 +132,17 @@ def _node_lanes(incident: Incident, spans: Mapping[str, Sequence[Span]], lines: 
     return [lane for lane in lanes if lane.bars or lane.marks]
 
 
-def _lines(incident: Incident, spans: Mapping[str, Sequence[Span]]) -> Lines:
+def _evidence_by_source(incident: Incident, spans: Mapping[str, Sequence[Span]]) -> Lines:
     """Return the lines that report where resources ran and failed, and the states of the nodes."""
-    wanted: set[Source | None] = {run.source for run in all_run_intervals(incident)}
-    wanted |= {source for failed in incident.failed_operations for source in failed.sources}
-    wanted |= {period.source for periods in history_of(incident).nodes.values() for period in periods}
-    wanted |= {span.source for of_node in spans.values() for span in of_node}
-    events = events_at(incident, wanted)
+    sources: set[Source | None] = {run.source for run in all_run_intervals(incident)}
+    sources |= {source for failed in incident.failed_operations for source in failed.sources}
+    sources |= {period.source for periods in history_of(incident).nodes.values() for period in periods}
+    sources |= {span.source for of_node in spans.values() for span in of_node}
+    events = events_at(incident, sources)
     return {source: Evidence(*source, message_text(event.text)[:LONGEST_QUOTE]) for source, event in events.items()}
 
 
-def _split_bar(incident: Incident, partition: Partition, timeline_end: datetime) -> Bar:
+def _partition_bar(incident: Incident, partition: Partition, timeline_end: datetime) -> Bar:
     fact = fact_of_partition(incident, partition)
     end = utc(fact.end.time_us if fact.end else None) or timeline_end
     sides = " | ".join(listed(side) for side in partition.sides)
@@ -151,7 +151,7 @@ def _split_bar(incident: Incident, partition: Partition, timeline_end: datetime)
 
 def _cluster_lanes(incident: Incident, end: datetime) -> list[Lane]:
     """Return the lanes for partitions, transitions and configuration changes."""
-    split = tuple(_split_bar(incident, partition, end) for partition in partitions(incident))
+    split = tuple(_partition_bar(incident, partition, end) for partition in partitions(incident))
     lanes = [
         Lane("partitions", "partitions", split),
         Lane("transitions", "transitions", (), tuple(transition_marks(incident))),
@@ -160,69 +160,69 @@ def _cluster_lanes(incident: Incident, end: datetime) -> list[Lane]:
     return [lane for lane in lanes if lane.bars or lane.marks]
 
 
-def _within(lane: Lane, begin: datetime, end: datetime) -> Lane:
+def _clip_lane(lane: Lane, begin: datetime, end: datetime) -> Lane:
     """Return a lane without bars and marks outside of the timeline: a snapshot may list old failures."""
     bars = (bar._replace(begin=max(bar.begin, begin), end=min(bar.end, end)) for bar in lane.bars)
     return lane._replace(
         bars=tuple(bar for bar in bars if bar.begin < bar.end or begin <= bar.begin == bar.end <= end),
         marks=tuple(mark for mark in lane.marks if begin <= mark.time <= end),
-        members=tuple(_within(member, begin, end) for member in lane.members),
+        members=tuple(_clip_lane(member, begin, end) for member in lane.members),
     )
 
 
-def _bounded(sections: list[list[Lane]], span: timedelta) -> list[list[Lane]]:
+def _merge_to_limits(sections: list[list[Lane]], span: timedelta) -> list[list[Lane]]:
     """Merge close bars and marks until their numbers are within MAX_BARS and MAX_MARKS."""
     for field, most, merge in (("bars", MAX_BARS, merge_bars), ("marks", MAX_MARKS, merge_marks)):
-        grain = timedelta(0)
-        while _count(sections, field) > most and grain < span:
-            grain = max(grain * 2, span / RESOLUTION)
-            sections = [[_merged(lane, field, grain, merge) for lane in lanes] for lanes in sections]
+        resolution = timedelta(0)
+        while _count_items(sections, field) > most and resolution < span:
+            resolution = max(resolution * 2, span / RESOLUTION)
+            sections = [[_merge_lane_items(lane, field, resolution, merge) for lane in lanes] for lanes in sections]
     return sections
 
 
-def _count(sections: Iterable[Iterable[Lane]], field: str) -> int:
+def _count_items(sections: Iterable[Iterable[Lane]], field: str) -> int:
     return sum(len(getattr(lane, field)) for lane in with_members(chain.from_iterable(sections)))
 
 
-def _merged(lane: Lane, field: str, grain: timedelta, merge: Callable[..., Sequence[object]]) -> Lane:
-    members = tuple(_merged(member, field, grain, merge) for member in lane.members)
-    return lane._replace(**{field: tuple(merge(getattr(lane, field), grain)), "members": members})  # type: ignore[arg-type]
+def _merge_lane_items(lane: Lane, field: str, resolution: timedelta, merge: Callable[..., Sequence[object]]) -> Lane:
+    members = tuple(_merge_lane_items(member, field, resolution, merge) for member in lane.members)
+    return lane._replace(**{field: tuple(merge(getattr(lane, field), resolution)), "members": members})  # type: ignore[arg-type]
 
 
-def merge_bars(bars: Sequence[Bar], grain: timedelta) -> list[Bar]:
-    """Merge adjacent bars that are shorter than `grain` into "busy" bars, which record their count."""
+def merge_bars(bars: Sequence[Bar], resolution: timedelta) -> list[Bar]:
+    """Merge adjacent bars that are shorter than `resolution` into "busy" bars, which record their count."""
     merged: list[Bar] = []
     for bar in bars:
         last = merged[-1] if merged else None
-        near = last is not None and bar.begin - last.end < grain and bar.end - bar.begin < grain
-        if last is not None and near and (last.state == "busy" or last.end - last.begin < grain):
+        near = last is not None and bar.begin - last.end < resolution and bar.end - bar.begin < resolution
+        if last is not None and near and (last.state == "busy" or last.end - last.begin < resolution):
             count = max(last.number, 1) + max(bar.number, 1) if last.state == "busy" else 2
             merged[-1] = Bar(last.begin, max(last.end, bar.end), "busy", number=count, evidence=last.evidence)
         else:
             merged.append(bar)
-    return [bar for number, bar in enumerate(merged) if not _is_negligible(merged, number, grain)]
+    return [bar for number, bar in enumerate(merged) if not _is_negligible(merged, number, resolution)]
 
 
-def _is_negligible(bars: Sequence[Bar], number: int, grain: timedelta) -> bool:
+def _is_negligible(bars: Sequence[Bar], number: int, resolution: timedelta) -> bool:
     """Return whether a bar would be a thin line between two long ones, such as a move of seconds within months."""
     bar = bars[number]
-    if bar.end - bar.begin >= grain or bar.state == "busy" or not 0 < number < len(bars) - 1:
+    if bar.end - bar.begin >= resolution or bar.state == "busy" or not 0 < number < len(bars) - 1:
         return False
     before, after = bars[number - 1], bars[number + 1]
-    return bar.begin - before.end < grain and after.begin - bar.end < grain
+    return bar.begin - before.end < resolution and after.begin - bar.end < resolution
 
 
-def _focus(
-    lanes: Sequence[Lane], begin: datetime, end: datetime, wanted: datetime | None
+def _focus_window(
+    lanes: Sequence[Lane], begin: datetime, end: datetime, focus_time: datetime | None
 ) -> tuple[datetime, datetime] | None:
-    """Return the span of the problems around `wanted`, or around the first problem; None if zooming in would not help."""
-    if _count([lanes], "bars") + _count([lanes], "marks") <= MAX_ITEMS_WITHOUT_FOCUS:
+    """Return the span of the problems around `focus_time`, or around the first problem; None if zooming in would not help."""
+    if _count_items([lanes], "bars") + _count_items([lanes], "marks") <= MAX_ITEMS_WITHOUT_FOCUS:
         return None
     problems = {"failed", "lost", "fenced", "not-fenced", "quorum-lost"}
     times = {time for lane in lanes for mark in lane.marks if mark.kind in problems for time in (mark.time, mark.last)}
     times |= {time for lane in lanes for bar in lane.bars if bar.state in ("down", "twice") for time in (bar.begin,)}
     sorted_times = sorted(time for time in times if time is not None)
-    centre = wanted if wanted is not None and begin <= wanted <= end else next(iter(sorted_times), None)
+    centre = focus_time if focus_time is not None and begin <= focus_time <= end else next(iter(sorted_times), None)
     if centre is None:
         return None
     first = last = centre
@@ -240,9 +240,9 @@ def _focus(
     return focus if focus[1] - focus[0] < (end - begin) * LONGEST_FOCUS else None
 
 
-def _letters(names: Sequence[str], resources: Iterable[Lane]) -> dict[str, str]:
+def _node_letters(names: Sequence[str], resources: Iterable[Lane]) -> dict[str, str]:
     """Return a letter for each node, for readers who cannot tell the colours apart; the 27th is AA."""
     placed = (bar.node for lane in with_members(resources) for bar in lane.bars if bar.node is not None)
-    known = dict.fromkeys([*names, *placed])
+    all_nodes = dict.fromkeys([*names, *placed])
     letters = chain(ascii_uppercase, ("".join(two) for two in product(ascii_uppercase, repeat=2)))
-    return dict(zip(known, letters, strict=False))
+    return dict(zip(all_nodes, letters, strict=False))

@@ -17,7 +17,9 @@ from ha_report.times import microseconds
 from reports.content.report_data import Density
 
 BINS = (180, 1_080, 6_480)  # each a multiple of the one before
-FEW_LOGS = 32  # with more logs, lines are counted at every 72nd border only, and interpolated between them
+MAX_FINELY_COUNTED_LOGS = (
+    32  # with more logs, lines are counted at every 72nd border only, and interpolated between them
+)
 COARSE_STEP = 72
 
 
@@ -48,9 +50,9 @@ def _density(lines_before: Sequence[int], errors_before: Sequence[int]) -> Densi
 def _lines_before(incident: Incident, borders: Sequence[int]) -> Iterator[Sequence[float]]:
     """Yield for each log the approximate number of its lines before each border."""
     logs = [entry for entry in incident.inputs if entry.path in incident.counters and _overlaps(entry, borders)]
-    sampled = borders if len(logs) <= FEW_LOGS else borders[::COARSE_STEP]
-    answers = {log.path: incident.counters[log.path](sampled) for log in logs}
-    counted = {path: lines for path, lines in answers.items() if lines}
+    sampled = borders if len(logs) <= MAX_FINELY_COUNTED_LOGS else borders[::COARSE_STEP]
+    line_counts = {log.path: incident.counters[log.path](sampled) for log in logs}
+    counted = {path: lines for path, lines in line_counts.items() if lines}
     yield from (lines if sampled is borders else interpolate(borders, sampled, lines) for lines in counted.values())
     uncounted: dict[str, list[Event]] = defaultdict(list)
     for event in incident.event_rows:

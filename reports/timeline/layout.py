@@ -15,9 +15,9 @@ from reports.text.formatting import clock_text
 from reports.timeline.affected_lanes import number_of_resources, with_members
 from reports.timeline.marks import MARK_PRIORITY
 
-EDGE = 1.2  # percent left free on both sides for marks at the very end; timeline_axis.js has the same
+EDGE_MARGIN = 1.2  # percent left free on both sides for marks at the very end; timeline_axis.js has the same
 OVERHANG = 0.3  # percent: a bar that goes on beyond the visible time ends this far past the edge
-WIDE, NARROW = 960, 270  # pixels of the lanes on a common screen, and on a phone
+DESKTOP_WIDTH, PHONE_WIDTH = 960, 270  # pixels of the lanes on a common screen, and on a phone
 CHARACTER_WIDTH = 6.7  # pixels of a letter; a CJK character is as wide as two
 MIN_MARK_DISTANCE = 17  # pixels: marks closer than this would overlap
 PLAIN_MARK_EXTENT, LETTERED_MARK_EXTENT = (
@@ -26,7 +26,11 @@ PLAIN_MARK_EXTENT, LETTERED_MARK_EXTENT = (
 )  # pixels from the left edge of a mark to its centre, without and with a letter
 DIGIT_WIDTH = 7  # pixels of a digit in the number behind a mark
 SNAPSHOT_WIDTH = 16  # pixels of a state that only one snapshot shows, for no length of time
-HEIGHT, TALL, TOP = 18, 30, 4  # pixels of bars, of lanes with bars that overlap, and above them
+BAR_HEIGHT, STACKED_BARS_HEIGHT, TOP_MARGIN = (
+    18,
+    30,
+    4,
+)  # pixels of bars, of lanes with bars that overlap, and above them
 ERRORS_HEIGHT, GAP = (
     34,
     8,
@@ -57,16 +61,16 @@ def ticks(begin: datetime, end: datetime, most: int = 8) -> list[Tick]:
     width = timedelta(seconds=step)
     epoch = EPOCH.replace(tzinfo=begin.tzinfo)  # so that ticks are round in the zone of `begin`
     number = -((epoch - begin) // width)  # the first tick not before the begin
-    found: list[Tick] = []
+    axis_ticks: list[Tick] = []
     several_days = begin.date() != end.date()
-    while (time := epoch + number * width) <= end and len(found) < most:
-        new = several_days and (not found or found[-1].time.date() != time.date())
-        found.append(Tick(time, label(time, step, dated=new)))
+    while (time := epoch + number * width) <= end and len(axis_ticks) < most:
+        starts_day = several_days and (not axis_ticks or axis_ticks[-1].time.date() != time.date())
+        axis_ticks.append(Tick(time, tick_label(time, step, dated=starts_day)))
         number += 1
-    return found
+    return axis_ticks
 
 
-def label(time: datetime, step_s: float, *, dated: bool) -> str:
+def tick_label(time: datetime, step_s: float, *, dated: bool) -> str:
     """Return "02:01:35", "02:01", "11-23 02:00" or "2026-11-23", depending on the step between ticks."""
     if step_s >= _DAY:
         return f"{time:%Y-%m-%d}"
@@ -139,7 +143,7 @@ class TimelineLayout(NamedTuple):
     def share(self, time: datetime) -> float:
         """Return the position of a time in percent."""
         whole = self.timeline.end - self.timeline.begin
-        return EDGE + (100 - 2 * EDGE) * ((time - self.timeline.begin) / whole)
+        return EDGE_MARGIN + (100 - 2 * EDGE_MARGIN) * ((time - self.timeline.begin) / whole)
 
     def at(self, time: datetime) -> str:
         """Return the position of a time as an SVG attribute."""
@@ -160,13 +164,13 @@ class TimelineLayout(NamedTuple):
 
     def height(self, bars: Sequence[Bar]) -> int:
         """Return the height of the bars of a lane in pixels."""
-        return TALL if any(bar.tracks > 1 for bar in bars) else HEIGHT
+        return STACKED_BARS_HEIGHT if any(bar.tracks > 1 for bar in bars) else BAR_HEIGHT
 
-    def box(self, bar: Bar, lane_height: int = HEIGHT) -> Box:
+    def box(self, bar: Bar, lane_height: int = BAR_HEIGHT) -> Box:
         """Return the position of a bar in a lane whose bars are `lane_height` pixels high; even the shortest is visible."""
         height = lane_height // bar.tracks
         begin, end = self._edges(bar)
-        top, inner = TOP + bar.track * height, max(height - (bar.tracks > 1), 2)
+        top, inner = TOP_MARGIN + bar.track * height, max(height - (bar.tracks > 1), 2)
         return Box(
             f"{begin:.3f}%",
             f"{end:.3f}%",
@@ -176,85 +180,99 @@ class TimelineLayout(NamedTuple):
             top + inner // 2 + 4,
         )
 
-    def text(self, bar: Bar, long: str, short: str, taken: Sequence[tuple[float, int, int]]) -> BarLabel:
-        """Return which text of a bar fits between the marks of its lane; `taken` are their places."""
+    def text(self, bar: Bar, long: str, short: str, mark_extents: Sequence[tuple[float, int, int]]) -> BarLabel:
+        """Return which text of a bar fits between the marks of its lane; `mark_extents` are their positions."""
         if bar.tracks > 2:  # noqa: PLR2004 -- a third of the height is too low for text
             return BarLabel("")
         if bar.begin == bar.end:
             return BarLabel("short", self.at(bar.begin), SNAPSHOT_WIDTH // 2, fits_phone=True)
-        begin, end = (min(max(edge, 0), 100) * WIDE / 100 for edge in self._edges(bar))
+        begin, end = (min(max(edge, 0), 100) * DESKTOP_WIDTH / 100 for edge in self._edges(bar))
         if end - begin <= width_of("x"):  # as most bars of a long history are
             return BarLabel("")
-        stretches = free_stretches(begin, end, taken)
+        spans = free_spans(begin, end, mark_extents)
         for name, text in (("long", long), ("short", short)):
-            free = _with_room(stretches, text, WIDE)
+            free = _first_span_with_room(spans, text, DESKTOP_WIDTH)
             if free is not None:
                 x, dx = _text_position(free, begin, is_centred=name == "short" or bar.state == "down")
-                on_phone = None if _with_room([free], text, NARROW) else _with_room(stretches, short, NARROW)
-                other = f"{on_phone.middle * 100 / WIDE:.3f}%" if on_phone and bar.state == "down" else ""
-                return BarLabel(name, f"{x * 100 / WIDE:.3f}%", dx, _with_room([free], text, NARROW) is not None, other)
+                on_phone = (
+                    None
+                    if _first_span_with_room([free], text, PHONE_WIDTH)
+                    else _first_span_with_room(spans, short, PHONE_WIDTH)
+                )
+                other = f"{on_phone.middle * 100 / DESKTOP_WIDTH:.3f}%" if on_phone and bar.state == "down" else ""
+                return BarLabel(
+                    name,
+                    f"{x * 100 / DESKTOP_WIDTH:.3f}%",
+                    dx,
+                    _first_span_with_room([free], text, PHONE_WIDTH) is not None,
+                    other,
+                )
         return BarLabel("")
 
     def shown_marks(self, lane: Lane) -> list[ShownMark]:
         """Return the marks of a lane as they are drawn on a common screen, where some hide others."""
-        marks = [mark for group, has_room in self._groups(lane.marks) for mark in self._shown(group, has_room=has_room)]
-        taken = self.taken(marks)
+        marks = [
+            mark
+            for group, has_room in self._overlapping_groups(lane.marks)
+            for mark in self._collapse_group(group, has_room=has_room)
+        ]
+        mark_extents = self.taken(marks)
         return [
             mark._replace(has_letter=False)
-            if mark.has_letter and self._is_on_same_letter(mark, lane.bars, taken)
+            if mark.has_letter and self._bar_repeats_letter(mark, lane.bars, mark_extents)
             else mark
             for mark in marks
         ]
 
-    def _groups(self, marks: Sequence[Mark]) -> Iterator[tuple[list[Mark], bool]]:
+    def _overlapping_groups(self, marks: Sequence[Mark]) -> Iterator[tuple[list[Mark], bool]]:
         """Yield the groups of marks that would overlap, and whether there is room for a letter before each group."""
         group: list[Mark] = []
         before = at = -float(
             PLAIN_MARK_EXTENT
         )  # pixels: positions of the mark before the group, and of the group's top mark
-        priority = times = 0
+        priority = occurrences = 0
         for mark in marks:
-            here = self._pixels(mark)
-            if group and here - at >= MIN_MARK_DISTANCE + count_width(times):
+            here = self._x_pixels(mark)
+            if group and here - at >= MIN_MARK_DISTANCE + count_width(occurrences):
                 yield group, at - before > LETTERED_MARK_EXTENT + PLAIN_MARK_EXTENT
-                before, group, priority, times = at, [], 0, 0
-            if MARK_PRIORITY[mark.kind] > priority:  # the first of equals, as in `_shown`
+                before, group, priority, occurrences = at, [], 0, 0
+            if MARK_PRIORITY[mark.kind] > priority:  # the first of equals, as in `_collapse_group`
                 at, priority = here, MARK_PRIORITY[mark.kind]
             group.append(mark)
-            times += mark.times
+            occurrences += mark.times
         if group:
             yield group, at - before > LETTERED_MARK_EXTENT + PLAIN_MARK_EXTENT
 
-    def _pixels(self, mark: Mark) -> float:
-        return self.share(mark.time) * WIDE / 100
+    def _x_pixels(self, mark: Mark) -> float:
+        return self.share(mark.time) * DESKTOP_WIDTH / 100
 
-    def _shown(self, group: list[Mark], *, has_room: bool) -> Iterator[ShownMark]:
-        top_mark, times = max(group, key=lambda mark: MARK_PRIORITY[mark.kind]), sum(mark.times for mark in group)
+    def _collapse_group(self, group: list[Mark], *, has_room: bool) -> Iterator[ShownMark]:
+        top_mark, occurrences = max(group, key=lambda mark: MARK_PRIORITY[mark.kind]), sum(mark.times for mark in group)
         letters = [self._letter(mark) for mark in group]
         for mark, letter in zip(group, letters, strict=True):
             if mark is top_mark:
-                yield ShownMark(mark, times, letter, bool(letter) and has_room and len(set(letters)) == 1)
+                yield ShownMark(mark, occurrences, letter, bool(letter) and has_room and len(set(letters)) == 1)
             else:
                 yield ShownMark(mark, 0, letter)
 
     def _letter(self, mark: Mark) -> str:
         return self.timeline.letters.get(dict(mark.words)["node"], "") if mark.kind == "failed" else ""
 
-    def _is_on_same_letter(
-        self, shown: ShownMark, bars: Sequence[Bar], taken: Sequence[tuple[float, int, int]]
+    def _bar_repeats_letter(
+        self, shown: ShownMark, bars: Sequence[Bar], mark_extents: Sequence[tuple[float, int, int]]
     ) -> bool:
         """Return whether the bar below a mark shows the letter of the same node."""
         node, time = dict(shown.mark.words)["node"], shown.mark.time
         under = [
             bar for bar in bars if bar.node == node and bar.state in WITH_NODE_LETTER and bar.begin <= time <= bar.end
         ]
-        return any(self.text(bar, "", shown.letter, taken).fits for bar in under)
+        return any(self.text(bar, "", shown.letter, mark_extents).fits for bar in under)
 
     def taken(self, marks: Sequence[ShownMark]) -> list[tuple[float, int, int]]:
         """Return the positions of marks on a common screen, and their extent to the left and right, in pixels."""
         return [
             (
-                self._pixels(shown.mark),
+                self._x_pixels(shown.mark),
                 LETTERED_MARK_EXTENT if shown.has_letter else PLAIN_MARK_EXTENT,
                 PLAIN_MARK_EXTENT + count_width(shown.times),
             )
@@ -271,18 +289,18 @@ class TimelineLayout(NamedTuple):
         most = density.most[errors]
         parts = []
         for number, *counts in density.counts:
-            height = _height(counts[errors], most, room)
+            height = _density_bar_height(counts[errors], most, room)
             if height:
                 parts.append(f"M{number} {base}v-{height}h1v{height}z")
         return "".join(parts)
 
     def window(self, density: Density) -> str:
         """Return the viewBox that shows the whole strip."""
-        room = density.bins * EDGE / (100 - 2 * EDGE)
+        room = density.bins * EDGE_MARGIN / (100 - 2 * EDGE_MARGIN)
         return f"{-room:.3f} 0 {density.bins + 2 * room:.3f} 100"
 
 
-class FreeStretch(NamedTuple):
+class FreeSpan(NamedTuple):
     """A part of a bar that no mark covers, in pixels."""
 
     begin: float
@@ -295,18 +313,18 @@ class FreeStretch(NamedTuple):
         return (self.begin + self.end) / 2
 
 
-def free_stretches(begin: float, end: float, taken: Sequence[tuple[float, int, int]]) -> list[FreeStretch]:
+def free_spans(begin: float, end: float, mark_extents: Sequence[tuple[float, int, int]]) -> list[FreeSpan]:
     """Return the parts from `begin` to `end` that no mark covers."""
     free, start, before = [], begin, begin
-    for at, left, right in taken:
+    for at, left, right in mark_extents:
         if start - right < at < end + left:
-            free.append(FreeStretch(start, min(at - left, end), before))
+            free.append(FreeSpan(start, min(at - left, end), before))
             start, before = at + right - 2, at
-    return [*free, FreeStretch(start, end, before)]
+    return [*free, FreeSpan(start, end, before)]
 
 
-def _text_position(free: FreeStretch, bar_begin: float, *, is_centred: bool) -> tuple[float, int]:
-    """Return the anchor of a text in a free stretch, and the text's offset from it, in pixels."""
+def _text_position(free: FreeSpan, bar_begin: float, *, is_centred: bool) -> tuple[float, int]:
+    """Return the anchor of a text in a free span, and the text's offset from it, in pixels."""
     if is_centred:
         return free.middle, 0
     if free.begin == bar_begin:
@@ -314,13 +332,13 @@ def _text_position(free: FreeStretch, bar_begin: float, *, is_centred: bool) -> 
     return free.mark, round(free.begin - free.mark) + 4
 
 
-def _with_room(stretches: Iterable[FreeStretch], text: str, width: int) -> FreeStretch | None:
-    """Return the first stretch with room for a text on a screen with lanes of this width."""
-    needed = width_of(text) * WIDE / width
-    return next((free for free in stretches if text and free.end - free.begin > needed), None)
+def _first_span_with_room(spans: Iterable[FreeSpan], text: str, width: int) -> FreeSpan | None:
+    """Return the first span with room for a text on a screen with lanes of this width."""
+    needed = width_of(text) * DESKTOP_WIDTH / width
+    return next((free for free in spans if text and free.end - free.begin > needed), None)
 
 
-def _height(count: int, most: int, room: int) -> int:
+def _density_bar_height(count: int, most: int, room: int) -> int:
     """Return the height of a bar, by the square root of its count: next to a burst of thousands, the rest is visible."""
     return max(round(room * math.sqrt(count / most)), 7) if count else 0
 
@@ -344,11 +362,11 @@ def duration_text(begin: datetime, end: datetime) -> str:
     if seconds < _MINUTE:
         digits = 1 if seconds < 10 else 0  # noqa: PLR2004 -- fewer for longer times
         return Phrase("{count} s", count=f"{seconds:.{digits}f}")
-    return _minutes(round(seconds))
+    return _long_duration_text(round(seconds))
 
 
 @lru_cache(maxsize=1024)  # many bars have the same length
-def _minutes(seconds: int) -> str:
+def _long_duration_text(seconds: int) -> str:
     minutes, rest = divmod(seconds, _MINUTE)
     hours, minutes = divmod(minutes, 60)
     days, hours = divmod(hours, 24)

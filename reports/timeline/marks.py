@@ -25,16 +25,16 @@ from ha_report.times import instant, microseconds, utc
 from reports.content.report_data import Mark
 from reports.text.formatting import operation_text, result_text
 
-Rows = Mapping[Source, Event]  # the events by their lines
+EventsBySource = Mapping[Source, Event]  # the events by their lines
 
 MAX_EVIDENCE = 3  # lines of one mark
 MAX_TRANSITIONS = 3_000  # above this number, close transitions share a mark
-MAX_QUOTED_CHANGES, NEAR_LINES = 300, 10_000
+MAX_QUOTED_CHANGES, MAX_LINES_TO_UNPACK = 300, 10_000
 LONGEST_QUOTE = 300  # characters of a line
-_KINDS = {
+_MARK_KINDS = {
     FactKind.ABSENT: "lost", FactKind.FENCED: "fenced", FactKind.FENCING_CONFIRMED: "fenced", FactKind.FENCING_FAILED: "not-fenced",
 }  # fmt: skip
-_NO_LOSS = {onset.value for onset in (Onset.REQUEST, Onset.FENCED, Onset.LEFT, Onset.UNKNOWN)}
+_ONSETS_WITHOUT_LOSS = {onset.value for onset in (Onset.REQUEST, Onset.FENCED, Onset.LEFT, Onset.UNKNOWN)}
 
 # Of several marks at the same place, the one with the highest number is shown.
 MARK_PRIORITY = {
@@ -45,7 +45,7 @@ _ROLE = lazy_compile(
 )  # "Started node01 -> node02" in Pacemaker 1.0
 
 
-def failure_marks(incident: Incident, rows: Rows) -> dict[str, list[Mark]]:
+def failure_marks(incident: Incident, events: EventsBySource) -> dict[str, list[Mark]]:
     """Return the marks of failed operations by resource, in order of time."""
     marks: dict[str, list[Mark]] = defaultdict(list)
     for failed, statement in _failed_runs(incident):
@@ -58,13 +58,13 @@ def failure_marks(incident: Incident, rows: Rows) -> dict[str, list[Mark]]:
                 "result": result_text(failed),
                 "reason": failed.exit_reason or "",
             }
-            sources = _best_first(failed, rows)
-            evidence = tuple(_line(source, rows) for source in sources[:MAX_EVIDENCE])
-            time = _exact_time(failed.time, sources, rows)
+            sources = _ranked_sources(failed, events)
+            evidence = tuple(_evidence_at(source, events) for source in sources[:MAX_EVIDENCE])
+            time = _exact_time(failed.time, sources, events)
             marks[base_name(failed.resource)].append(
                 Mark(time, "failed", tuple(words.items()), evidence, facts=statement.facts)
             )
-    return {name: sorted(of_resource, key=lambda mark: mark.time) for name, of_resource in marks.items()}
+    return {name: sorted(resource_marks, key=lambda mark: mark.time) for name, resource_marks in marks.items()}
 
 
 def _failed_runs(incident: Incident) -> Iterator[tuple[FailedOperation, Statement]]:
@@ -75,23 +75,25 @@ def _failed_runs(incident: Incident) -> Iterator[tuple[FailedOperation, Statemen
             yield from ((failed, statement) for failed in failure.operations)
 
 
-def _best_first(failed: FailedOperation, rows: Rows) -> list[Source]:
+def _ranked_sources(failed: FailedOperation, events: EventsBySource) -> list[Source]:
     """Return the lines that report a failure, those in the detail log of its node first."""
     folder = f"{failed.node}/"
     return sorted(
         (Source(*source) for source in failed.sources),
-        key=lambda source: (source not in rows, folder not in source.file, file_rank(source.file)),
+        key=lambda source: (source not in events, folder not in source.file, file_rank(source.file)),
     )
 
 
-def _line(source: Source, rows: Rows) -> Evidence:
-    row = rows.get(source)
-    return Evidence(source.file, source.line, row.text[:LONGEST_QUOTE] if row else "")
+def _evidence_at(source: Source, events: EventsBySource) -> Evidence:
+    event = events.get(source)
+    return Evidence(source.file, source.line, event.text[:LONGEST_QUOTE] if event else "")
 
 
-def _exact_time(time: datetime, sources: Iterable[Source], rows: Rows) -> datetime:
+def _exact_time(time: datetime, sources: Iterable[Source], events: EventsBySource) -> datetime:
     """Return the time of a failure with its fraction, which a log often has where a snapshot has only the second."""
-    times = [instant(row.time_us) for source in sources if (row := rows.get(source)) and row.time_us is not None]
+    times = [
+        instant(event.time_us) for source in sources if (event := events.get(source)) and event.time_us is not None
+    ]
     in_second = [candidate for candidate in times if timedelta(0) <= candidate - time < timedelta(seconds=1)]
     if time.microsecond or not in_second:
         return time
@@ -101,7 +103,7 @@ def _exact_time(time: datetime, sources: Iterable[Source], rows: Rows) -> dateti
 def cleanup_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of clean-ups by resource."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for fact, evidence in _with_lines(incident, FactKind.CLEANED_UP):
+    for fact, evidence in _facts_with_evidence(incident, FactKind.CLEANED_UP):
         marks[fact.resource or ""].append(_fact_mark(incident, fact, "cleaned", evidence))
     return marks
 
@@ -109,10 +111,10 @@ def cleanup_marks(incident: Incident) -> dict[str, list[Mark]]:
 def node_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of lost nodes, fencing and quorum by node, in order of time."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for fact, evidence in _with_lines(incident, *_KINDS):
-        if fact.node and fact.how not in _NO_LOSS:
-            marks[fact.node].append(_fact_mark(incident, fact, _KINDS[fact.kind], evidence))
-    for fact, evidence in _with_lines(incident, FactKind.NO_QUORUM):
+    for fact, evidence in _facts_with_evidence(incident, *_MARK_KINDS):
+        if fact.node and fact.how not in _ONSETS_WITHOUT_LOSS:
+            marks[fact.node].append(_fact_mark(incident, fact, _MARK_KINDS[fact.kind], evidence))
+    for fact, evidence in _facts_with_evidence(incident, FactKind.NO_QUORUM):
         for node in fact.others:
             marks[node] += _quorum_marks(incident, fact, evidence)
     return {name: sorted(of_node, key=lambda mark: mark.time) for name, of_node in marks.items()}
@@ -124,12 +126,12 @@ def _quorum_marks(incident: Incident, loss: Fact, evidence: tuple[Evidence, ...]
         yield Mark(instant(loss.end.latest_us), "quorum", (("sentence", end.text),), evidence[1:], facts=end.facts)
 
 
-def _with_lines(incident: Incident, *kinds: FactKind) -> Iterator[tuple[Fact, tuple[Evidence, ...]]]:
+def _facts_with_evidence(incident: Incident, *kinds: FactKind) -> Iterator[tuple[Fact, tuple[Evidence, ...]]]:
     """Yield the facts of some kinds that have a time, each with its lines."""
     facts = [fact for fact in facts_of(incident, *kinds) if fact.time_us is not None]
-    rows = events_at(incident, {source for fact in facts for source in fact.sources}) if facts else {}
+    events = events_at(incident, {source for fact in facts for source in fact.sources}) if facts else {}
     for fact in facts:
-        yield fact, tuple(_line(source, rows) for source in fact.sources[:MAX_EVIDENCE])
+        yield fact, tuple(_evidence_at(source, events) for source in fact.sources[:MAX_EVIDENCE])
 
 
 def _fact_mark(incident: Incident, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
@@ -141,24 +143,26 @@ def transition_marks(incident: Incident) -> list[Mark]:
     """Return a mark at the end of each transition; if there are too many, merge close ones with the same status."""
     ended = [event for event in distinct_events(events_of(incident, "transition-ended")) if event.time_us is not None]
     if len(ended) <= MAX_TRANSITIONS:
-        return [*map(_transition, ended)]
+        return [*map(_transition_mark, ended)]
     times = [event.time_us or 0 for event in ended]
-    stretch_us = (times[-1] - times[0]) // MAX_TRANSITIONS + 1
+    bin_width_us = (times[-1] - times[0]) // MAX_TRANSITIONS + 1
     groups: dict[tuple[int, str | None], list[Event]] = defaultdict(list)
     for event, time_us in zip(ended, times, strict=True):
-        groups[time_us // stretch_us, event.status].append(event)
-    return [_transition(run[0])._replace(times=len(run), last=utc(run[-1].time_us)) for run in groups.values()]
+        groups[time_us // bin_width_us, event.status].append(event)
+    return [_transition_mark(run[0])._replace(times=len(run), last=utc(run[-1].time_us)) for run in groups.values()]
 
 
-def _transition(event: Event) -> Mark:
+def _transition_mark(event: Event) -> Mark:
     words = {"number": event.value or "?", "status": event.status or "", "node": event.writer or ""}
-    return _mark(event, "transition" if event.status == "Complete" else "stopped", words)
+    return _event_mark(event, "transition" if event.status == "Complete" else "stopped", words)
 
 
 def change_marks(incident: Incident) -> list[Mark]:
     """Return the marks of changes, worded as in the story; only the latest ones quote their log line."""
     steps = change_steps(incident)
-    quoted = {step.source: _message(incident, step.source) for step in steps[-MAX_QUOTED_CHANGES:] if step.source}
+    quoted = {
+        step.source: _message_evidence(incident, step.source) for step in steps[-MAX_QUOTED_CHANGES:] if step.source
+    }
     return [
         Mark(
             instant(step.time_us or 0),
@@ -171,27 +175,27 @@ def change_marks(incident: Incident) -> list[Mark]:
     ]
 
 
-def _message(incident: Incident, source: Source) -> tuple[Evidence, ...]:
+def _message_evidence(incident: Incident, source: Source) -> tuple[Evidence, ...]:
     """Return a line without its time and host, unless a long compressed log would have to be unpacked for it."""
-    is_far = source.line > NEAR_LINES and incident.quotes.ranges_needing_full_read(
+    is_costly_to_read = source.line > MAX_LINES_TO_UNPACK and incident.quotes.ranges_needing_full_read(
         source.file, [(source.line, source.line)]
     )
-    text = "" if is_far else incident.fields_of(incident.quotes.evidence(source).text).message.strip()
+    text = "" if is_costly_to_read else incident.fields_of(incident.quotes.evidence(source).text).message.strip()
     return (Evidence(*source, text if len(text) <= LONGEST_QUOTE else ""),)
 
 
-def _mark(event: Event, kind: str, words: dict[str, str]) -> Mark:
+def _event_mark(event: Event, kind: str, words: dict[str, str]) -> Mark:
     line = Evidence(event.file, event.line, event.text[:LONGEST_QUOTE])
     return Mark(instant(event.time_us or 0), kind, tuple(words.items()), (line,))
 
 
-def merge_marks(marks: Sequence[Mark], grain: timedelta) -> list[Mark]:
-    """Merge marks of the same kind that lie within `grain` of the first; `marks` are in order of time."""
+def merge_marks(marks: Sequence[Mark], resolution: timedelta) -> list[Mark]:
+    """Merge marks of the same kind that lie within `resolution` of the first; `marks` are in order of time."""
     merged: list[Mark] = []
     latest: dict[str, int] = {}
     for mark in marks:
         number = latest.get(mark.kind)
-        if number is not None and mark.time - merged[number].time < grain:
+        if number is not None and mark.time - merged[number].time < resolution:
             first = merged[number]
             merged[number] = first._replace(times=first.times + mark.times, last=mark.last or mark.time)
         else:
@@ -206,35 +210,35 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
     Actions planned at cluster start-up are left out, since they are not a response to a failure.
     """
     marks: dict[str, list[Mark]] = defaultdict(list)
-    last: dict[str, tuple[object, int]] = {}
-    first = _first_times(incident, failures)
+    last_plans: dict[str, tuple[object, int]] = {}
+    first_activity = _first_activity_times(incident, failures)
     runs: dict[str, list[RunInterval]] = defaultdict(list)
     for run in all_run_intervals(incident):
         runs[run.resource].append(run)
-    running = {name: TimeIndex(intervals, _running) for name, intervals in runs.items()}
+    running = {name: TimeIndex(intervals, _run_span) for name, intervals in runs.items()}
     for event in distinct_events(events_of(incident, "action-planned")):
         if event.resource is None or event.time_us is None or "#" in event.resource:  # "#011" is a tab in old syslogs
             continue
         name, plan = base_name(event.resource), (event.operation, event.value)
-        before, time_us = last.get(name, (None, 0))
-        last[name] = plan, event.time_us
-        if event.time_us <= first.get(name, event.time_us) or (
-            before == plan and event.time_us - time_us < PLAN_REPEATED
+        previous_plan, time_us = last_plans.get(name, (None, 0))
+        last_plans[name] = plan, event.time_us
+        if event.time_us <= first_activity.get(name, event.time_us) or (
+            previous_plan == plan and event.time_us - time_us < PLAN_REPEATED
         ):
             continue
         if event.operation == "Stop" and not (name in running and running[name].touches(event.time_us, event.time_us)):
             continue  # it makes sure that nothing is left on a node that was lost
         places = _ROLE.sub("", event.value or "").removeprefix("-> ").replace(" -> ", " → ")
         words = {"resource": name, "node": event.writer or "?", "how": event.operation or "", "places": places}
-        marks[name].append(_mark(event, "decided", words))
+        marks[name].append(_event_mark(event, "decided", words))
     return marks
 
 
-def _running(run: RunInterval) -> tuple[int, int]:
+def _run_span(run: RunInterval) -> tuple[int, int]:
     return run.begin_us, END_OF_TIME if run.end_us is None else run.end_us - 1
 
 
-def _first_times(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:
+def _first_activity_times(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:
     """Return when each resource ran or failed first."""
     first = {name: microseconds(marks[0].time) for name, marks in failures.items()}
     for run in all_run_intervals(incident):

@@ -18,8 +18,8 @@ from reports.content.report_data import Bar
 Lines = Mapping[Source | None, Evidence]
 
 _DRAWN_AS = {Membership.LEFT: Membership.SHUT_DOWN, Membership.PENDING: Membership.STARTING}
-_ACTIVITY = ("operation-result", "action-requested", "node-state")  # what others write about an active node
-_MEMBER = ("member", "active", "up")
+_ACTIVITY_KINDS = ("operation-result", "action-requested", "node-state")  # what others write about an active node
+_MEMBER_STATES = ("member", "active", "up")
 
 
 def node_spans(incident: Incident, name: str) -> list[Span]:
@@ -64,7 +64,7 @@ def node_bars(periods: Iterable[NodePeriod], spans: Sequence[Span], lines: Lines
             yield Bar(instant(begin), instant(end), shown, dc=dc is not None, evidence=evidence)
 
 
-def missing_lines(incident: Incident) -> dict[str, list[Bar]]:
+def log_gap_bars(incident: Incident) -> dict[str, list[Bar]]:
     """Return for each node the long periods in which one of its logs has lost lines.
 
     A quiet log is no sign of that: a cluster in which nothing changes writes nothing for hours.  Lines are missing where
@@ -74,7 +74,8 @@ def missing_lines(incident: Incident) -> dict[str, list[Bar]]:
     for entry in incident.inputs:
         for begin, end in entry.gaps_us:
             if entry.node and (
-                _was_active(incident, entry.node, begin, end) or _restarted(incident, entry.node, begin, end)
+                _was_active(incident, entry.node, begin, end)
+                or _restarted_without_stop(incident, entry.node, begin, end)
             ):
                 bars[entry.node].append(Bar(instant(begin), instant(end), "silent", node=entry.path))
     return bars
@@ -82,22 +83,22 @@ def missing_lines(incident: Incident) -> dict[str, list[Bar]]:
 
 def _was_active(incident: Incident, node: str, begin: int, end: int) -> bool:
     """Return whether other nodes logged activity of `node` in a period in which its own logs have none."""
-    reports = between(events_of(incident, *_ACTIVITY), begin + LOSS_REPORTED, end - LOSS_REPORTED)
+    reports = between(events_of(incident, *_ACTIVITY_KINDS), begin + LOSS_REPORTED, end - LOSS_REPORTED)
     return any(
         event.node == node
         and event.writer not in (node, None)
-        and (event.kind != "node-state" or event.value in _MEMBER)
-        and not _near(written_by(incident, node), event.time_us or 0)
+        and (event.kind != "node-state" or event.value in _MEMBER_STATES)
+        and not _events_near(written_by(incident, node), event.time_us or 0)
         for event in reports
     )
 
 
-def _restarted(incident: Incident, node: str, begin: int, end: int) -> bool:
+def _restarted_without_stop(incident: Incident, node: str, begin: int, end: int) -> bool:
     """Return whether a node's cluster stack starts at the end of a period without a logged stop before it."""
-    started = [event for event in _near(events_of(incident, "stack-started"), end) if event.writer == node]
+    started = [event for event in _events_near(events_of(incident, "stack-started"), end) if event.writer == node]
     stopped = between(events_of(incident, "stack-stopping", "stack-stopped"), begin - LOSS_REPORTED, end)
     return bool(started) and not any(event.writer == node for event in stopped)
 
 
-def _near(events: list[Event], time_us: int) -> list[Event]:
+def _events_near(events: list[Event], time_us: int) -> list[Event]:
     return between(events, time_us - LOSS_REPORTED, time_us + LOSS_REPORTED)

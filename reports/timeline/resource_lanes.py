@@ -25,7 +25,12 @@ from reports.timeline.node_lanes import Lines
 
 RunsByResource = Mapping[str, Sequence[RunInterval]]  # by resource
 
-NOT_RUNNING = ("down", "unsure", "disabled", "removed")  # states of a resource without a node, the most severe first
+NOT_RUNNING_STATES = (
+    "down",
+    "unsure",
+    "disabled",
+    "removed",
+)  # states of a resource without a node, the most severe first
 
 
 class LaneData(NamedTuple):
@@ -56,7 +61,7 @@ def resource_lanes(incident: Incident, data: LaneData) -> list[Lane]:
         if name in runs or name in data.marks:
             members[_container(incident, name)].append(name)
     cloned = multi_node_resources(incident)
-    return [_lane(incident, container, names, cloned, runs, data) for container, names in members.items()]
+    return [_container_lane(incident, container, names, cloned, runs, data) for container, names in members.items()]
 
 
 def _container(incident: Incident, name: str) -> Container:
@@ -70,7 +75,7 @@ def _container(incident: Incident, name: str) -> Container:
     return Container(name, "resource")
 
 
-def _lane(
+def _container_lane(
     incident: Incident,
     container: Container,
     names: list[str],
@@ -85,8 +90,10 @@ def _lane(
     if container.kind == "group" and not set(names) & cloned:
         members = [_single_lane(incident, name, runs.get(name, []), data) for name in names]
         bars = _group_lane_bars(_group_bars(all_runs, data.end_us, len(names)), members)
-        return Lane(container.name, "group", tuple(bars), tuple(_each_decision_once(marks)), tuple(members))
-    members = [lane for name in names for lane in _instances(name, runs.get(name, []), data, alone=len(names) == 1)]
+        return Lane(container.name, "group", tuple(bars), tuple(_without_duplicate_decisions(marks)), tuple(members))
+    members = [
+        lane for name in names for lane in _instance_lanes(name, runs.get(name, []), data, alone=len(names) == 1)
+    ]
     agent = agent_of(incident, names[0]) if len(names) == 1 else None
     return Lane(container.name, "clone", tuple(_clone_bars(all_runs, data.end_us)), tuple(marks), tuple(members), agent)
 
@@ -95,32 +102,32 @@ def _single_lane(incident: Incident, name: str, runs: Sequence[RunInterval], dat
     """Return the lane of a resource that should run on one node at a time."""
     others = data.outage_bars.get(name, ())
     uncertain_bars = [bar for bar in others if bar.state == "possibly"]
-    running = _in_tracks([*uncovered((_bar(run, data) for run in runs), uncertain_bars), *uncertain_bars])
-    bars = [*running, *uncovered((bar for bar in others if bar.state != "possibly"), uncertain_bars)]
+    running = _assign_tracks([*subtract_bars((_run_bar(run, data) for run in runs), uncertain_bars), *uncertain_bars])
+    bars = [*running, *subtract_bars((bar for bar in others if bar.state != "possibly"), uncertain_bars)]
     ordered = sorted(bars, key=lambda bar: (bar.state == "twice", bar.begin))
     return Lane(name, "resource", tuple(ordered), tuple(data.marks.get(name, ())), (), agent_of(incident, name))
 
 
-def _bar(run: RunInterval, data: LaneData) -> Bar:
+def _run_bar(run: RunInterval, data: LaneData) -> Bar:
     end = data.end_us if run.end_us is None else min(run.end_us, data.end_us)
     evidence = data.lines.get(run.source)
     return Bar(instant(run.begin_us), instant(max(end, run.begin_us)), run.role.lower(), run.node, evidence=evidence)
 
 
-def _in_tracks(bars: Iterable[Bar]) -> Iterator[Bar]:
+def _assign_tracks(bars: Iterable[Bar]) -> Iterator[Bar]:
     """Yield the bars, with overlapping ones assigned to separate tracks."""
     overlapping: list[Bar] = []
     end: datetime | None = None  # of the bars so far
     for bar in sorted(bars, key=attrgetter("begin")):
         if end is not None and bar.begin >= end:
-            yield from _side_by_side(overlapping)
+            yield from _stack_overlapping(overlapping)
             overlapping = []
         overlapping.append(bar)
         end = max(end or bar.end, bar.end)
-    yield from _side_by_side(overlapping)
+    yield from _stack_overlapping(overlapping)
 
 
-def _side_by_side(bars: list[Bar]) -> Iterator[Bar]:
+def _stack_overlapping(bars: list[Bar]) -> Iterator[Bar]:
     last_of_track: list[Bar] = []
     placed: list[Bar] = []
     for bar in bars:
@@ -131,14 +138,14 @@ def _side_by_side(bars: list[Bar]) -> Iterator[Bar]:
     yield from (bar._replace(tracks=len(last_of_track)) for bar in placed)
 
 
-def _instances(name: str, runs: Sequence[RunInterval], data: LaneData, *, alone: bool) -> Iterator[Lane]:
+def _instance_lanes(name: str, runs: Sequence[RunInterval], data: LaneData, *, alone: bool) -> Iterator[Lane]:
     """Yield the lane of one member of a clone; if it is the only one, a lane for each node that ran it."""
     if not alone:
         yield Lane(name, "clone", tuple(_clone_bars(runs, data.end_us)), tuple(data.marks.get(name, ())))
         return
     nodes = sorted({run.node for run in runs})
     for node in nodes:
-        bars = tuple(_bar(run, data) for run in runs if run.node == node)
+        bars = tuple(_run_bar(run, data) for run in runs if run.node == node)
         marks = tuple(mark for mark in data.marks.get(name, ()) if ("node", node) in mark.words)
         yield Lane(node, "instance", bars, marks, instance_of=name)
 
@@ -162,7 +169,7 @@ def _unchanged_periods(runs: Sequence[RunInterval], end_us: int) -> Iterator[tup
         previous = time_us
 
 
-def _group_bars(runs: Sequence[RunInterval], end_us: int, members: int) -> list[Bar]:
+def _group_bars(runs: Sequence[RunInterval], end_us: int, member_count: int) -> list[Bar]:
     """Return where a group ran: "part" while a member is missing, "apart" when it is on several nodes."""
     bars: list[Bar] = []
     for begin, end, current in _unchanged_periods(runs, end_us):
@@ -173,9 +180,9 @@ def _group_bars(runs: Sequence[RunInterval], end_us: int, members: int) -> list[
         if node is None:
             state = "twice" if runs_twice else "apart"
         else:
-            state = "started" if len(running) == members else "part"
+            state = "started" if len(running) == member_count else "part"
         bars.append(Bar(instant(begin), instant(end), state, node, number=len(nodes)))
-    return _merged(bars)
+    return _merge_adjacent(bars)
 
 
 def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
@@ -183,20 +190,24 @@ def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
 
     An outage lasts while any member is down; its `number` is 1 if other members ran for a part of it.
     """
-    of_members = [bar for lane in members for bar in lane.bars]
-    uncertain_bars = _unions(bar._replace(track=0, tracks=1) for bar in of_members if bar.state == "possibly")
-    downs = _unions(bar for bar in of_members if bar.state == "down")
-    running = uncovered(bars, downs)
+    member_bars = [bar for lane in members for bar in lane.bars]
+    uncertain_bars = _merge_overlapping(
+        bar._replace(track=0, tracks=1) for bar in member_bars if bar.state == "possibly"
+    )
+    downs = _merge_overlapping(bar for bar in member_bars if bar.state == "down")
+    running = subtract_bars(bars, downs)
     parts = sorted(bar.begin for bar in bars if bar.state == "part")
     outages = [
         down._replace(number=int(bisect_left(parts, down.begin) < bisect_left(parts, down.end))) for down in downs
     ]
-    for state in NOT_RUNNING[1:]:
-        outages += uncovered(_unions(bar for bar in of_members if bar.state == state), [*running, *outages])
-    return sorted([*uncovered([*running, *outages], uncertain_bars), *uncertain_bars], key=attrgetter("begin"))
+    for state in NOT_RUNNING_STATES[1:]:
+        outages += subtract_bars(
+            _merge_overlapping(bar for bar in member_bars if bar.state == state), [*running, *outages]
+        )
+    return sorted([*subtract_bars([*running, *outages], uncertain_bars), *uncertain_bars], key=attrgetter("begin"))
 
 
-def _unions(bars: Iterable[Bar]) -> list[Bar]:
+def _merge_overlapping(bars: Iterable[Bar]) -> list[Bar]:
     """Merge the bars of one node that overlap or touch, and sort them by time."""
     merged: list[Bar] = []
     for bar in sorted(bars, key=lambda bar: (bar.node or "", bar.begin)):
@@ -207,7 +218,7 @@ def _unions(bars: Iterable[Bar]) -> list[Bar]:
     return sorted(merged, key=attrgetter("begin"))
 
 
-def _each_decision_once(marks: Sequence[Mark]) -> Iterator[Mark]:
+def _without_duplicate_decisions(marks: Sequence[Mark]) -> Iterator[Mark]:
     """Yield the marks of a group: the scheduler decides for all its members at once."""
     times = set()
     for mark in marks:
@@ -226,10 +237,10 @@ def _clone_bars(runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
         state = {0: "clone", 1: "promoted"}.get(len(promoted), "promoted-twice")
         nodes = {run.node for run in current}
         bars.append(Bar(instant(begin), instant(end), state, node, number=len(nodes)))
-    return _merged(bars)
+    return _merge_adjacent(bars)
 
 
-def _merged(bars: Sequence[Bar]) -> list[Bar]:
+def _merge_adjacent(bars: Sequence[Bar]) -> list[Bar]:
     """Merge adjacent bars that differ only in time."""
     merged: list[Bar] = []
     for bar in bars:
@@ -266,7 +277,7 @@ def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list
     return bars
 
 
-def uncovered(bars: Iterable[Bar], covers: Sequence[Bar]) -> list[Bar]:
+def subtract_bars(bars: Iterable[Bar], covers: Sequence[Bar]) -> list[Bar]:
     """Return the parts of `bars` that no bar of `covers` overlaps."""
     covers = sorted(covers, key=lambda cover: cover.begin)
     begins, latest_ends = [cover.begin for cover in covers], list(accumulate((cover.end for cover in covers), max))
@@ -274,12 +285,12 @@ def uncovered(bars: Iterable[Bar], covers: Sequence[Bar]) -> list[Bar]:
     for bar in bars:
         parts = [bar]
         for cover in covers[bisect_right(latest_ends, bar.begin) : bisect_left(begins, bar.end)]:
-            parts[-1:] = _without(parts[-1], cover) if parts else ()  # the others end before this cover
+            parts[-1:] = _subtract_bar(parts[-1], cover) if parts else ()  # the others end before this cover
         remaining += parts
     return remaining
 
 
-def _without(bar: Bar, cover: Bar) -> Iterator[Bar]:
+def _subtract_bar(bar: Bar, cover: Bar) -> Iterator[Bar]:
     """Yield the parts of a bar before and after another one, unless the two are of different nodes."""
     is_elsewhere = None not in (bar.node, cover.node) and bar.node != cover.node
     if is_elsewhere or bar.begin >= cover.end or bar.end <= cover.begin:

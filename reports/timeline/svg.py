@@ -21,7 +21,7 @@ from reports.content.report_data import Bar, Lane, Mark
 from reports.text.formatting import clock_text
 from reports.timeline.affected_lanes import with_members
 from reports.timeline.layout import (
-    TOP,
+    TOP_MARGIN,
     WITH_NODE_LETTER,
     BarLabel,
     Box,
@@ -36,10 +36,10 @@ from reports.timeline.layout import (
 SentenceMacro = Callable[..., str]  # of the template; it escapes what it prints
 
 _SNAPSHOT_SIGNS = {"online": "✓", "offline": "✕"}  # of a node that only one snapshot shows, for no length of time
-_HATCHED = ("possibly", "unsure", "twice", "silent", "unclean", "busy", "parted")
+_HATCHED_STATES = ("possibly", "unsure", "twice", "silent", "unclean", "busy", "parted")
 _HATCHED_EDGE = 4  # pixels
-_WITHOUT_TEXT = ("silent", "busy")
-_BETWEEN_LISTS = 11  # pixels between the lanes of nodes and of resources, in timeline_lanes.css
+_STATES_WITHOUT_TEXT = ("silent", "busy")
+_SECTION_GAP = 11  # pixels between the lanes of nodes and of resources, in timeline_lanes.css
 _SELECTOR_WORDS = ("how",)  # words of a mark that choose its sentence and do not appear in it
 _DEPARTED_STATES = frozenset(
     {"lost", "fenced", "cut-off", "standby"}
@@ -60,16 +60,16 @@ def connections(nodes: Sequence[Lane], resources: Sequence[Lane]) -> dict[int, l
     parts: dict[int, list[Connection]] = defaultdict(list)
     for number, node in enumerate(nodes):
         for time in _departures(node):
-            hit = [_stopped(lane, node.name, time) for lane in resources]
-            if not any(hit):
+            affected = [_stopped_after_departure(lane, node.name, time) for lane in resources]
+            if not any(affected):
                 continue
-            last = max(place for place, is_hit in enumerate(hit) if is_hit)
+            last = max(index for index, is_affected in enumerate(affected) if is_affected)
             parts[id(node)].append(Connection(time, begins=True, continues=True))
             for lane in nodes[number + 1 :]:
                 parts[id(lane)].append(Connection(time, continues=True))
-            for place, lane in enumerate(resources[: last + 1]):
-                parts[id(lane)].append(Connection(time, points_here=hit[place], continues=place < last))
-                for member in with_members(lane.members if place < last else ()):
+            for index, lane in enumerate(resources[: last + 1]):
+                parts[id(lane)].append(Connection(time, points_here=affected[index], continues=index < last))
+                for member in with_members(lane.members if index < last else ()):
                     parts[id(member)].append(Connection(time, continues=True))
     return parts
 
@@ -83,7 +83,7 @@ def _departures(node: Lane) -> Iterator[datetime]:
         previous_state = bar.state if bar.state != "silent" else previous_state
 
 
-def _stopped(lane: Lane, node: str, time: datetime) -> bool:
+def _stopped_after_departure(lane: Lane, node: str, time: datetime) -> bool:
     """Return whether a lane's resource ran on `node` at `time` and changed state shortly afterwards."""
     ran = [
         bar
@@ -106,28 +106,33 @@ class SvgWriter:
     _sentences: dict[tuple[object, ...], str] = field(default_factory=dict)  # with placeholders for the words of a mark
 
     def bars(
-        self, name: str, bars: Iterable[Bar], taken: Sequence[tuple[float, int, int]], state: SentenceMacro
+        self, name: str, bars: Iterable[Bar], mark_extents: Sequence[tuple[float, int, int]], state_macro: SentenceMacro
     ) -> Iterator[Markup]:
-        """Yield the bars of the lane `name`, with text where the marks at `taken` leave room."""
+        """Yield the bars of the lane `name`, with text where the marks at `mark_extents` leave room."""
         bars, subject = list(bars), self.printed(name)
         height = self.layout.height(bars)
         for bar in bars:
-            yield Markup(self._bar(subject, bar, taken, height, state))  # noqa: S704 -- each part of it is escaped
+            yield Markup(self._bar_element(subject, bar, mark_extents, height, state_macro))  # noqa: S704 -- each part of it is escaped
 
     def marks(self, marks: Iterable[ShownMark], middle: int, sentence: SentenceMacro) -> Iterator[Markup]:
         """Yield the marks of a lane, `middle` pixels below its top."""
         for shown in marks:
-            yield Markup(self._mark(shown, middle, self._sentence(shown.mark, sentence)))  # noqa: S704 -- as above
+            yield Markup(self._mark_element(shown, middle, self._sentence(shown.mark, sentence)))  # noqa: S704 -- as above
 
-    def _bar(
-        self, subject: str, bar: Bar, taken: Sequence[tuple[float, int, int]], height: int, state: SentenceMacro
+    def _bar_element(
+        self,
+        subject: str,
+        bar: Bar,
+        mark_extents: Sequence[tuple[float, int, int]],
+        height: int,
+        state_macro: SentenceMacro,
     ) -> str:
         layout, in_one_snapshot = self.layout, bar.begin == bar.end
         is_over = bar.end < layout.timeline.end
-        text, letter = self._texts(bar, state)
+        text, letter = self._bar_labels(bar, state_macro)
         length = text if bar.state == "down" and bar.facts else self.printed(duration_text(bar.begin, bar.end))
-        box, fitting = layout.box(bar, height), layout.text(bar, text, letter, taken)
-        roomy = "roomy" if fitting.fits_phone else ""
+        box, label = layout.box(bar, height), layout.text(bar, text, letter, mark_extents)
+        roomy = "roomy" if label.fits_phone else ""
         classes = filter(None, ("bar", bar.state, "dc" if bar.dc else "", self.colour(bar.node), roomy))
         time = (
             clock_text(bar.begin, self.day)
@@ -135,38 +140,44 @@ class SvgWriter:
             else f"{span_text(bar.begin, bar.end, self.day)} ({length})"
         )
         frame = f'x="{box.x}" width="{box.width}" y="{box.y}" height="{box.height}"'
-        hatch = _hatching(box, has_text=bool(text)) if bar.state in _HATCHED else ""
-        words = state("down-since" if bar.state == "down" and not is_over else bar.state, bar.dc, bar.node, bar.number)
+        hatch = _hatching(box, has_text=bool(text)) if bar.state in _HATCHED_STATES else ""
+        words = state_macro(
+            "down-since" if bar.state == "down" and not is_over else bar.state, bar.dc, bar.node, bar.number
+        )
         return (
-            f'<g class="{" ".join(classes)}"{_data("text", text)}{_data("letter", letter)}'
+            f'<g class="{" ".join(classes)}"{_data_attribute("text", text)}{_data_attribute("letter", letter)}'
             f' data-a="{layout.offset(bar.begin)}" data-b="{layout.offset(bar.end)}"'
-            f"{_data('tracks', bar.tracks if bar.tracks > 1 else '')}"
-            f"{_data('rows', layout.rows([bar.evidence]) if bar.evidence else '')}"
+            f"{_data_attribute('tracks', bar.tracks if bar.tracks > 1 else '')}"
+            f"{_data_attribute('rows', layout.rows([bar.evidence]) if bar.evidence else '')}"
             f"><title>{subject}: {str(words).strip()}, {time}</title>"
-            f'{self._description([bar.evidence]) if bar.evidence else ""}<rect class="body" {frame}/>{hatch}'
+            f'{self._desc_element([bar.evidence]) if bar.evidence else ""}<rect class="body" {frame}/>{hatch}'
             f"{_arrow(box) if bar.state == 'down' and is_over else ''}"
-            f"{_bar_text(fitting, box, text, letter)}</g>\n"
+            f"{_bar_text(label, box, text, letter)}</g>\n"
         )
 
-    def _outage_texts(self, bar: Bar, state: SentenceMacro) -> tuple[str, str]:
+    def _outage_texts(self, bar: Bar, state_macro: SentenceMacro) -> tuple[str, str]:
         """Return the long and the short label of an outage's bar."""
 
         def clock(time_us: int) -> str:
             return clock_text(instant(time_us).astimezone(bar.begin.tzinfo).replace(microsecond=0), self.day)
 
-        outage, short = bar.outage, str(state("down-short", bar.dc, "", 0, brief=True)).strip()
+        outage, short = bar.outage, str(state_macro("down-short", bar.dc, "", 0, brief=True)).strip()
         time = outage and (since(outage.begin, clock) if outage.lasts else for_how_long(outage.length))
-        return str(state("down", bar.dc, self.printed(time), 0, brief=True)).strip() if time else short, short
+        return str(state_macro("down", bar.dc, self.printed(time), 0, brief=True)).strip() if time else short, short
 
-    def _texts(self, bar: Bar, state: SentenceMacro) -> tuple[str, str]:
+    def _bar_labels(self, bar: Bar, state_macro: SentenceMacro) -> tuple[str, str]:
         """Return the text in a bar, and a short one for where that does not fit."""
         if bar.state == "down":
-            return self._outage_texts(bar, state)
+            return self._outage_texts(bar, state_macro)
         if bar.state in WITH_NODE_LETTER:
             letter = self.layout.timeline.letters.get(bar.node or "", "")
         else:
             letter = _SNAPSHOT_SIGNS.get(bar.state, "") if bar.begin == bar.end else ""
-        words = "" if bar.state in _WITHOUT_TEXT else state(bar.state, bar.dc, bar.node, bar.number, brief=True)
+        words = (
+            ""
+            if bar.state in _STATES_WITHOUT_TEXT
+            else state_macro(bar.state, bar.dc, bar.node, bar.number, brief=True)
+        )
         names_node = bar.state in WITH_NODE_LETTER and bar.node
         return str(words).strip() if names_node else f"{letter} {words}".strip(), letter
 
@@ -177,10 +188,10 @@ class SvgWriter:
     def connections(self, lane: Lane, height: int) -> Iterator[Markup]:
         """Yield a lane's segments of the lines from departed nodes; its bars are `height` pixels high."""
         for part in self._connections.get(id(lane), ()):
-            x, begin = self.layout.at(part.time), TOP + height // 2 if part.begins else -_BETWEEN_LISTS
-            end = height + 2 * TOP + _BETWEEN_LISTS if part.continues else TOP
+            x, begin = self.layout.at(part.time), TOP_MARGIN + height // 2 if part.begins else -_SECTION_GAP
+            end = height + 2 * TOP_MARGIN + _SECTION_GAP if part.continues else TOP_MARGIN
             tip = (
-                f'<svg class="at" x="{x}" y="{TOP}"><path class="tip" d="M-4-7H4L0 0z"/></svg>'
+                f'<svg class="at" x="{x}" y="{TOP_MARGIN}"><path class="tip" d="M-4-7H4L0 0z"/></svg>'
                 if part.points_here
                 else ""
             )
@@ -195,27 +206,29 @@ class SvgWriter:
             return str(sentence(mark)).strip()
         key = mark.kind, *((name, word if name in _SELECTOR_WORDS else bool(word)) for name, word in mark.words)
         if key not in self._sentences:
-            places = ((name, word if name in _SELECTOR_WORDS else word and f"%({name})s") for name, word in mark.words)
-            self._sentences[key] = str(sentence(mark._replace(words=tuple(places)))).strip()
+            placeholders = (
+                (name, word if name in _SELECTOR_WORDS else word and f"%({name})s") for name, word in mark.words
+            )
+            self._sentences[key] = str(sentence(mark._replace(words=tuple(placeholders)))).strip()
         return self._sentences[key] % {name: self.printed(word) for name, word in mark.words}
 
-    def _mark(self, shown: ShownMark, middle: int, sentence: str) -> str:
+    def _mark_element(self, shown: ShownMark, middle: int, sentence: str) -> str:
         """Return a mark; one that is hidden below another gets its sign from timeline_lanes.js once there is room."""
         layout, mark = self.layout, shown.mark
         rows = layout.rows(mark.evidence)
         return (
             f'<a class="mark {mark.kind}{"" if shown.times else " under"}" href="#{first_row(rows)}"'
-            f'{_data("letter", shown.letter)} data-t="{layout.offset(mark.time)}" data-n="{mark.times}"'
-            f"{_data('rows', rows)}><title>{clock_text(mark.time, self.day)} {sentence}</title>"
-            f"{self._description(mark.evidence)}{_sign(shown, layout.at(mark.time), middle) if shown.times else ''}</a>\n"
+            f'{_data_attribute("letter", shown.letter)} data-t="{layout.offset(mark.time)}" data-n="{mark.times}"'
+            f"{_data_attribute('rows', rows)}><title>{clock_text(mark.time, self.day)} {sentence}</title>"
+            f"{self._desc_element(mark.evidence)}{_mark_glyph(shown, layout.at(mark.time), middle) if shown.times else ''}</a>\n"
         )
 
-    def _description(self, evidence: Sequence[Evidence]) -> str:
+    def _desc_element(self, evidence: Sequence[Evidence]) -> str:
         lines = [line._replace(file=line.file.removeprefix(self.folder)) for line in evidence]
         return f"<desc{self.in_english}>{escape(evidence_text(lines))}</desc>\n"
 
 
-def _data(name: str, value: object) -> str:
+def _data_attribute(name: str, value: object) -> str:
     """Return a data attribute; "" if it has no value."""
     return f' data-{name}="{value}"' if value else ""
 
@@ -235,20 +248,20 @@ def _arrow(box: Box) -> str:
     )
 
 
-def _bar_text(fitting: BarLabel, box: Box, text: str, letter: str) -> str:
+def _bar_text(label: BarLabel, box: Box, text: str, letter: str) -> str:
     """Return the text in a bar: the whole text, or only the letter."""
-    if not fitting.fits:
+    if not label.fits:
         return ""
-    is_long = fitting.fits == "long"
-    centred = "" if is_long and fitting.dx else ' class="short"'
-    dx = f' dx="{fitting.dx}"' if fitting.dx else ""
+    is_long = label.fits == "long"
+    centred = "" if is_long and label.dx else ' class="short"'
+    dx = f' dx="{label.dx}"' if label.dx else ""
     narrow = (
-        f'<text class="short phone" x="{fitting.phone_x}" y="{box.baseline}">{letter}</text>' if fitting.phone_x else ""
+        f'<text class="short phone" x="{label.phone_x}" y="{box.baseline}">{letter}</text>' if label.phone_x else ""
     )
-    return f'<text{centred} x="{fitting.x}"{dx} y="{box.baseline}">{text if is_long else letter}</text>{narrow}'
+    return f'<text{centred} x="{label.x}"{dx} y="{box.baseline}">{text if is_long else letter}</text>{narrow}'
 
 
-def _sign(shown: ShownMark, x: str, y: int) -> str:
+def _mark_glyph(shown: ShownMark, x: str, y: int) -> str:
     """Return the sign of a mark, with the letter of its node and the number of events that it stands for."""
     letter = (
         f'<text class="where" x="-10" y="4">{shown.letter if shown.has_letter else ""}</text>' if shown.letter else ""

@@ -14,7 +14,7 @@ from reports.text.language import ENGLISH, Language
 COLUMNS, NAME_WIDTH = 60, 16  # on a terminal of 80 columns
 MAX_NODES, MAX_RESOURCES = 8, 10  # lines
 # The sign of each state, from the least to the most severe.  Capital letters stand for nodes.
-STATES = {
+STATE_SIGNS = {
     "online": "▒",
     "starting": "░",
     "shutdown": "░",
@@ -38,8 +38,8 @@ STATES = {
     "promoted-twice": "2",
 }
 DC = "█"
-MARKS = {"cleaned": "c", "quorum-lost": "q", "fenced": "f", "lost": "l", "not-fenced": "!", "failed": "×"}
-MEANING = {
+MARK_SIGNS = {"cleaned": "c", "quorum-lost": "q", "fenced": "f", "lost": "l", "not-fenced": "!", "failed": "×"}
+SIGN_MEANINGS = {
     "█": "DC",
     "▒": "online",
     "░": "starting or shut down",
@@ -63,7 +63,7 @@ MEANING = {
 }
 BLOCKS = " ▁▂▃▄▅▆▇█"
 TO_ASCII = str.maketrans({"▒": "-", "░": ".", "█": "#", "×": "x", **dict(zip("▁▂▃▄▅▆▇", "..::||#", strict=True))})
-FAILURES = frozenset("×!lfq2_x?")
+FAILURE_CHARACTERS = frozenset("×!lfq2_x?")
 FAILURE_SIGNS = "[×!lfq2_x?]+"
 
 
@@ -78,41 +78,41 @@ class PlotRow(NamedTuple):
 def rows(timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH, columns: int = COLUMNS) -> list[PlotRow]:
     """Return the lines of the timeline, in ASCII where `encoding` lacks the blocks."""
     lines = [
-        *_failures_first([_row(lane, timeline, columns) for lane in _nodes(timeline)], MAX_NODES),
-        *_failures_first([_row(lane, timeline, columns) for lane in _resources(timeline)], MAX_RESOURCES),
-        _density(timeline, say, columns),
+        *_limit_rows([_row(lane, timeline, columns) for lane in _node_lanes(timeline)], MAX_NODES),
+        *_limit_rows([_row(lane, timeline, columns) for lane in _resource_lanes(timeline)], MAX_RESOURCES),
+        _density_row(timeline, say, columns),
     ]
     return lines if can_encode_plot(encoding) else [row._replace(cells=row.cells.translate(TO_ASCII)) for row in lines]
 
 
-def left_out(timeline: Timeline) -> list[int]:
+def omitted_lane_counts(timeline: Timeline) -> list[int]:
     """Return the numbers of nodes and of resources that do not fit into the plot."""
-    lanes = ((_nodes(timeline), MAX_NODES), (_resources(timeline), MAX_RESOURCES))
+    lanes = ((_node_lanes(timeline), MAX_NODES), (_resource_lanes(timeline), MAX_RESOURCES))
     return [max(len(of_kind) - most, 0) for of_kind, most in lanes]
 
 
 def can_encode_plot(encoding: str) -> bool:
     """Return whether an encoding has the characters of the plot."""
     try:
-        "".join((*BLOCKS, *STATES.values(), *MARKS.values())).encode(encoding)
+        "".join((*BLOCKS, *STATE_SIGNS.values(), *MARK_SIGNS.values())).encode(encoding)
     except (UnicodeEncodeError, LookupError):
         return False
     return True
 
 
-def _nodes(timeline: Timeline) -> list[Lane]:
+def _node_lanes(timeline: Timeline) -> list[Lane]:
     """Return the lanes of all nodes, in the order of their letters."""
     lanes = [*timeline.nodes, *(lane for lane in timeline.quiet if lane.kind == "node")]
     order = {name: number for number, name in enumerate(timeline.letters)}
     return sorted(lanes, key=lambda lane: order.get(lane.name, len(order)))
 
 
-def _resources(timeline: Timeline) -> list[Lane]:
+def _resource_lanes(timeline: Timeline) -> list[Lane]:
     """Return the lanes of all resources, those that something happened to first; members of groups stay folded."""
     return [*timeline.resources, *(lane for lane in timeline.quiet if lane.kind != "node")]
 
 
-def _failures_first(lines: list[PlotRow], most: int) -> list[PlotRow]:
+def _limit_rows(lines: list[PlotRow], most: int) -> list[PlotRow]:
     """Return at most `most` lines in their order; those with a failure are kept first."""
     if len(lines) <= most:
         return lines
@@ -123,22 +123,28 @@ def _failures_first(lines: list[PlotRow], most: int) -> list[PlotRow]:
 def _row(lane: Lane, timeline: Timeline, columns: int) -> PlotRow:
     cells = [" "] * columns
     rank = [-1] * columns
-    order = [*STATES]
+    order = [*STATE_SIGNS]
     for bar in lane.bars:
-        sign = DC if bar.dc and bar.state == "online" else STATES.get(bar.state) or _letter(bar.node, timeline.letters)
+        sign = (
+            DC
+            if bar.dc and bar.state == "online"
+            else STATE_SIGNS.get(bar.state) or _letter(bar.node, timeline.letters)
+        )
         if bar.state == "silent":
             continue
-        severity = order.index(bar.state) if bar.state in STATES else 0
+        severity = order.index(bar.state) if bar.state in STATE_SIGNS else 0
         for column in range(_column(bar.begin, timeline, columns), _column(bar.end, timeline, columns, last=True) + 1):
             if severity >= rank[column]:
                 cells[column], rank[column] = sign, severity
-    marks = [*MARKS]
-    for mark in sorted((mark for mark in lane.marks if mark.kind in MARKS), key=lambda mark: marks.index(mark.kind)):
-        cells[_column(mark.time, timeline, columns)] = MARKS[mark.kind]
+    marks = [*MARK_SIGNS]
+    for mark in sorted(
+        (mark for mark in lane.marks if mark.kind in MARK_SIGNS), key=lambda mark: marks.index(mark.kind)
+    ):
+        cells[_column(mark.time, timeline, columns)] = MARK_SIGNS[mark.kind]
     text = "".join(cells)
     letter = timeline.letters.get(lane.name) if lane.kind == "node" else None
     name = one_line(lane.name)
-    return PlotRow(f"{letter} {name}" if letter else name, text, bool(FAILURES & set(text)))
+    return PlotRow(f"{letter} {name}" if letter else name, text, bool(FAILURE_CHARACTERS & set(text)))
 
 
 def _letter(node: str | None, letters: Mapping[str, str]) -> str:
@@ -155,7 +161,7 @@ def _column(time: datetime, timeline: Timeline, columns: int, *, last: bool = Fa
     return min(max(int(part * columns), 0), columns - 1)
 
 
-def _density(timeline: Timeline, say: Language, columns: int) -> PlotRow:
+def _density_row(timeline: Timeline, say: Language, columns: int) -> PlotRow:
     """Return the number of log lines over time as a line of the plot."""
     coarse = next((density for density in timeline.density if density.bins >= 3 * columns), timeline.density[-1])
     sums = [0] * columns
@@ -169,7 +175,9 @@ def _density(timeline: Timeline, say: Language, columns: int) -> PlotRow:
 def legend(lines: Sequence[PlotRow], timeline: Timeline, encoding: str = "utf-8", say: Language = ENGLISH) -> str:
     """Return the meaning of the signs in the lines."""
     shown = set("".join(row.cells for row in lines[:-1]))
-    signs = {sign if can_encode_plot(encoding) else sign.translate(TO_ASCII): word for sign, word in MEANING.items()}
+    signs = {
+        sign if can_encode_plot(encoding) else sign.translate(TO_ASCII): word for sign, word in SIGN_MEANINGS.items()
+    }
     letters = sorted({letter for letter in timeline.letters.values() if letter in shown})
     meanings = [f"{sign} {say(word)}" for sign, word in signs.items() if sign in shown]
     if len(letters) > 1:

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta, timezone
 import pytest
 
 from ha_report.assistant.line_times import LineTimes
-from ha_report.assistant.text_file import PAGE, TextFile, pages_of
+from ha_report.assistant.text_file import PAGE_BYTES, TextFile, pages_of
 from ha_report.incident.incident import Window
 from ha_report.times import microseconds
 
@@ -25,7 +25,7 @@ def times_of(tmp_path, text, events=()):
     return LineTimes(file_of(tmp_path, text), events, TOKYO, at("2027-01-01 03:00:00"))
 
 
-@pytest.mark.parametrize("width", [PAGE - 2, PAGE - 1, PAGE])
+@pytest.mark.parametrize("width", [PAGE_BYTES - 2, PAGE_BYTES - 1, PAGE_BYTES])
 @pytest.mark.parametrize("end", ["", "\n", "\r\n"])
 def test_lines_are_the_same_wherever_a_page_ends(tmp_path, width, end):
     lines = ["x" * width, "", "y" * width, "last"]

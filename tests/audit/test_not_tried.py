@@ -7,7 +7,7 @@ from click.testing import CliRunner
 
 from ha_report.audit.audit import audit_of
 from ha_report.audit.fence_trial_plan import power_queries
-from ha_report.audit.last_success import last_success_of_device
+from ha_report.audit.last_success import device_success_sentences
 from ha_report.commands.main import main
 from ha_report.incident.results.audit import FenceTrial, FenceTrialResult, PreconditionState
 from ha_report.reading import read_incident
@@ -37,7 +37,7 @@ def ticks(audit):
 
 def test_only_what_was_checked_gets_a_tick(tmp_path):
     untried, tried = audit_after(tmp_path / "a"), audit_after(tmp_path / "b", FenceTrialResult.ON)
-    assert sentences.untried(untried).startswith("Not tried: the fence devices")
+    assert sentences.not_tried_sentence(untried).startswith("Not tried: the fence devices")
     assert set(ticks(untried)) == {"1 of 2 votes remain, and quorum needs 1."}
     assert set(ticks(tried)) - set(ticks(untried)) == {
         "st has just reported the power state of node01. Nothing was switched."
@@ -125,5 +125,5 @@ def test_a_device_that_failed_is_not_credited_with_the_fencing_by_another(tmp_pa
         f"{head.format(3)}targeting node02 by node01 for pacemaker-controld.95@node01: OK (complete)\n"
     )
     with reading(tmp_path, files={"node01/messages": log}) as (incident, _):
-        assert last_success_of_device(incident, "st").startswith("These files show no fencing by st.")
-        assert last_success_of_device(incident, "pdu").startswith("pdu last fenced a node")
+        assert device_success_sentences(incident, "st").startswith("These files show no fencing by st.")
+        assert device_success_sentences(incident, "pdu").startswith("pdu last fenced a node")

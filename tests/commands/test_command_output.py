@@ -10,7 +10,7 @@ from click.testing import CliRunner
 import ha_report
 from ha_report import demo
 from ha_report.commands.main import main
-from ha_report.commands.options import moment_of, window_of
+from ha_report.commands.options import parse_time_option, window_of
 from ha_report.commands.screen import replace_unknown_characters
 
 TOKYO = timezone(timedelta(hours=9))
@@ -62,7 +62,7 @@ def test_a_window_may_be_a_single_moment():
 
 
 def test_a_moment_is_in_the_zone_that_is_given():
-    assert moment_of("--at", "2026-11-23 21:00", TOKYO) == NOON_US
+    assert parse_time_option("--at", "2026-11-23 21:00", TOKYO) == NOON_US
 
 
 def test_the_window_of_a_notebook_is_in_the_zone_that_is_given(log):

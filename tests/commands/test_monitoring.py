@@ -9,7 +9,7 @@ from click.testing import CliRunner
 
 from ha_report import demo
 from ha_report.commands.main import main
-from reports.exports.nagios_and_prometheus import Gauge, PluginStatus, exposition, plugin_line
+from reports.exports.nagios_and_prometheus import Gauge, PluginStatus, format_gauges, plugin_line
 from tests.audit.clusters import ban, bundle, cib
 from tests.reports.exports.schema import closed
 from tests.support.paths import ROOT
@@ -146,7 +146,7 @@ def test_an_audit_without_a_rehearsal_is_not_ok(tmp_path):
 
 @pytest.mark.promtool
 def test_promtool_accepts_the_metrics(show):
-    odd = exposition([Gauge("odd", "Odd names.", [({"node": 'a"\\\nb'}, 1)] * 2)], "東京") + "\n"
+    odd = format_gauges([Gauge("odd", "Odd names.", [({"node": 'a"\\\nb'}, 1)] * 2)], "東京") + "\n"
     texts = [show(text, "--format", "prometheus").stdout for text in (DOWN, NODE_DOWN)]
     for text in (*texts, run("audit", demo.path("nic"), "--format", "prometheus").stdout, odd):
         done = subprocess.run(["promtool", "check", "metrics"], input=text, text=True, capture_output=True, check=False)

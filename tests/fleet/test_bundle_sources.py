@@ -4,7 +4,7 @@ import tarfile
 import pytest
 
 from ha_report.errors import UserError
-from ha_report.fleet.bundle_sources import contents_of, find_bundles, local_copy, without_password
+from ha_report.fleet.bundle_sources import digest_of, find_bundles, local_copy, without_password
 from ha_report.fleet.remote_bundles import copy_bundle
 
 
@@ -80,22 +80,22 @@ def test_the_hash_is_of_names_and_contents_alone(tmp_path):
     file = log(tmp_path / "one/ha-log")
     log(tmp_path / "two/ha-log")
     os.utime(file, (0, 0))
-    assert contents_of(tmp_path / "one") == contents_of(tmp_path / "two")
+    assert digest_of(tmp_path / "one") == digest_of(tmp_path / "two")
     (tmp_path / "two/ha-log").rename(tmp_path / "two/ha-log.1")
-    assert contents_of(tmp_path / "one").sha256 != contents_of(tmp_path / "two").sha256
+    assert digest_of(tmp_path / "one").sha256 != digest_of(tmp_path / "two").sha256
 
 
 def test_the_hash_of_an_archive_is_that_of_sha256sum(tmp_path):
     """So that a bundle in the index can be told from any shell."""
     (tmp_path / "a.tar").write_bytes(b"abc")
     expected = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
-    assert contents_of(tmp_path / "a.tar").sha256 == expected
+    assert digest_of(tmp_path / "a.tar").sha256 == expected
 
 
 def test_a_fifo_in_a_bundle_is_not_waited_for(tmp_path):
     log(tmp_path / "one/ha-log")
     os.mkfifo(tmp_path / "one/pipe")
-    assert contents_of(tmp_path / "one").files == 1
+    assert digest_of(tmp_path / "one").files == 1
 
 
 @pytest.fixture
@@ -151,7 +151,7 @@ def test_what_a_web_server_has_is_read(tmp_path, web_server):
         archive.add(tmp_path / "one", "one")
     [found] = find_bundles(f"{web_server}/one.tar.gz")
     with local_copy(found.url) as path:
-        assert contents_of(path) == contents_of(tmp_path / "one.tar.gz")
+        assert digest_of(path) == digest_of(tmp_path / "one.tar.gz")
 
 
 def test_a_folder_of_a_web_server_is_a_bundle_like_any(tmp_path, web_server):
@@ -162,7 +162,7 @@ def test_a_folder_of_a_web_server_is_a_bundle_like_any(tmp_path, web_server):
     found = list(find_bundles(f"{web_server}/all"))
     assert [bundle.name for bundle in found] == [f"{web_server}/all/one", f"{web_server}/all/two"]
     with local_copy(found[0].url) as path:
-        assert contents_of(path) == contents_of(tmp_path / "all/one")
+        assert digest_of(path) == digest_of(tmp_path / "all/one")
 
 
 def test_what_a_file_system_says_in_its_own_way_is_told_without_the_password():
@@ -213,7 +213,7 @@ def test_the_target_of_a_link_counts_for_the_hash(tmp_path):
     for target in ("node01", "node02"):
         (tmp_path / target).mkdir()
         (tmp_path / target / "DC").symlink_to(target)
-    assert contents_of(tmp_path / "node01").sha256 != contents_of(tmp_path / "node02").sha256
+    assert digest_of(tmp_path / "node01").sha256 != digest_of(tmp_path / "node02").sha256
 
 
 def test_a_bundle_of_this_machine_is_not_copied(tmp_path):

@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.fleet.bundle_analysis import Task, analyse, failed_bundle
-from ha_report.fleet.incident_rows import any_of, without_names
+from ha_report.fleet.incident_rows import whole_word_pattern, without_names
 from ha_report.fleet.index import opened_for_writing
 from tests.fleet.indexing import files_of, index, sql
 from tests.fleet.small_bundles import result, small_bundle
@@ -47,7 +47,7 @@ def status(tmp_path):
     ],
 )
 def test_a_reason_loses_what_differs_between_clusters(names, text, plain):
-    assert without_names(text, any_of(names)) == plain
+    assert without_names(text, whole_word_pattern(names)) == plain
 
 
 def test_the_features_are_the_errors_and_the_failed_operations_in_order(status):

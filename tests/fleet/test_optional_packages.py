@@ -7,7 +7,13 @@ import sys
 import pytest
 
 from ha_report.fleet import optional_packages
-from ha_report.fleet.optional_packages import PACKAGES, MissingExtra, import_optional, missing, require
+from ha_report.fleet.optional_packages import (
+    PACKAGES,
+    MissingExtra,
+    import_optional,
+    missing_package_error,
+    require_packages,
+)
 from tests.support.paths import ROOT
 
 if sys.version_info >= (3, 11):
@@ -64,12 +70,12 @@ def test_the_hint_fits_the_place_where_the_program_is_installed(tmp_path, monkey
     monkeypatch.setattr(sys, "prefix", str(tmp_path / "environment"))
     monkeypatch.setattr(optional_packages, "__file__", str(tmp_path / folder / "ha_report/fleet/optional_packages.py"))
     monkeypatch.setitem(sys.modules, "pip", pytest if has_pip else None)
-    assert words in missing("duckdb").message
+    assert words in missing_package_error("duckdb").message
 
 
 def test_the_first_package_that_is_not_installed_is_named():
     with pytest.raises(MissingExtra, match=r"^no_such_package is not installed"):
-        require("json", "no_such_package", "no_other_package")
+        require_packages("json", "no_such_package", "no_other_package")
     with pytest.raises(MissingExtra, match=r"^no_such_package is not installed"):
         import_optional("no_such_package.core")
 

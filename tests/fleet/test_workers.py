@@ -11,7 +11,7 @@ from datetime import date
 
 import pytest
 
-from ha_report.commands.fleet import _batches
+from ha_report.commands.fleet import _write_in_batches
 from ha_report.errors import UserError
 from ha_report.fleet import workers
 from ha_report.fleet.bundle_analysis import Task, analyse
@@ -144,7 +144,7 @@ def test_what_came_before_an_interruption_is_kept(tmp_path, write_bundle):
         raise KeyboardInterrupt
 
     with opened_for_writing(tmp_path / "index") as made, pytest.raises(KeyboardInterrupt):
-        list(_batches(interrupted(), made.add))
+        list(_write_in_batches(interrupted(), made.add))
     assert sql(tmp_path / "index", "SELECT count(*) FROM bundles") == [(2,)]
     assert [entry.name for entry in index(tmp_path / "index", tmp_path / "bundles")] == [found[2].name]
 

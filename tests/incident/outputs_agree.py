@@ -16,7 +16,7 @@ def full_report(incident, findings):
 
 def disagreements(incident, report):
     """Yield where first line, timeline, story, `why` and report.json differ on what runs at the end."""
-    data = report_json.without_events(report)
+    data = report_json.document_without_events(report)
     outages = {outage["resource"]: outage["trouble"] for outage in data["state"]["outages"]}
     troubles = {name: trouble for held, trouble in outages.items() for name in primitives_in(incident, held)}
     down = {name for name, trouble in troubles.items() if trouble == "down"}

@@ -4,7 +4,7 @@ from datetime import datetime, timezone
 
 import pytest
 
-from ha_report.placement.cib.values import INFINITY, count_of, milliseconds, parse_date, score_sum
+from ha_report.placement.cib.values import INFINITY, instance_count, milliseconds, parse_date, score_sum
 
 
 @pytest.mark.parametrize(
@@ -17,7 +17,7 @@ def test_an_infinite_score_outweighs_others(first, second, expected):
 
 @pytest.mark.parametrize(("text", "expected"), [("2", 2), ("0", 0), ("-1", 0), ("many", 3), (None, 3)])
 def test_a_count_may_be_zero_and_has_a_default(text, expected):
-    assert count_of(text, 3) == expected
+    assert instance_count(text, 3) == expected
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from reports import write_report
 from reports.content.build_report import build_report
 from reports.exports import events_csv
 from reports.html import page
-from reports.report_folder import NAMES
+from reports.report_folder import REPORT_FILES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 
 
@@ -27,13 +27,13 @@ def names(folder):
 def test_a_report_is_four_files_in_a_new_folder_with_its_parents(tmp_path):
     dest = tmp_path / "a" / "b" / "report"
     assert written(dest) == dest / "index.html"
-    assert names(dest) == sorted(NAMES)
+    assert names(dest) == sorted(REPORT_FILES)
     assert names(dest.parent) == ["report"]
 
 
 def test_only_the_user_may_read_it(tmp_path):
     written(tmp_path / "report")
-    modes = [stat.S_IMODE((tmp_path / "report" / name).stat().st_mode) for name in NAMES]
+    modes = [stat.S_IMODE((tmp_path / "report" / name).stat().st_mode) for name in REPORT_FILES]
     assert modes == [0o600] * 5
     assert stat.S_IMODE((tmp_path / "report").stat().st_mode) == 0o700
 
@@ -42,7 +42,7 @@ def test_an_empty_folder_is_filled_and_stays_the_same_folder(tmp_path, monkeypat
     inode = tmp_path.stat().st_ino
     monkeypatch.chdir(tmp_path)
     written(Path())
-    assert names(tmp_path) == sorted(NAMES)
+    assert names(tmp_path) == sorted(REPORT_FILES)
     assert tmp_path.stat().st_ino == inode
 
 
@@ -62,7 +62,7 @@ def test_a_report_in_the_way_is_kept_unless_forced(tmp_path):
         written(dest, quiet())
     written(dest, quiet(), force=True)
     assert json.loads((dest / "report.json").read_text())["failed_operations"] == []
-    assert names(dest) == sorted(NAMES)
+    assert names(dest) == sorted(REPORT_FILES)
 
 
 def test_force_replaces_only_the_report_and_leaves_what_others_put_beside_it(tmp_path):
@@ -156,7 +156,7 @@ def test_nothing_half_written_stays_behind(tmp_path, monkeypatch, error, module,
 @pytest.mark.parametrize("moves", range(4))
 def test_a_report_being_replaced_is_put_back_when_a_move_fails(tmp_path, monkeypatch, moves):
     written(tmp_path)
-    before = {name: (tmp_path / name).read_text() for name in NAMES}
+    before = {name: (tmp_path / name).read_text() for name in REPORT_FILES}
     rename = Path.rename
     left = iter(range(moves))
 
@@ -169,5 +169,5 @@ def test_a_report_being_replaced_is_put_back_when_a_move_fails(tmp_path, monkeyp
     monkeypatch.setattr(Path, "rename", refused)
     with pytest.raises(UserError, match="Input/output error"):
         written(tmp_path, quiet(), force=True)
-    assert {name: (tmp_path / name).read_text() for name in NAMES} == before
-    assert names(tmp_path) == sorted(NAMES)
+    assert {name: (tmp_path / name).read_text() for name in REPORT_FILES} == before
+    assert names(tmp_path) == sorted(REPORT_FILES)

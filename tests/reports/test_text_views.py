@@ -8,10 +8,10 @@ import pytest
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.incident.model.core import InputFile, NodeState, ResourceState
 from reports.content.build_report import build_report
-from reports.findings.remedy_steps import all_steps, remedy_steps
+from reports.findings.remedy_steps import remedy_and_verification_steps, remedy_steps
 from reports.markdown import ticket
-from reports.markdown.escaping import MarkdownSection, fenced, shortened
-from reports.markdown.finding import new_sentences
+from reports.markdown.escaping import MarkdownSection, code_block, shortened
+from reports.markdown.finding import take_new_sentences
 from reports.terminal import full_view
 from reports.terminal.style import wrapped
 from reports.text.language import ENGLISH
@@ -112,11 +112,11 @@ def test_a_fold_has_as_many_pieces_as_there_is_room_for():
     [("It hung. It is off. Start it.", "It hung. Start it."), ("停止。電源断。起動。", "停止。起動。")],
 )
 def test_a_sentence_is_printed_once(text, expected):
-    assert new_sentences(text, {"It is off.", "電源断。"}) == expected
+    assert take_new_sentences(text, {"It is off.", "電源断。"}) == expected
 
 
 def test_no_line_ends_the_fence_around_it():
-    assert list(fenced(["```"])) == ["````text", "```", "````", ""]
+    assert list(code_block(["```"])) == ["````text", "```", "````", ""]
 
 
 def test_only_a_text_that_is_too_long_is_shortened():
@@ -132,5 +132,5 @@ def test_only_commands_of_crm_and_pcs_that_stand_together_are_alternatives():
 def test_a_command_that_verifies_runs_where_it_ran_in_the_remedy_unless_it_names_a_node():
     route, link = Command("ip route"), Command("ip link", node="node01")
     finding = NO_ROUTE._replace(node=None, remedy=("Look at node02:", route), verify=(route, link))
-    _, [step] = all_steps(finding, ("node01", "node02"))
+    _, [step] = remedy_and_verification_steps(finding, ("node01", "node02"))
     assert [command.machine for command in step.commands] == ["on node02", "on node01"]

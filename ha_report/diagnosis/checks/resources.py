@@ -48,7 +48,7 @@ from ha_report.incident.model.node_system import Agent
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.wording.phrases import alternatives, listed
 from ha_report.knowledge.checks import check_texts
-from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total
+from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total_score
 from ha_report.translation import Phrase
 
 _SHORT_MS = 20_000  # Pacemaker's own default; most agents of resource-agents advise as much or more
@@ -300,7 +300,7 @@ def _stickiness_of(incident: Incident, name: str) -> int:
     """Return the stickiness of a resource; that of a group is the sum of its members'."""
     default = properties_of(incident).get("default-resource-stickiness")
     members = filter(None, (resource_of(incident, inner) for inner in primitives_in(incident, name)))
-    return total(score_of(meta_of(incident, member, "resource-stickiness")[0] or default) for member in members)
+    return total_score(score_of(meta_of(incident, member, "resource-stickiness")[0] or default) for member in members)
 
 
 def _next_best(incident: Incident, name: str, node: str | None) -> int:

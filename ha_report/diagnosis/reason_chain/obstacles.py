@@ -19,7 +19,7 @@ from ha_report.incident.results.finding import Aspect, Part
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
-from ha_report.placement.reasons.without_cib import not_listed, shown_reasons
+from ha_report.placement.reasons.without_cib import hidden_banned_resources, reasons_without_cib
 
 _MAX_RESOURCES = 100  # limits the cost: explaining one resource visits all others
 _PROMOTION_BLOCKERS = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")
@@ -92,11 +92,11 @@ def obstacles(incident: Incident) -> dict[str, Obstacles]:
     """Return the stopped resources that the cluster may start on no node, with the reasons."""
     stopped = [name for name in stopped_everywhere(incident) if is_down_now(incident, name) is not False]
     found = {}
-    for name in [*stopped, *not_listed(incident)][:_MAX_RESOURCES]:
+    for name in [*stopped, *hidden_banned_resources(incident)][:_MAX_RESOURCES]:
         answers = latest_answers(incident, name)
         if answers and all(answer.verdict == NodeVerdict.MAY_NOT_RUN and answer.reasons for answer in answers):
             found[name] = _obstacles_from(incident, answers)
-        elif shown := shown_reasons(incident, name):
+        elif shown := reasons_without_cib(incident, name):
             roots = tuple(with_origins(incident, reason) for reason in shown)
             found[name] = Obstacles("", roots, any(map(is_after_failure, shown)))
     return found

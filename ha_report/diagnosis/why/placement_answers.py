@@ -15,7 +15,7 @@ from ha_report.incident.results.placement_answers import (
     NodeAnswer,
     ResourceAnswers,
 )
-from ha_report.placement.cib_at_time import latest_evaluation, up_to_date
+from ha_report.placement.cib_at_time import latest_evaluation, with_later_stops
 from ha_report.placement.model import Resource
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason
 from ha_report.times import utc
@@ -57,7 +57,7 @@ def present_answers(incident: Incident, answers: Iterable[PlacementAnswer]) -> l
     """Update the answers to the end of the files, and add faults that would prevent a start on an allowed node."""
     present = (
         answer._replace(reasons=tuple(with_origins(incident, reason) for reason in answer.reasons))
-        for answer in up_to_date(incident, answers)
+        for answer in with_later_stops(incident, answers)
     )
     return [
         answer._replace(reasons=(*_start_reasons(incident, answer), *answer.reasons))

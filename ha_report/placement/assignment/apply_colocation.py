@@ -7,7 +7,7 @@ from enum import Enum
 
 from ha_report.placement.assignment.choose_node import assign_to_node, best_nodes_first
 from ha_report.placement.assignment.colocated_scores import colocation_attribute
-from ha_report.placement.cib.values import INFINITY, is_true, score_sum, total
+from ha_report.placement.cib.values import INFINITY, is_true, score_sum, total_score
 from ha_report.placement.model import Colocation, Node, Resource, ResourceKind, Role, any_node_allowed, copy_scores
 
 
@@ -29,8 +29,8 @@ def effect_of(dependent: Resource, primary: Resource, colocation: Colocation, *,
         return Effect.ROLE
     if not preview and not dependent.unassigned:
         return Effect.NOTHING
-    wanted = (colocation.dependent_role, inner), (colocation.primary_role, primary.inside)
-    matches = all(role in (Role.UNKNOWN, resource.next_role) for role, resource in wanted)
+    required_roles = (colocation.dependent_role, inner), (colocation.primary_role, primary.inside)
+    matches = all(role in (Role.UNKNOWN, resource.next_role) for role, resource in required_roles)
     return Effect.LOCATION if matches else Effect.NOTHING
 
 
@@ -42,7 +42,7 @@ def apply(dependent: Resource, primary: Resource, colocation: Colocation, *, for
         return _apply_to_primitive(dependent, primary, colocation)
     if primary.unassigned:
         return 0
-    return _APPLY[primary.kind](dependent, primary, colocation)
+    return _APPLY_BY_PRIMARY_KIND[primary.kind](dependent, primary, colocation)
 
 
 def _apply_to_primitive(dependent: Resource, primary: Resource, colocation: Colocation) -> int:
@@ -59,9 +59,9 @@ def _apply_to_scores(dependent: Resource, primary: Resource, colocation: Colocat
     target = primary.assigned_to
     if target is None and colocation.score < 0:
         return
-    work = copy_scores(dependent.node_scores)
+    new_scores = copy_scores(dependent.node_scores)
     value = colocation_attribute(target, colocation, primary)
-    for node_score in work.values():
+    for node_score in new_scores.values():
         if target is None:
             node_score.score = score_sum(-colocation.score, node_score.score)
         elif colocation_attribute(node_score.node, colocation, dependent) == value:
@@ -69,8 +69,8 @@ def _apply_to_scores(dependent: Resource, primary: Resource, colocation: Colocat
                 node_score.score = score_sum(colocation.score, node_score.score)
         elif colocation.score >= INFINITY:
             node_score.score = -INFINITY
-    if abs(colocation.score) >= INFINITY or any_node_allowed(work):
-        dependent.node_scores = work
+    if abs(colocation.score) >= INFINITY or any_node_allowed(new_scores):
+        dependent.node_scores = new_scores
 
 
 def _apply_to_priority(dependent: Resource, primary: Resource, colocation: Colocation) -> int:
@@ -97,7 +97,7 @@ def _apply_to_group(group: Resource, primary: Resource, colocation: Colocation) 
     elif colocation.score >= INFINITY:
         return 0
     else:
-        delta = total(apply(member, primary, colocation, for_dependent=False) for member in group.children)
+        delta = total_score(apply(member, primary, colocation, for_dependent=False) for member in group.children)
     group.priority = score_sum(delta, group.priority) if delta else group.priority
     return delta
 
@@ -110,7 +110,7 @@ def _apply_with_group(dependent: Resource, group: Resource, colocation: Colocati
         return apply(dependent, member, colocation, for_dependent=False)
     if colocation.score >= INFINITY:
         return 0
-    return total(apply(dependent, member, colocation, for_dependent=False) for member in group.children)
+    return total_score(apply(dependent, member, colocation, for_dependent=False) for member in group.children)
 
 
 def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocation) -> int:
@@ -119,7 +119,7 @@ def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocati
             _colocate_with_role(dependent, clone, colocation)
             return 0
         if colocation.dependent_role == Role.PROMOTED:
-            return _promote_with(dependent, clone, colocation)
+            return _apply_promotion_colocation(dependent, clone, colocation)
     if _interleaves(colocation):
         instance = compatible_instance(dependent, clone)
         if instance is not None:
@@ -129,12 +129,12 @@ def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocati
         return 0
     if colocation.score >= INFINITY:
         hosts = [instance.only_node() for instance in clone.children if not instance.any("blocked")]
-        keep_only(dependent, {node.id: 0 for node in hosts if node is not None})
+        restrict_to_nodes(dependent, {node.id: 0 for node in hosts if node is not None})
         return 0
-    return total(apply(dependent, instance, colocation, for_dependent=False) for instance in clone.children)
+    return total_score(apply(dependent, instance, colocation, for_dependent=False) for instance in clone.children)
 
 
-def keep_only(dependent: Resource, scores: dict[str, int]) -> None:
+def restrict_to_nodes(dependent: Resource, scores: dict[str, int]) -> None:
     """Ban a resource from the nodes that are not in `scores`, and add the scores to the others."""
     for identifier, node_score in dependent.node_scores.items():
         node_score.score = score_sum(node_score.score, scores[identifier]) if identifier in scores else -INFINITY
@@ -147,13 +147,13 @@ def _interleaves(colocation: Colocation) -> bool:
     return is_clone and is_true(dependent.meta.get("interleave")) and dependent.node_max == primary.node_max
 
 
-def _matches(instance: Resource, node: Node | None, role: Role, colocation: Colocation | None) -> bool:
+def _is_compatible_instance(instance: Resource, node: Node | None, role: Role, colocation: Colocation | None) -> bool:
     if role not in (Role.UNKNOWN, instance.role_of_all()) or instance.any("blocked"):
         return False
-    where = instance.only_node()
-    if where is None or colocation is None:
-        return where is not None and where is node
-    return colocation_attribute(where, colocation, instance) == colocation_attribute(node, colocation, instance)
+    instance_node = instance.only_node()
+    if instance_node is None or colocation is None:
+        return instance_node is not None and instance_node is node
+    return colocation_attribute(instance_node, colocation, instance) == colocation_attribute(node, colocation, instance)
 
 
 def compatible_instance(
@@ -167,7 +167,13 @@ def compatible_instance(
         else [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
     )
     return next(
-        (instance for node in nodes for instance in clone.children if _matches(instance, node, role, colocation)), None
+        (
+            instance
+            for node in nodes
+            for instance in clone.children
+            if _is_compatible_instance(instance, node, role, colocation)
+        ),
+        None,
     )
 
 
@@ -178,14 +184,14 @@ def _colocate_with_role(dependent: Resource, clone: Resource, colocation: Coloca
         node = instance.only_node()
         if node is None or instance.role_of_all() != colocation.primary_role:
             continue
-        _prefer(dependent, clone, node, colocation)
+        _add_node_preference(dependent, clone, node, colocation)
         hosts.setdefault(node.id, next(part for part in instance.walk() if not part.children).assigned_score)
     both_promoted = colocation.dependent_role == colocation.primary_role == Role.PROMOTED
     if colocation.score >= INFINITY and not both_promoted:
-        keep_only(dependent, hosts)
+        restrict_to_nodes(dependent, hosts)
 
 
-def _prefer(dependent: Resource, clone: Resource, node: Node, colocation: Colocation) -> None:
+def _add_node_preference(dependent: Resource, clone: Resource, node: Node, colocation: Colocation) -> None:
     if colocation.score >= INFINITY:
         return
     value = colocation_attribute(node, colocation, clone)
@@ -194,7 +200,7 @@ def _prefer(dependent: Resource, clone: Resource, node: Node, colocation: Coloca
             node_score.score = score_sum(node_score.score, colocation.score)
 
 
-def _promote_with(dependent: Resource, clone: Resource, colocation: Colocation) -> int:
+def _apply_promotion_colocation(dependent: Resource, clone: Resource, colocation: Colocation) -> int:
     """Promote an instance where the other clone has one in the wanted role, and only there if this is mandatory."""
     if compatible_instance(dependent, clone, colocation.primary_role, colocation) is not None:
         dependent.priority = score_sum(dependent.priority, colocation.score)
@@ -215,15 +221,15 @@ def _apply_with_bundle(dependent: Resource, bundle: Resource, colocation: Coloca
         return 0
     containers = [replica.container for replica in bundle.replicas]
     if colocation.score < INFINITY:
-        return total(apply(dependent, container, colocation, for_dependent=False) for container in containers)
+        return total_score(apply(dependent, container, colocation, for_dependent=False) for container in containers)
     hosts: dict[str, int] = {}
     for replica in bundle.replicas:
         node = replica.container.assigned_to
         is_promoted = replica.child is not None and replica.child.next_role >= Role.PROMOTED
-        is_wanted = colocation.primary_role < Role.PROMOTED or is_promoted
-        if node is not None and not replica.container.blocked and is_wanted:
+        has_required_role = colocation.primary_role < Role.PROMOTED or is_promoted
+        if node is not None and not replica.container.blocked and has_required_role:
             hosts[node.id] = 0
-    keep_only(dependent, hosts)
+    restrict_to_nodes(dependent, hosts)
     return 0
 
 
@@ -236,12 +242,17 @@ def _compatible_container(dependent: Resource, bundle: Resource) -> Resource | N
     )
     containers = [replica.container for replica in bundle.replicas]
     return next(
-        (container for node in nodes for container in containers if _matches(container, node.host, Role.UNKNOWN, None)),
+        (
+            container
+            for node in nodes
+            for container in containers
+            if _is_compatible_instance(container, node.host, Role.UNKNOWN, None)
+        ),
         None,
     )
 
 
-_APPLY = {
+_APPLY_BY_PRIMARY_KIND = {
     ResourceKind.GROUP: _apply_with_group,
     ResourceKind.CLONE: _apply_with_clone,
     ResourceKind.BUNDLE: _apply_with_bundle,

@@ -12,7 +12,7 @@ from ha_report.placement.assignment.colocated_scores import add_dependent_scores
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.assignment.instances import assign_instances, compare_instances, sort_instances
 from ha_report.placement.assignment.promotion import add_promotion_scores, set_roles
-from ha_report.placement.cib.colocations import add_colocation, implied
+from ha_report.placement.cib.colocations import add_colocation, implied_colocation
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.values import INFINITY
@@ -36,20 +36,20 @@ class Assigner:
     def __init__(self, cluster: ClusterModel, *, with_all_scores: bool = True) -> None:
         """Without `with_all_scores`, scores that cannot affect the placement may be skipped."""
         self._cluster, self._with_all_scores = cluster, with_all_scores
-        self._by_kind = {
-            ResourceKind.PRIMITIVE: self._primitive,
-            ResourceKind.GROUP: self._group,
-            ResourceKind.CLONE: self._clone,
-            ResourceKind.BUNDLE: self._bundle,
+        self._assign_by_kind = {
+            ResourceKind.PRIMITIVE: self._assign_primitive,
+            ResourceKind.GROUP: self._assign_group,
+            ResourceKind.CLONE: self._assign_clone,
+            ResourceKind.BUNDLE: self._assign_bundle,
         }
         self.scores: dict[tuple[Resource, str], int] = {}  # by primitive and node id, at assignment
         self.loads: dict[Resource, dict[str, int]] = {}  # number of resources on each node, at assignment
 
     def assign(self, resource: Resource, prefer: Node | None = None, *, stop_if_fail: bool = True) -> Node | None:
         """Assign a resource to a node, after the resources that it depends on."""
-        return self._by_kind[resource.kind](resource, prefer, stop_if_fail)
+        return self._assign_by_kind[resource.kind](resource, prefer, stop_if_fail)
 
-    def _primitive(self, resource: Resource, prefer: Node | None, stop_if_fail: bool) -> Node | None:
+    def _assign_primitive(self, resource: Resource, prefer: Node | None, stop_if_fail: bool) -> Node | None:
         parent = resource.parent
         if parent is not None and not parent.assigning:
             self.assign(parent, prefer, stop_if_fail=stop_if_fail)
@@ -61,32 +61,32 @@ class Assigner:
         self._apply_colocations(resource)
         self._apply_roles(resource)
         self.scores |= {(resource, name): node_score.score for name, node_score in resource.node_scores.items()}
-        self._choose(resource, prefer, stop_if_fail=stop_if_fail)
+        self._assign_best_node(resource, prefer, stop_if_fail=stop_if_fail)
         resource.assigning = False
         if resource.is_connection:
-            self._connection_assigned(resource)
+            self._update_remote_node(resource)
         return resource.assigned_to
 
     def _apply_colocations(self, resource: Resource) -> None:
         """Apply the mandatory colocations, then those that are only preferred."""
-        with_others, others_with = this_with(resource), with_this(resource)
+        as_dependent, as_primary = this_with(resource), with_this(resource)
         for mandatory in (True, False):
-            for colocation in with_others:
+            for colocation in as_dependent:
                 if (abs(colocation.score) >= INFINITY) == mandatory:
                     self._apply_this_with(resource, colocation)
-            for colocation in others_with:
+            for colocation in as_primary:
                 if (abs(colocation.score) >= INFINITY) == mandatory:
                     add_dependent_scores(colocation, resource)
 
     def _apply_this_with(self, resource: Resource, colocation: Colocation) -> None:
         """Apply a colocation; undo it if it leaves no node and is only for promotion or has a finite negative score."""
         is_optional = colocation.dependent_role >= Role.PROMOTED or -INFINITY < colocation.score < 0
-        before = copy_scores(resource.node_scores) if is_optional else None
+        saved_scores = copy_scores(resource.node_scores) if is_optional else None
         if colocation.primary.unassigned:
             self.assign(colocation.primary)
         apply(resource, colocation.primary, colocation, for_dependent=True)
-        if before is not None and not any_node_allowed(resource.node_scores):
-            resource.node_scores = before
+        if saved_scores is not None and not any_node_allowed(resource.node_scores):
+            resource.node_scores = saved_scores
 
     def _apply_roles(self, resource: Resource) -> None:
         cluster = self._cluster
@@ -97,7 +97,7 @@ class Assigner:
         if is_on(cluster.options, "fencing-enabled") and not cluster.has_fencing:
             resource.managed = False
 
-    def _choose(self, resource: Resource, prefer: Node | None, *, stop_if_fail: bool) -> None:
+    def _assign_best_node(self, resource: Resource, prefer: Node | None, *, stop_if_fail: bool) -> None:
         cluster = self._cluster
         if not resource.managed:
             resource.next_role = resource.role
@@ -111,10 +111,10 @@ class Assigner:
             self.loads[resource] = {name: node_score.node.assigned for name, node_score in resource.node_scores.items()}
             most_free = ban_insufficient_capacity(cluster, resource)
             if resource.unassigned:
-                node_score = self._best(resource, prefer or most_free)
+                node_score = self._best_node_score(resource, prefer or most_free)
                 assign_to_node(resource, node_score, stop_if_fail=stop_if_fail)
 
-    def _best(self, resource: Resource, prefer: Node | None) -> NodeScore | None:
+    def _best_node_score(self, resource: Resource, prefer: Node | None) -> NodeScore | None:
         """Return the node with the best score; ties go to `prefer`, then to the current node."""
         current = resource.current_node
         node_scores = best_nodes_first(resource.node_scores, current, placement_strategy(self._cluster))
@@ -135,7 +135,7 @@ class Assigner:
             best,
         )
 
-    def _connection_assigned(self, connection: Resource) -> None:
+    def _update_remote_node(self, connection: Resource) -> None:
         """Note whether a remote node can be used, now that it is known where its connection goes."""
         node = self._cluster.node(connection.id)
         if node is None:
@@ -146,7 +146,7 @@ class Assigner:
         else:
             node.shutdown = True
 
-    def _group(self, group: Resource, prefer: Node | None, stop_if_fail: bool) -> Node | None:
+    def _assign_group(self, group: Resource, prefer: Node | None, stop_if_fail: bool) -> Node | None:
         if not group.unassigned:
             return group.assigned_to
         if group.assigning:
@@ -161,7 +161,7 @@ class Assigner:
         group.assigning = group.unassigned = False
         return next((node for node in nodes if node is not None), None) if group.colocated else None
 
-    def _clone(self, clone: Resource, prefer: Node | None, stop_if_fail: bool) -> None:
+    def _assign_clone(self, clone: Resource, prefer: Node | None, stop_if_fail: bool) -> None:
         if not clone.unassigned or clone.assigning:
             return
         clone.assigning = True
@@ -181,27 +181,27 @@ class Assigner:
             set_roles(self._cluster, clone)
         clone.unassigned = clone.assigning = False
 
-    def _bundle(self, bundle: Resource, prefer: Node | None, stop_if_fail: bool) -> None:
+    def _assign_bundle(self, bundle: Resource, prefer: Node | None, stop_if_fail: bool) -> None:
         bundle.assigning = True
         containers = sorted((replica.container for replica in bundle.replicas), key=cmp_to_key(compare_instances))
         assign_instances(self._cluster, self.assign, bundle, containers)
         for replica in bundle.replicas:
-            self._replica(replica, prefer, stop_if_fail=stop_if_fail)
+            self._assign_replica(replica, prefer, stop_if_fail=stop_if_fail)
         if bundle.child is not None:
-            inside = {replica.node.id for replica in bundle.replicas if replica.node is not None}
+            guest_node_ids = {replica.node.id for replica in bundle.replicas if replica.node is not None}
             for name, node_score in bundle.child.node_scores.items():
-                node_score.score = 0 if name in inside else -INFINITY
+                node_score.score = 0 if name in guest_node_ids else -INFINITY
             self.assign(bundle.child, prefer, stop_if_fail=stop_if_fail)
         bundle.assigning = bundle.unassigned = False
 
-    def _replica(self, replica: Replica, prefer: Node | None, *, stop_if_fail: bool) -> None:
+    def _assign_replica(self, replica: Replica, prefer: Node | None, *, stop_if_fail: bool) -> None:
         """Assign what belongs to a container: its address, the connection to it, and what runs inside."""
         if replica.address is not None:
             self.assign(replica.address, prefer, stop_if_fail=stop_if_fail)
         host, connection, child = replica.container.assigned_to, replica.connection, replica.child
         if connection is not None:
             if host is not None and host.is_remote and host.connection is not None:
-                add_colocation(implied("#replica-remote-with-host-remote", connection, host.connection))
+                add_colocation(implied_colocation("#replica-remote-with-host-remote", connection, host.connection))
             self.assign(connection, prefer, stop_if_fail=stop_if_fail)
         if child is None or child.parent is None:
             return
@@ -217,13 +217,13 @@ class Assigner:
 
 def fills_all_nodes(cluster: ClusterModel, resource: Resource) -> bool:
     """Return whether a resource is a plain clone with an instance on every node, which its dependents cannot influence."""
-    is_plain = (
+    is_plain_clone = (
         resource.kind == ResourceKind.CLONE
         and resource.parent is None
         and not resource.promotable
         and not resource.unique
     )
-    return is_plain and resource.instance_max >= len(cluster.nodes) and placement_strategy(cluster) == "default"
+    return is_plain_clone and resource.instance_max >= len(cluster.nodes) and placement_strategy(cluster) == "default"
 
 
 def reaches_threshold(cluster: ClusterModel, resource: Resource, node: Node) -> bool:

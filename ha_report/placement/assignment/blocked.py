@@ -79,46 +79,46 @@ def find_blocks(cluster: ClusterModel) -> Blocks:
         has_changed = False
         for resource in waiting:
             if resource not in blocks.starts:
-                block = next(_start_blocks(cluster, blocks, orders, resource), None)
-                if block is not None:
-                    blocks.starts[resource] = block
+                blocker = next(_start_blockers(cluster, blocks, orders, resource), None)
+                if blocker is not None:
+                    blocks.starts[resource] = blocker
                     has_changed = True
             if resource.next_role == Role.PROMOTED and resource not in blocks.promotions:
-                block = next(_promotion_blocks(cluster, blocks, orders, resource), None)
-                if block is not None:
-                    blocks.promotions[resource] = block
+                blocker = next(_promotion_blockers(cluster, blocks, orders, resource), None)
+                if blocker is not None:
+                    blocks.promotions[resource] = blocker
                     has_changed = True
         waiting.reverse()  # so that a long chain ends after two rounds, whatever its direction
     return blocks
 
 
-def _start_blocks(
+def _start_blockers(
     cluster: ClusterModel, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
 ) -> Iterator[StartBlocker]:
     """Yield what keeps a resource from starting."""
     if _lacks_quorum(cluster, resource):
-        yield _no_quorum(cluster)
-    yield from _by_orders(blocks, orders, resource, "start")
-    yield from _by_nesting(blocks, resource)
-    yield from _by_fencing(cluster, resource)
+        yield _no_quorum_blocker(cluster)
+    yield from _order_blockers(blocks, orders, resource, "start")
+    yield from _nesting_blockers(blocks, resource)
+    yield from _uncertain_node_blockers(cluster, resource)
     for ancestor in with_ancestors(resource):
         for colocation in ancestor.this_with:
             is_mandatory = colocation.score >= INFINITY and colocation.dependent_role != Role.PROMOTED
-            is_possible = colocation.primary_role != Role.PROMOTED or colocation.primary.top.promotable
-            if is_mandatory and is_possible and _is_blocked(blocks, colocation.primary):
+            is_role_possible = colocation.primary_role != Role.PROMOTED or colocation.primary.top.promotable
+            if is_mandatory and is_role_possible and _is_blocked(blocks, colocation.primary):
                 yield StartBlocker("colocation", colocation.primary, colocation, colocation.line)
 
 
-def _promotion_blocks(
+def _promotion_blockers(
     cluster: ClusterModel, blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource
 ) -> Iterator[StartBlocker]:
     """Yield what keeps an instance from the promoted role."""
     if not cluster.quorate and cluster.no_quorum_policy == "demote":
-        yield _no_quorum(cluster)
-    yield from _by_orders(blocks, orders, resource, "promote")
+        yield _no_quorum_blocker(cluster)
+    yield from _order_blockers(blocks, orders, resource, "promote")
 
 
-def _no_quorum(cluster: ClusterModel) -> StartBlocker:
+def _no_quorum_blocker(cluster: ClusterModel) -> StartBlocker:
     line = line_of(option(cluster.options, "no-quorum-policy")) or cluster.document.root.line  # it has have-quorum
     return StartBlocker("no-quorum", line=line)
 
@@ -139,40 +139,42 @@ def _lacks_quorum(cluster: ClusterModel, resource: Resource) -> bool:
     return cluster.no_quorum_policy == "stop"
 
 
-def _by_orders(
+def _order_blockers(
     blocks: Blocks, orders: dict[Resource, list[Order]], resource: Resource, action: str
 ) -> Iterator[StartBlocker]:
     for ancestor in with_ancestors(resource):
         for order in orders.get(ancestor, ()):
-            if order.then_action == action and not _is_satisfied(blocks, order, resource):
+            if order.then_action == action and not _is_order_satisfied(blocks, order, resource):
                 runs_elsewhere = order.first_action == "start" and blocks.is_up(order.first[0])
                 node = resource.assigned_to if runs_elsewhere else None
                 yield StartBlocker("order", order.first[0], order, order.line, node)
 
 
-def _is_satisfied(blocks: Blocks, order: Order, resource: Resource) -> bool:
+def _is_order_satisfied(blocks: Blocks, order: Order, resource: Resource) -> bool:
     if order.first_action not in ("start", "promote"):
         return True
     if not order.symmetrical and resource.active_on == [resource.assigned_to] and not resource.failed:
         return True
-    reaches = blocks.is_promoted if order.first_action == "promote" else blocks.is_up
+    reaches_state = blocks.is_promoted if order.first_action == "promote" else blocks.is_up
     if order.needed and len(order.first) == 1 and order.first[0].kind == ResourceKind.CLONE:
-        return sum(reaches(instance) for instance in order.first[0].children) >= order.needed
+        return sum(reaches_state(instance) for instance in order.first[0].children) >= order.needed
     if order.needed:
-        return sum(map(reaches, order.first)) >= order.needed
-    return all(_reached_for(reaches, order, first, resource) for first in order.first)
+        return sum(map(reaches_state, order.first)) >= order.needed
+    return all(_first_reaches_state(reaches_state, order, first, resource) for first in order.first)
 
 
-def _reached_for(reaches: Callable[[Resource], bool], order: Order, first: Resource, resource: Resource) -> bool:
+def _first_reaches_state(
+    reaches_state: Callable[[Resource], bool], order: Order, first: Resource, resource: Resource
+) -> bool:
     """Return whether `first` reaches the required state; with interleave, only its instance on the same node counts."""
     are_both_cloned = first.kind == ResourceKind.CLONE and order.then.kind in (ResourceKind.CLONE, ResourceKind.BUNDLE)
     if are_both_cloned and is_true(order.then.meta.get("interleave")):
         local_instances = [instance for instance in first.children if resource.assigned_to in instance.nodes()]
-        return any(map(reaches, local_instances))
-    return reaches(first)
+        return any(map(reaches_state, local_instances))
+    return reaches_state(first)
 
 
-def _by_nesting(blocks: Blocks, resource: Resource) -> Iterator[StartBlocker]:
+def _nesting_blockers(blocks: Blocks, resource: Resource) -> Iterator[StartBlocker]:
     """Yield the group member, container or remote connection that a resource waits for."""
     group = resource.parent
     if group is not None and group.kind == ResourceKind.GROUP and group.ordered:
@@ -193,7 +195,7 @@ def _by_nesting(blocks: Blocks, resource: Resource) -> Iterator[StartBlocker]:
         yield StartBlocker("connection", connection, line=connection.element.line)
 
 
-def _by_fencing(cluster: ClusterModel, resource: Resource) -> Iterator[StartBlocker]:
+def _uncertain_node_blockers(cluster: ClusterModel, resource: Resource) -> Iterator[StartBlocker]:
     """Yield a node on which the resource may still run: a lost one that cannot be fenced, or one that is joining."""
     for node in resource.active_on:
         if node is not resource.assigned_to and node.unclean and not can_fence(cluster, node):
@@ -219,7 +221,7 @@ def order_loop(cluster: ClusterModel) -> OrderLoop | None:
         if order.first_action == order.then_action == "start" and not order.needed
         for first in order.first
     }
-    steps = _steps_of_starts(cluster)
+    steps = _implicit_start_graph(cluster)
     for before, after in orders:
         steps.add(after, before)
     try:
@@ -231,7 +233,7 @@ def order_loop(cluster: ClusterModel) -> OrderLoop | None:
     return None
 
 
-def _steps_of_starts(cluster: ClusterModel) -> TopologicalSorter[_Step]:
+def _implicit_start_graph(cluster: ClusterModel) -> TopologicalSorter[_Step]:
     """Return the order of starts without constraints: members start within their group or clone."""
     steps: TopologicalSorter[_Step] = TopologicalSorter()
     for resource in (inner for outer in cluster.resources for inner in outer.walk()):

@@ -32,8 +32,8 @@ def ban_insufficient_capacity(cluster: ClusterModel, resource: Resource) -> Node
     """
     if placement_strategy(cluster) == "default":
         return None
-    together = colocated(resource)
-    need = dict(_needed(together))
+    together = colocated_resources(resource)
+    need = dict(_total_utilization(together))
     nodes = [node_score.node for node_score in resource.node_scores.values() if node_score.is_open]
     is_any_capable = any(has_capacity(node, need) for node in nodes)
     for node in nodes:
@@ -42,30 +42,34 @@ def ban_insufficient_capacity(cluster: ClusterModel, resource: Resource) -> Node
     return None if is_any_capable else min(nodes, key=cmp_to_key(compare_capacities), default=None)
 
 
-def colocated(resource: Resource) -> list[Resource]:
+def colocated_resources(resource: Resource) -> list[Resource]:
     """Return a resource and all that must run on its node."""
-    found: list[Resource] = []
-    _add_colocated(found, resource, resource)
-    return found if resource in found else [*found, resource]
+    collected: list[Resource] = []
+    _add_colocated(collected, resource, resource)
+    return collected if resource in collected else [*collected, resource]
 
 
-def _add_colocated(found: list[Resource], resource: Resource, origin: Resource) -> None:
-    if resource in found:
+def _add_colocated(collected: list[Resource], resource: Resource, origin: Resource) -> None:
+    if resource in collected:
         return
-    found.append(resource)
+    collected.append(resource)
     if resource.kind == ResourceKind.GROUP and (resource.colocated or _is_instance(resource)):
         for member in resource.children:
-            _add_colocated(found, member, origin)
+            _add_colocated(collected, member, origin)
         return
     for colocation in this_with(resource):
-        is_tied = colocation.primary is not origin and colocation.score >= INFINITY
-        if is_tied and _affects_location(colocation, resource, colocation.primary):
-            _add_colocated(found, colocation.primary, origin)
+        must_share_node = colocation.primary is not origin and colocation.score >= INFINITY
+        if must_share_node and _affects_location(colocation, resource, colocation.primary):
+            _add_colocated(collected, colocation.primary, origin)
     for colocation in with_this(resource):
-        is_unsure = resource.kind == ResourceKind.CLONE and colocation.dependent.kind != ResourceKind.CLONE
-        is_tied = colocation.dependent is not origin and not is_unsure and colocation.score >= INFINITY
-        if is_tied and _affects_location(colocation, colocation.dependent, resource):
-            _add_colocated(found, colocation.dependent, origin)
+        is_plain_dependent_of_clone = (
+            resource.kind == ResourceKind.CLONE and colocation.dependent.kind != ResourceKind.CLONE
+        )
+        must_share_node = (
+            colocation.dependent is not origin and not is_plain_dependent_of_clone and colocation.score >= INFINITY
+        )
+        if must_share_node and _affects_location(colocation, colocation.dependent, resource):
+            _add_colocated(collected, colocation.dependent, origin)
 
 
 def _is_instance(resource: Resource) -> bool:
@@ -76,16 +80,16 @@ def _affects_location(colocation: Colocation, dependent: Resource, primary: Reso
     return effect_of(dependent, primary, colocation, preview=True) == Effect.LOCATION
 
 
-def _needed(resources: list[Resource]) -> Counter[str]:
+def _total_utilization(resources: list[Resource]) -> Counter[str]:
     need: Counter[str] = Counter()
     for resource in resources:
-        for part in _parts(resource, resources):
+        for part in _counted_primitives(resource, resources):
             if part.unassigned:
                 need.update(part.utilization)
     return need
 
 
-def _parts(resource: Resource, all_resources: list[Resource]) -> list[Resource]:
+def _counted_primitives(resource: Resource, all_resources: list[Resource]) -> list[Resource]:
     """Return the primitives whose utilization counts for `resource`, except members already in `all_resources`."""
     if not resource.unassigned:
         return []
@@ -98,4 +102,4 @@ def _parts(resource: Resource, all_resources: list[Resource]) -> list[Resource]:
         return [member for member in members if member not in all_resources]
     if any(instance in all_resources or set(instance.children) & set(all_resources) for instance in resource.children):
         return []
-    return _parts(resource.children[0], all_resources) if resource.children else []
+    return _counted_primitives(resource.children[0], all_resources) if resource.children else []

@@ -5,14 +5,14 @@ Source: Pacemaker's lib/pacemaker/pcmk_sched_nodes.c (compare_nodes) and pcmk_sc
 
 from functools import cmp_to_key
 
-from ha_report.placement.cib.values import INFINITY, compared
+from ha_report.placement.cib.values import INFINITY, three_way_compare
 from ha_report.placement.model import Node, NodeScore, NodeScores, Resource, Role
 
 
 def compare_capacities(first: Node, second: Node) -> int:
     """Return a negative number if the first node has more free capacity, a positive one if the second has."""
     names = first.capacity.keys() | second.capacity.keys()
-    return sum(compared(second.capacity.get(name, 0), first.capacity.get(name, 0)) for name in names)
+    return sum(three_way_compare(second.capacity.get(name, 0), first.capacity.get(name, 0)) for name in names)
 
 
 def take_capacity(node: Node, resource: Resource, *, sign: int = 1) -> None:
@@ -35,7 +35,11 @@ def best_nodes_first(node_scores: NodeScores, active: Node | None, strategy: str
 
     def compare(first: NodeScore, second: NodeScore) -> int:
         ours, theirs = key(first), key(second)
-        return compared(ours[0], theirs[0]) or compare_capacities(first.node, second.node) or compared(ours, theirs)
+        return (
+            three_way_compare(ours[0], theirs[0])
+            or compare_capacities(first.node, second.node)
+            or three_way_compare(ours, theirs)
+        )
 
     return sorted(node_scores.values(), key=cmp_to_key(compare))
 

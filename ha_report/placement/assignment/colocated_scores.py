@@ -20,7 +20,7 @@ from ha_report.placement.model import (
 _DEPRIORITIZED = -100 * INFINITY  # a node that would lose its positive score; it keeps a score of 1
 
 
-class Selection(NamedTuple):
+class ScoreOptions(NamedTuple):
     """Which scores are added."""
 
     upwards: bool = False  # follow colocations to their primaries instead of their dependents
@@ -51,62 +51,66 @@ def has_influence(colocation: Colocation, primary: Resource | None = None) -> bo
 def add_dependent_scores(colocation: Colocation, primary: Resource) -> None:
     """Add the dependent's node scores, weighted by the colocation's score, to those of the primary."""
     if has_influence(colocation):
-        selection = Selection(only_active=True, only_positive=primary.kind == ResourceKind.CLONE)
+        score_options = ScoreOptions(only_active=True, only_positive=primary.kind == ResourceKind.CLONE)
         factor = colocation.score / INFINITY
-        primary.node_scores = add_scores(
-            colocation.dependent, primary, primary.node_scores, colocation, factor, selection
+        primary.node_scores = with_colocated_scores(
+            colocation.dependent, primary, primary.node_scores, colocation, factor, score_options
         )
 
 
-def add_scores(
+def with_colocated_scores(
     source: Resource,
     target: Resource | None,
     node_scores: NodeScores | None,
     colocation: Colocation | None,
     factor: float,
-    selection: Selection,
+    score_options: ScoreOptions,
 ) -> NodeScores:
-    """Return places with the scores of `source`, and of all that is colocated with it, times a factor."""
+    """Return `node_scores` plus `factor` times the scores of `source` and of the resources colocated with it."""
     if source.sharing_scores or (source.kind == ResourceKind.GROUP and not source.children):
         return node_scores if node_scores is not None else {}
     source.sharing_scores = True
     try:
         if source.kind == ResourceKind.GROUP:
             member = source.children[-1 if node_scores is None else 0]
-            return add_scores(member, target, node_scores, colocation, factor, selection)
-        return _add_scores(source, target, node_scores, colocation, factor, selection)
+            return with_colocated_scores(member, target, node_scores, colocation, factor, score_options)
+        return _add_non_group_scores(source, target, node_scores, colocation, factor, score_options)
     finally:
         source.sharing_scores = False
 
 
-def _add_scores(
+def _add_non_group_scores(
     source: Resource,
     target: Resource | None,
     node_scores: NodeScores | None,
     colocation: Colocation | None,
     factor: float,
-    selection: Selection,
+    score_options: ScoreOptions,
 ) -> NodeScores:
     if node_scores is None or colocation is None:
-        work, target = copy_scores(source.node_scores), source
+        new_scores, target = copy_scores(source.node_scores), source
     else:
-        work = copy_scores(node_scores)
-        _add_matching(work, source, target, colocation, factor, only_positive=selection.only_positive)
-    if any_node_allowed(work):
-        selection = selection._replace(only_active=True)
-        for further in this_with(source) if selection.upwards else with_this(source):
-            if selection.upwards or has_influence(further):
-                other = further.primary if selection.upwards else further.dependent
-                work = add_scores(other, target, work, further, factor * further.score / INFINITY, selection)
-    elif selection.only_active:
+        new_scores = copy_scores(node_scores)
+        _add_scores_by_attribute(
+            new_scores, source, target, colocation, factor, only_positive=score_options.only_positive
+        )
+    if any_node_allowed(new_scores):
+        score_options = score_options._replace(only_active=True)
+        for next_colocation in this_with(source) if score_options.upwards else with_this(source):
+            if score_options.upwards or has_influence(next_colocation):
+                other = next_colocation.primary if score_options.upwards else next_colocation.dependent
+                new_scores = with_colocated_scores(
+                    other, target, new_scores, next_colocation, factor * next_colocation.score / INFINITY, score_options
+                )
+    elif score_options.only_active:
         return node_scores if node_scores is not None else {}
-    for node_score in work.values() if selection.only_positive else ():
+    for node_score in new_scores.values() if score_options.only_positive else ():
         if node_score.score == _DEPRIORITIZED:
             node_score.score = 1
-    return work
+    return new_scores
 
 
-def _add_matching(
+def _add_scores_by_attribute(
     node_scores: NodeScores,
     source: Resource,
     target: Resource | None,

@@ -12,20 +12,22 @@ from ha_report.placement.model import Colocation, Resource, ResourceKind
 
 def with_this(resource: Resource) -> list[Colocation]:
     """Return the colocations of others with a resource, the most important one first."""
-    return _sorted(_inherited(resource, resource, is_primary=True), order_by_dependent)
+    return _in_scheduler_order(_inherited_colocations(resource, resource, is_primary=True), order_by_dependent)
 
 
 def this_with(resource: Resource) -> list[Colocation]:
     """Return the colocations of a resource with others, the most important one first."""
-    return _sorted(_inherited(resource, resource, is_primary=False), order_by_primary)
+    return _in_scheduler_order(_inherited_colocations(resource, resource, is_primary=False), order_by_primary)
 
 
-def _sorted(found: Iterable[Colocation], key: Callable[[Colocation], tuple[int, int, int, str]]) -> list[Colocation]:
+def _in_scheduler_order(
+    colocations: Iterable[Colocation], key: Callable[[Colocation], tuple[int, int, int, str]]
+) -> list[Colocation]:
     """Sort as the scheduler does: among equal keys, the later colocation comes first."""
-    return sorted(found, key=key, reverse=True)[::-1]
+    return sorted(colocations, key=key, reverse=True)[::-1]
 
 
-def _inherited(ancestor: Resource, resource: Resource, *, is_primary: bool) -> Iterator[Colocation]:
+def _inherited_colocations(ancestor: Resource, resource: Resource, *, is_primary: bool) -> Iterator[Colocation]:
     """Yield the colocations of `ancestor` and its parents that apply to `resource`, as primary or as dependent."""
     direct = ancestor.with_this if is_primary else ancestor.this_with
     if ancestor.kind == ResourceKind.PRIMITIVE and ancestor is not resource:
@@ -33,10 +35,10 @@ def _inherited(ancestor: Resource, resource: Resource, *, is_primary: bool) -> I
     elif _inherits_all(ancestor, resource, is_primary=is_primary):
         yield from direct
         if ancestor.parent is not None:
-            yield from _inherited(ancestor.parent, resource, is_primary=is_primary)
+            yield from _inherited_colocations(ancestor.parent, resource, is_primary=is_primary)
         for member in ancestor.children if ancestor.kind == ResourceKind.GROUP and ancestor.colocated else ():
             if member is not resource:
-                yield from _inherited(member, resource, is_primary=is_primary)
+                yield from _inherited_colocations(member, resource, is_primary=is_primary)
     elif ancestor.kind == ResourceKind.GROUP and ancestor.children and not is_primary:
         before = ancestor.children[: ancestor.children.index(resource)]
         if any(not member.managed for member in before):

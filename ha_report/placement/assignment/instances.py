@@ -8,7 +8,7 @@ from functools import cache, cmp_to_key, partial
 from typing import Protocol
 
 from ha_report.placement.assignment.choose_node import unassign
-from ha_report.placement.assignment.colocated_scores import Selection, add_scores, has_influence
+from ha_report.placement.assignment.colocated_scores import ScoreOptions, has_influence, with_colocated_scores
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.cluster_model import ClusterModel
@@ -27,7 +27,7 @@ def _parent_node_scores(instance: Resource) -> NodeScores:
     return instance.node_scores if instance.parent is None else instance.parent.node_scores
 
 
-def _number(resource: Resource) -> int:
+def _instance_number(resource: Resource) -> int:
     separator = ":" if ":" in resource.id else "-"
     text = resource.id.rpartition(separator)[2]
     return int(text) if text.isdigit() else 0
@@ -46,21 +46,21 @@ def compare_instances(
     if min(counts) > 0 and counts[0] != counts[1]:
         return counts[0] - counts[1]
     nodes = [_allowed_current_node(instance) for instance in (first, second)]
-    by_place = nodes[0][1] - nodes[1][1] or second.priority - first.priority
+    by_ban_or_priority = nodes[0][1] - nodes[1][1] or second.priority - first.priority
     node, other = nodes[0][0], nodes[1][0]
-    if by_place or node is None or other is None:
-        return by_place or (node is None) - (other is None)
+    if by_ban_or_priority or node is None or other is None:
+        return by_ban_or_priority or (node is None) - (other is None)
     if node.is_available != other.is_available:
         return other.is_available - node.is_available
-    shared = _parent_node_scores(first).get(node.id), _parent_node_scores(second).get(other.id)
-    if shared[0] is None or shared[1] is None:
-        return (shared[0] is None) - (shared[1] is None)
+    parent_scores = _parent_node_scores(first).get(node.id), _parent_node_scores(second).get(other.id)
+    if parent_scores[0] is None or parent_scores[1] is None:
+        return (parent_scores[0] is None) - (parent_scores[1] is None)
     score = colocated_score or _colocated_score
     return (
-        shared[0].count - shared[1].count
+        parent_scores[0].count - parent_scores[1].count
         or first.any("failed") - second.any("failed")
         or score(second, other) - score(first, node)
-        or _number(first) - _number(second)
+        or _instance_number(first) - _instance_number(second)
     )
 
 
@@ -77,13 +77,15 @@ def _colocated_score(instance: Resource, node: Node) -> int:
     """Return the score of an instance's node, including the preferences of colocated resources."""
     node_scores = {node.id: NodeScore(node, node.score)}
     for colocation in this_with(instance):
-        node_scores = add_scores(
-            colocation.primary, instance, node_scores, colocation, colocation.score / INFINITY, Selection()
+        node_scores = with_colocated_scores(
+            colocation.primary, instance, node_scores, colocation, colocation.score / INFINITY, ScoreOptions()
         )
     for colocation in with_this(instance):
         if has_influence(colocation, instance):
-            factor, selection = colocation.score / INFINITY, Selection(only_positive=True)
-            node_scores = add_scores(colocation.dependent, instance, node_scores, colocation, factor, selection)
+            factor, selection = colocation.score / INFINITY, ScoreOptions(only_positive=True)
+            node_scores = with_colocated_scores(
+                colocation.dependent, instance, node_scores, colocation, factor, selection
+            )
     return node_scores[node.id].score
 
 
@@ -93,11 +95,11 @@ def assign_instances(cluster: ClusterModel, assign: Assign, collective: Resource
     for node_score in collective.node_scores.values():
         node_score.count = 0
         available += node_score.node.is_available
-    optimal = max(collective.instance_max // available if available else 0, 1)
+    optimal_per_node = max(collective.instance_max // available if available else 0, 1)
     assigned = 0
     for instance in instances:
         if assigned < collective.instance_max and instance.unassigned:
-            node = _preferred_node(instance, optimal)
+            node = _preferred_node(instance, optimal_per_node)
             if node is not None:
                 assigned += _assign_to_current_node(
                     assign, collective, instance, node, collective.instance_max - assigned
@@ -107,17 +109,17 @@ def assign_instances(cluster: ClusterModel, assign: Assign, collective: Resource
             continue
         if assigned >= collective.instance_max:
             cluster.add_score_on_all_nodes(instance, -INFINITY)
-        elif _assign(assign, collective, instance, None) is not None:
+        elif _assign_instance(assign, collective, instance, None) is not None:
             assigned += 1
 
 
-def _preferred_node(instance: Resource, optimal: int) -> Node | None:
+def _preferred_node(instance: Resource, optimal_per_node: int) -> Node | None:
     """Return the node on which an instance runs, if it can stay and not too many are there."""
     node = instance.current_node
     if node is None or instance.failed or not node.is_available or node.score < 0:
         return None
     node_score = _parent_node_scores(instance).get(node.id)
-    return None if node_score is not None and node_score.count >= optimal else node
+    return None if node_score is not None and node_score.count >= optimal_per_node else node
 
 
 def _assign_to_current_node(
@@ -127,40 +129,40 @@ def _assign_to_current_node(
     node_score = instance.node_scores.get(node.id)
     if node_score is None or not node_score.is_open:
         return False
-    before = {part: part.node_scores for part in instance.walk()}
-    shared, chosen = collective.node_scores, None
-    for part, node_scores in before.items():
+    saved_scores = {part: part.node_scores for part in instance.walk()}
+    parent_scores, chosen = collective.node_scores, None
+    for part, node_scores in saved_scores.items():
         part.node_scores = copy_scores(node_scores)
-    collective.node_scores = copy_scores(shared)
+    collective.node_scores = copy_scores(parent_scores)
     for _ in range(available):
-        chosen = _assign(assign, collective, instance, node)
+        chosen = _assign_instance(assign, collective, instance, node)
         if chosen is node:
             break
-        for part, node_scores in before.items():
+        for part, node_scores in saved_scores.items():
             part.node_scores = copy_scores(node_scores)
         if chosen is None:
             instance.unassigned = True
             break
         unassign(instance)
         chosen = None
-    collective.node_scores = shared
+    collective.node_scores = parent_scores
     if chosen is not None:
-        _count(instance, chosen)
+        _increment_instance_count(instance, chosen)
     return chosen is not None
 
 
-def _count(instance: Resource, node: Node) -> None:
+def _increment_instance_count(instance: Resource, node: Node) -> None:
     node_score = _parent_node_scores(instance).get(node.id)
     if node_score is not None:
         node_score.count += 1
 
 
-def _assign(assign: Assign, collective: Resource, instance: Resource, prefer: Node | None) -> Node | None:
+def _assign_instance(assign: Assign, collective: Resource, instance: Resource, prefer: Node | None) -> Node | None:
     if instance.assigning:
         return None
     for name, node_score in instance.node_scores.items():
-        shared = _parent_node_scores(instance).get(name)
-        is_full = shared is None or shared.score < 0 or shared.count >= collective.node_max
+        parent_score = _parent_node_scores(instance).get(name)
+        is_full = parent_score is None or parent_score.score < 0 or parent_score.count >= collective.node_max
         if is_full or instance.removed or not node_score.node.is_available:
             node_score.score = -INFINITY
             for inner in instance.children:
@@ -168,5 +170,5 @@ def _assign(assign: Assign, collective: Resource, instance: Resource, prefer: No
                     inner.node_scores[name].score = -INFINITY
     chosen = assign(instance, prefer, stop_if_fail=prefer is None)
     if chosen is not None:
-        _count(instance, chosen)
+        _increment_instance_count(instance, chosen)
     return chosen

@@ -7,7 +7,7 @@ from functools import cmp_to_key
 
 from ha_report.incident.model.core import base_name
 from ha_report.placement.assignment.apply_colocation import apply
-from ha_report.placement.assignment.colocated_scores import Selection, add_scores, has_influence
+from ha_report.placement.assignment.colocated_scores import ScoreOptions, has_influence, with_colocated_scores
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.assignment.instances import compare_instances
 from ha_report.placement.cib.constraints import has_ticket
@@ -34,15 +34,15 @@ def promotion_score(resource: Resource, node: Node) -> int | None:
         scores = [promotion_score(inner, node) for inner in resource.children]
         known = [score for score in scores if score is not None]
         return sum(known) if known else None
-    if not _applies(resource, node):
+    if not _score_applies(resource, node):
         return None
-    value = _attribute(resource, node, resource.history_id or resource.id)
+    value = _promotion_attribute(resource, node, resource.history_id or resource.id)
     if value is None and not resource.unique:
-        value = _attribute(resource, node, base_name(resource.id))
+        value = _promotion_attribute(resource, node, base_name(resource.id))
     return score_of(value) if value is not None else None
 
 
-def _attribute(resource: Resource, node: Node, name: str) -> str | None:
+def _promotion_attribute(resource: Resource, node: Node, name: str) -> str | None:
     launcher = node.launcher
     if launcher is not None and (resource.meta.get("container-attribute-target") or "").lower() == "host":
         host = next(iter(launcher.active_on), None) if resource.unassigned else launcher.assigned_to
@@ -50,7 +50,7 @@ def _attribute(resource: Resource, node: Node, name: str) -> str | None:
     return node.attributes.get(f"master-{name}")
 
 
-def _applies(resource: Resource, node: Node) -> bool:
+def _score_applies(resource: Resource, node: Node) -> bool:
     """Return whether a node's score is for this instance, and not for another one that runs there."""
     node_score = resource.node_scores.get(node.id)
     if node_score is None or node_score.score < 0:
@@ -61,8 +61,8 @@ def _applies(resource: Resource, node: Node) -> bool:
         active = next((instance for instance in instances if node in instance.active_on), None)
         if active is resource or (active is None and any(node.id in instance.probed_on for instance in instances)):
             return True
-    is_new = not resource.active_on and not resource.probed_on
-    return is_new or node.id in resource.probed_on or node in resource.active_on
+    is_unprobed = not resource.active_on and not resource.probed_on
+    return is_unprobed or node.id in resource.probed_on or node in resource.active_on
 
 
 def set_roles(cluster: ClusterModel, clone: Resource) -> None:
@@ -70,35 +70,35 @@ def set_roles(cluster: ClusterModel, clone: Resource) -> None:
     for node_score in clone.node_scores.values():
         node_score.count = 0
     for instance in clone.children:
-        _set_priority(clone, instance)
-    _sort(cluster, clone)
-    promoted = 0
+        _set_initial_priority(clone, instance)
+    _sort_for_promotion(cluster, clone)
+    promoted_count = 0
     for instance in clone.children:
-        promoted += _set_role(cluster, clone, instance, promoted)
+        promoted_count += _set_role(cluster, clone, instance, promoted_count)
 
 
-def _set_priority(clone: Resource, instance: Resource) -> None:
+def _set_initial_priority(clone: Resource, instance: Resource) -> None:
     if instance.role_of_all(current=True) == Role.STARTED:
         for part in instance.walk():
             part.role = Role.UNPROMOTED if part.role == Role.STARTED else part.role
     node = instance.only_node()
     if node is None:
         return
-    wanted = instance.role_of_all()
-    if wanted in (Role.STARTED, Role.UNKNOWN):
+    next_role = instance.role_of_all()
+    if next_role in (Role.STARTED, Role.UNKNOWN):
         score = promotion_score(instance, node)
         instance.priority = -1 if score is None else score
-    elif wanted in (Role.UNPROMOTED, Role.STOPPED):
+    elif next_role in (Role.UNPROMOTED, Role.STOPPED):
         instance.priority = -INFINITY
     for location in (*instance.locations, *clone.locations):
         if location.role == Role.PROMOTED and node.id in location.scores:
             instance.priority = score_sum(instance.priority, location.scores[node.id])
     for colocation in this_with(instance):
         apply(instance, colocation.primary, colocation, for_dependent=True)
-    instance.promotion_priority = INFINITY if wanted == Role.PROMOTED else instance.priority
+    instance.promotion_priority = INFINITY if next_role == Role.PROMOTED else instance.priority
 
 
-def _sort(cluster: ClusterModel, clone: Resource) -> None:
+def _sort_for_promotion(cluster: ClusterModel, clone: Resource) -> None:
     """Sort the instances by promotion priority, including the preferences of resources colocated with the promoted role."""
     clone.promotion_sorted = clone.sharing_scores = True
     for instance in clone.children:
@@ -106,23 +106,23 @@ def _sort(cluster: ClusterModel, clone: Resource) -> None:
         if instance.promotion_priority >= 0 and node is not None and node.id in clone.node_scores:
             node_score = clone.node_scores[node.id]
             node_score.score = score_sum(instance.promotion_priority, node_score.score)
-    selection = Selection(only_active=True, only_positive=True)
+    selection = ScoreOptions(only_active=True, only_positive=True)
     for colocation in with_this(clone):
         if colocation.primary_role == Role.PROMOTED and has_influence(colocation):
             factor = colocation.score / INFINITY
-            clone.node_scores = add_scores(
+            clone.node_scores = with_colocated_scores(
                 colocation.dependent, clone, clone.node_scores, colocation, factor, selection
             )
     for ticket in clone.tickets:
         if ticket.role == Role.PROMOTED and not has_ticket(cluster, ticket.ticket):
             cluster.add_score_on_all_nodes(clone, -INFINITY)
     for instance in clone.children:
-        _set_promotion_priority(clone, instance)
-    clone.children.sort(key=cmp_to_key(_compare))
+        _set_final_priority(clone, instance)
+    clone.children.sort(key=cmp_to_key(_compare_for_promotion))
     clone.sharing_scores = False
 
 
-def _set_promotion_priority(clone: Resource, instance: Resource) -> None:
+def _set_final_priority(clone: Resource, instance: Resource) -> None:
     node = instance.only_node()
     if not instance.managed and instance.next_role == Role.PROMOTED:
         instance.promotion_priority = INFINITY
@@ -132,7 +132,7 @@ def _set_promotion_priority(clone: Resource, instance: Resource) -> None:
         instance.promotion_priority = clone.node_scores[node.id].score
 
 
-def _compare(first: Resource, second: Resource) -> int:
+def _compare_for_promotion(first: Resource, second: Resource) -> int:
     return (
         second.promotion_priority - first.promotion_priority
         or second.role_of_all(current=True) - first.role_of_all(current=True)
@@ -140,10 +140,10 @@ def _compare(first: Resource, second: Resource) -> int:
     )
 
 
-def _set_role(cluster: ClusterModel, clone: Resource, instance: Resource, promoted: int) -> bool:
+def _set_role(cluster: ClusterModel, clone: Resource, instance: Resource, promoted_count: int) -> bool:
     """Set the role that an instance will have; return whether it is promoted."""
     node_score = None
-    if instance.promotion_priority >= 0 and (promoted < clone.promoted_max or not clone.managed):
+    if instance.promotion_priority >= 0 and (promoted_count < clone.promoted_max or not clone.managed):
         node_score = _promotion_node(clone, instance)
     is_frozen = instance.role < Role.PROMOTED and not cluster.quorate and cluster.no_quorum_policy == "freeze"
     if node_score is None or is_frozen:

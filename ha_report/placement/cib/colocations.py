@@ -7,26 +7,32 @@ from bisect import bisect_left
 from itertools import pairwise
 
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.constraints import constraint_resource, implied_set, members, resource_sets, resources_in
+from ha_report.placement.cib.constraints import (
+    constraint_resource,
+    expand_resource_name,
+    implied_set,
+    resource_sets,
+    resources_in,
+)
 from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import INFINITY, boolean, score_of
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Colocation, Resource, ResourceKind, Role
 
-_NODE = "#uname"
+_DEFAULT_NODE_ATTRIBUTE = "#uname"
 
 
 def order_by_primary(colocation: Colocation) -> tuple[int, int, int, str]:
     """Return a key that puts first the colocation whose primary resource matters most."""
-    return _importance(colocation.primary)
+    return _importance_key(colocation.primary)
 
 
 def order_by_dependent(colocation: Colocation) -> tuple[int, int, int, str]:
     """Return a key that puts first the colocation whose dependent resource matters most."""
-    return _importance(colocation.dependent)
+    return _importance_key(colocation.dependent)
 
 
-def _importance(resource: Resource) -> tuple[int, int, int, str]:
+def _importance_key(resource: Resource) -> tuple[int, int, int, str]:
     is_promotable = resource.kind == ResourceKind.CLONE and resource.promotable
     return -resource.priority, -resource.kind, -is_promotable, resource.id
 
@@ -48,10 +54,10 @@ def _colocate(
     """Add a configured colocation of two resources."""
     if dependent is None or primary is None or score == 0:
         return
-    found = [role_of(text) for text in roles]
-    if any(text and role == Role.UNKNOWN for text, role in zip(roles, found, strict=True)):
+    parsed_roles = [role_of(text) for text in roles]
+    if any(text and role == Role.UNKNOWN for text, role in zip(roles, parsed_roles, strict=True)):
         return
-    first, second = (Role.UNKNOWN if role == Role.STARTED else role for role in found)
+    first, second = (Role.UNKNOWN if role == Role.STARTED else role for role in parsed_roles)
     influence = boolean(element.attrib.get("influence"))
     add_colocation(
         Colocation(
@@ -61,7 +67,7 @@ def _colocate(
             primary=primary,
             dependent_role=first,
             primary_role=second,
-            attribute=element.attrib.get("node-attribute") or _NODE,
+            attribute=element.attrib.get("node-attribute") or _DEFAULT_NODE_ATTRIBUTE,
             influence=dependent.critical if influence is None else influence,
             explicit=True,
             line=element.line,
@@ -73,10 +79,10 @@ def read_colocation(cluster: ClusterModel, element: Element) -> None:
     """Read a colocation constraint, with two resources or with sets of them."""
     score = score_of(element.attrib.get("score"))
     sets = resource_sets(cluster, element) or _sets_of_tags(cluster, element)
-    for last, resource_set in zip([None, *sets], sets, strict=False):
+    for previous_set, resource_set in zip([None, *sets], sets, strict=False):
         _colocate_members(cluster, element, resource_set, score)
-        if last is not None:
-            _colocate_sets(cluster, element, last, resource_set, score)
+        if previous_set is not None:
+            _colocate_sets(cluster, element, previous_set, resource_set, score)
     if not sets:
         dependent = constraint_resource(cluster, element.attrib.get("rsc"))
         primary = constraint_resource(cluster, element.attrib.get("with-rsc"))
@@ -95,7 +101,7 @@ def _sets_of_tags(cluster: ClusterModel, element: Element) -> list[Element]:
         attributes = {"role": element.attrib[role]} if role in element.attrib else {}
         if constraint_resource(cluster, name) is None:
             attributes["sequential"] = "false"
-        sets.append(implied_set(attributes, members(cluster, name), element.line))
+        sets.append(implied_set(attributes, expand_resource_name(cluster, name), element.line))
     return sets
 
 
@@ -134,13 +140,22 @@ def _colocate_sets(cluster: ClusterModel, element: Element, first: Element, seco
             _colocate(element, score, dependent, primary, roles)
 
 
-def implied(
+def implied_colocation(
     name: str, dependent: Resource, primary: Resource, score: int = INFINITY, *, influence: bool = True
 ) -> Colocation:
     """Return a colocation that follows from how resources are nested."""
     line = dependent.element.line
     return Colocation(
-        name, score, dependent, primary, Role.UNKNOWN, Role.UNKNOWN, _NODE, influence, explicit=False, line=line
+        name,
+        score,
+        dependent,
+        primary,
+        Role.UNKNOWN,
+        Role.UNKNOWN,
+        _DEFAULT_NODE_ATTRIBUTE,
+        influence,
+        explicit=False,
+        line=line,
     )
 
 
@@ -156,7 +171,7 @@ def add_implied_colocations(cluster: ClusterModel, resource: Resource) -> None:
     for inner in resource.children:
         add_implied_colocations(cluster, inner)
         if previous is not None and resource.kind == ResourceKind.GROUP and resource.colocated:
-            add_colocation(implied("#group-members", inner, previous, influence=inner.critical))
+            add_colocation(implied_colocation("#group-members", inner, previous, influence=inner.critical))
         previous = inner
 
 
@@ -165,7 +180,7 @@ def _colocate_replicas(cluster: ClusterModel, bundle: Resource) -> None:
         add_implied_colocations(cluster, replica.container)
         if replica.address is not None:
             add_implied_colocations(cluster, replica.address)
-            add_colocation(implied("#ip-with-container", replica.address, replica.container))
+            add_colocation(implied_colocation("#ip-with-container", replica.address, replica.container))
         if replica.connection is not None:
             add_implied_colocations(cluster, replica.connection)
     if bundle.child is not None:
@@ -179,7 +194,7 @@ def _colocate_with_launcher(resource: Resource) -> None:
     if launcher is not None:
         if resource.is_connection:
             if not resource.nesting_allowed:
-                _avoid_remote_nodes(launcher)
+                _ban_from_remote_nodes(launcher)
             guest = None
         elif launcher.is_connection:
             guest = launcher
@@ -191,12 +206,12 @@ def _colocate_with_launcher(resource: Resource) -> None:
                     node_score.score = -INFINITY
         else:
             score = 10_000 if resource.nesting_allowed else INFINITY
-            add_colocation(implied("#resource-with-container", resource, launcher, score))
+            add_colocation(implied_colocation("#resource-with-container", resource, launcher, score))
     if resource.is_connection or resource.is_fence_device:
-        _avoid_remote_nodes(resource)
+        _ban_from_remote_nodes(resource)
 
 
-def _avoid_remote_nodes(resource: Resource) -> None:
+def _ban_from_remote_nodes(resource: Resource) -> None:
     for node_score in resource.node_scores.values():
         if node_score.node.connection is not None:
             node_score.score = -INFINITY

@@ -8,10 +8,10 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement, children
-from ha_report.placement.cib.nodes import fence
+from ha_report.placement.cib.nodes import mark_for_fencing
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.resources import parameters_on, role_of
-from ha_report.placement.cib.rules import RuleInput, expanded, is_met
+from ha_report.placement.cib.rules import RuleInput, expand_submatches, is_met
 from ha_report.placement.cib.values import INFINITY, is_true, score_of
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Location, Probes, Resource, Role, TicketConstraint
@@ -21,11 +21,11 @@ _PROBES = {"never": Probes.NEVER, "exclusive": Probes.EXCLUSIVE}
 
 def constraint_resource(cluster: ClusterModel, name: str | None) -> Resource | None:
     """Return the resource that a constraint names; a name that only matches an instance's history id gives the clone."""
-    found = cluster.resource(name)
-    return found.top if found is not None and found.id != name else found
+    resource = cluster.resource(name)
+    return resource.top if resource is not None and resource.id != name else resource
 
 
-def members(cluster: ClusterModel, name: str | None) -> list[str]:
+def expand_resource_name(cluster: ClusterModel, name: str | None) -> list[str]:
     """Return the resources that a name in a constraint stands for: itself, or those of a tag or template."""
     if name is None or constraint_resource(cluster, name) is not None:
         return [name] if name is not None else []
@@ -39,24 +39,28 @@ def implied_set(attributes: Mapping[str, str], names: Iterable[str], line: int) 
     )
 
 
-def _with_tags(cluster: ClusterModel, resource_set: Element) -> Element:
+def _expand_tags(cluster: ClusterModel, resource_set: Element) -> Element:
     """Return a resource set with its tags and templates expanded."""
     named = (entry.attrib.get("id") for entry in children(resource_set, "resource_ref"))
     return implied_set(
-        resource_set.attrib, (member for name in named for member in members(cluster, name)), resource_set.line
+        resource_set.attrib,
+        (member for name in named for member in expand_resource_name(cluster, name)),
+        resource_set.line,
     )
 
 
 def resources_in(cluster: ClusterModel, resource_set: Element) -> list[Resource]:
     """Return the resources of a set that exist."""
-    found = (constraint_resource(cluster, entry.attrib.get("id")) for entry in children(resource_set, "resource_ref"))
-    return [resource for resource in found if resource is not None]
+    resources = (
+        constraint_resource(cluster, entry.attrib.get("id")) for entry in children(resource_set, "resource_ref")
+    )
+    return [resource for resource in resources if resource is not None]
 
 
 def resource_sets(cluster: ClusterModel, element: Element) -> list[Element]:
     """Return the resource sets of a constraint."""
-    found = (cluster.document.resolved(entry) for entry in children(element, "resource_set"))
-    return [_with_tags(cluster, resource_set) for resource_set in found if resource_set is not None]
+    resolved_sets = (cluster.document.resolved(entry) for entry in children(element, "resource_set"))
+    return [_expand_tags(cluster, resource_set) for resource_set in resolved_sets if resource_set is not None]
 
 
 def read_location(cluster: ClusterModel, element: Element) -> None:
@@ -65,30 +69,32 @@ def read_location(cluster: ClusterModel, element: Element) -> None:
     for resource_set in sets:
         for entry in children(resource_set, "resource_ref"):
             resource = constraint_resource(cluster, entry.attrib["id"])
-            _locate(cluster, element, resource, resource_set.attrib.get("role"), resource_set.attrib.get("score"))
+            _add_locations_for(
+                cluster, element, resource, resource_set.attrib.get("role"), resource_set.attrib.get("score")
+            )
     if sets:
         return
-    for name in members(cluster, element.attrib.get("rsc")):
-        _locate(cluster, element, constraint_resource(cluster, name))
+    for name in expand_resource_name(cluster, element.attrib.get("rsc")):
+        _add_locations_for(cluster, element, constraint_resource(cluster, name))
     pattern = element.attrib.get("rsc-pattern")
     if pattern:
-        _locate_matching(cluster, element, pattern)
+        _add_pattern_locations(cluster, element, pattern)
 
 
-def _locate_matching(cluster: ClusterModel, element: Element, pattern: str) -> None:
+def _add_pattern_locations(cluster: ClusterModel, element: Element, pattern: str) -> None:
     is_inverted = pattern.startswith("!")
     try:
         compiled = re.compile(pattern.removeprefix("!"))
     except re.error:
         return
     for resource in list(cluster.resources):
-        found = compiled.search(resource.id)
-        if (found is None) == is_inverted:
-            groups = [found[0], *(group or "" for group in found.groups())] if found is not None else []
-            _locate(cluster, element, resource, groups=groups)
+        match = compiled.search(resource.id)
+        if (match is None) == is_inverted:
+            groups = [match[0], *(group or "" for group in match.groups())] if match is not None else []
+            _add_locations_for(cluster, element, resource, groups=groups)
 
 
-def _locate(
+def _add_locations_for(
     cluster: ClusterModel,
     element: Element,
     resource: Resource | None,
@@ -102,15 +108,15 @@ def _locate(
         return
     if node_name is None or score is None:
         for rule in children(element, "rule"):
-            _locate_by_rule(cluster, element, rule, resource, groups)
+            _add_rule_location(cluster, element, rule, resource, groups)
         return
     node = cluster.node(node_name)
     if node is not None:
         scores = {node.id: score_of(score)}
-        _add_location(cluster, element, element, resource, scores, role or element.attrib.get("role"))
+        _add_configured_location(cluster, element, element, resource, scores, role or element.attrib.get("role"))
 
 
-def _locate_by_rule(
+def _add_rule_location(
     cluster: ClusterModel, element: Element, rule_entry: Element, resource: Resource, groups: Sequence[str]
 ) -> None:
     rule = cluster.document.resolved(rule_entry)
@@ -122,13 +128,13 @@ def _locate_by_rule(
         parameters = parameters_on(cluster, resource, node)
         if not is_met(rule, RuleInput(cluster.now, node.attributes, parameters, resource.meta, groups=groups)):
             continue
-        text = node.attributes.get(expanded(attribute, groups)) if attribute else rule.attrib.get("score")
+        text = node.attributes.get(expand_submatches(attribute, groups)) if attribute else rule.attrib.get("score")
         if text:
             scores[node.id] = score_of(text)
-    _add_location(cluster, element, rule, resource, scores, rule.attrib.get("role"), groups)
+    _add_configured_location(cluster, element, rule, resource, scores, rule.attrib.get("role"), groups)
 
 
-def _add_location(
+def _add_configured_location(
     cluster: ClusterModel,
     element: Element,
     source: Element,
@@ -137,16 +143,18 @@ def _add_location(
     role: str | None,
     groups: Sequence[str] = (),
 ) -> None:
-    wanted = role_of(role)
-    if role and wanted == Role.UNKNOWN:
+    constraint_role = role_of(role)
+    if role and constraint_role == Role.UNKNOWN:
         return
-    wanted = Role.UNKNOWN if wanted in (Role.STARTED, Role.UNPROMOTED) else wanted
+    constraint_role = Role.UNKNOWN if constraint_role in (Role.STARTED, Role.UNPROMOTED) else constraint_role
     probes = _PROBES.get((element.attrib.get("resource-discovery") or "").lower(), Probes.ALWAYS)
     nodes = {node.id: node for node in cluster.nodes if node.id in scores}
     rule = None if source is element else source
     add_location(
         cluster,
-        Location(element.attrib["id"], resource, scores, nodes, wanted, probes, source.line, rule, tuple(groups)),
+        Location(
+            element.attrib["id"], resource, scores, nodes, constraint_role, probes, source.line, rule, tuple(groups)
+        ),
     )
 
 
@@ -164,14 +172,16 @@ def read_ticket(cluster: ClusterModel, element: Element) -> None:
     if ticket is None:
         return
     sets = resource_sets(cluster, element)
-    named = [
+    names_and_roles = [
         (entry.attrib["id"], resource_set.attrib.get("role"))
         for resource_set in sets
         for entry in children(resource_set, "resource_ref")
     ]
     if not sets:
-        named = [(name, element.attrib.get("rsc-role")) for name in members(cluster, element.attrib.get("rsc"))]
-    for name, role_text in named:
+        names_and_roles = [
+            (name, element.attrib.get("rsc-role")) for name in expand_resource_name(cluster, element.attrib.get("rsc"))
+        ]
+    for name, role_text in names_and_roles:
         resource, role = constraint_resource(cluster, name), role_of(role_text)
         if resource is not None and (role_text is None or role != Role.UNKNOWN):
             role = Role.UNKNOWN if role == Role.STARTED else role
@@ -205,19 +215,19 @@ def _apply_ticket(cluster: ClusterModel, resource: Resource, constraint: TicketC
         return
     is_granted = is_true(cluster.tickets.get(constraint.ticket, {}).get("granted"))
     if not is_granted and resource.active_on:
-        _lose_ticket(cluster, resource, constraint)
+        _apply_loss_policy(cluster, resource, constraint)
     elif constraint.role != Role.PROMOTED or constraint.loss_policy == "stop":
         cluster.add_score_on_all_nodes(resource, -INFINITY)
 
 
-def _lose_ticket(cluster: ClusterModel, resource: Resource, constraint: TicketConstraint) -> None:
+def _apply_loss_policy(cluster: ClusterModel, resource: Resource, constraint: TicketConstraint) -> None:
     policy, is_affected = constraint.loss_policy, constraint.role in (Role.UNKNOWN, resource.role)
     if policy == "stop" or (policy == "demote" and constraint.role != Role.PROMOTED):
         cluster.add_score_on_all_nodes(resource, -INFINITY)
     elif policy == "fence" and is_affected:
         cluster.add_score_on_all_nodes(resource, -INFINITY)
         for node in resource.active_on:
-            fence(node, "ticket-lost")
+            mark_for_fencing(node, "ticket-lost")
     elif policy == "freeze" and is_affected:
         resource.managed, resource.blocked = False, True
 

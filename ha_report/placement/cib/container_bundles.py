@@ -8,11 +8,11 @@ from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement, child, implied_settings
 from ha_report.placement.cib.nodes import add_node
 from ha_report.placement.cib.resources import allow_by_default, read_resource, read_settings
-from ha_report.placement.cib.values import INFINITY, count_of
+from ha_report.placement.cib.values import INFINITY, instance_count
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import NodeScore, Probes, Replica, Resource
 
-_CONTAINERS = ("docker", "podman", "rkt")
+_CONTAINER_TAGS = ("docker", "podman", "rkt")
 _ADDRESS = lazy_compile(r"(\d{1,3}\.\d{1,3})\.(\d{1,3})\.(\d{1,3})")
 _LAST_HOST = 253  # of a network whose addresses end in 1 to 254
 _NOT_IN_AN_ID = lazy_compile(r"[^\w.-]")
@@ -21,19 +21,19 @@ _NOT_IN_AN_ID = lazy_compile(r"[^\w.-]")
 def read_bundle(cluster: ClusterModel, element: Element) -> Resource:
     """Read a bundle and create its implicit resources."""
     bundle = read_settings(cluster, element, None)
-    container = child(element, *_CONTAINERS)
+    container = child(element, *_CONTAINER_TAGS)
     if container is None:
         return bundle
-    promoted = count_of(container.attrib.get("promoted-max", container.attrib.get("masters")), 0)
-    bundle.instance_max = count_of(container.attrib.get("replicas"), promoted or 1, 1)
-    bundle.node_max = count_of(container.attrib.get("replicas-per-host"), 1, 1)
+    promoted_max = instance_count(container.attrib.get("promoted-max", container.attrib.get("masters")), 0)
+    bundle.instance_max = instance_count(container.attrib.get("replicas"), promoted_max or 1, 1)
+    bundle.node_max = instance_count(container.attrib.get("replicas-per-host"), 1, 1)
     network = child(element, "network")
     has_address = network is not None and "ip-range-start" in network.attrib
     if not has_address and network is not None and "control-port" in network.attrib:
         bundle.node_max = 1
     inner = child(element, "primitive")
     if inner is not None:
-        bundle.child = read_resource(cluster, _clone(bundle, inner, promoted), bundle)
+        bundle.child = read_resource(cluster, _implicit_clone_element(bundle, inner, promoted_max), bundle)
     _add_replicas(cluster, bundle, container.tag, network)
     if bundle.child is not None:
         bundle.children.append(bundle.child)
@@ -41,7 +41,7 @@ def read_bundle(cluster: ClusterModel, element: Element) -> Resource:
     return bundle
 
 
-def _clone(bundle: Resource, inner: Element, promoted: int) -> ImplicitElement:
+def _implicit_clone_element(bundle: Resource, inner: Element, promoted_max: int) -> ImplicitElement:
     """Return the implicit clone of a bundle's primitive."""
     meta = {
         "ordered": "true",
@@ -49,9 +49,9 @@ def _clone(bundle: Resource, inner: Element, promoted: int) -> ImplicitElement:
         "clone-node-max": str(bundle.node_max),
         "globally-unique": "true" if bundle.node_max > 1 else "false",
     }
-    if promoted:
-        meta |= {"promotable": "true", "promoted-max": str(promoted)}
-    name = f"{bundle.id}-{'master' if promoted else 'clone'}"
+    if promoted_max:
+        meta |= {"promotable": "true", "promoted-max": str(promoted_max)}
+    name = f"{bundle.id}-{'master' if promoted_max else 'clone'}"
     return ImplicitElement(
         "clone", {"id": name}, inner.line, [implied_settings("meta_attributes", meta, inner.line), inner]
     )
@@ -61,20 +61,22 @@ def _add_replicas(cluster: ClusterModel, bundle: Resource, agent: str, network: 
     address = network.attrib.get("ip-range-start") if network is not None else None
     for number in range(bundle.instance_max):
         inner = bundle.child.children[number] if bundle.child is not None else None
-        container = _implied(cluster, bundle, f"{bundle.id}-{agent}-{number}", "heartbeat", agent)
+        container = _add_implicit_primitive(cluster, bundle, f"{bundle.id}-{agent}-{number}", "heartbeat", agent)
         container.is_container = True
         replica = Replica(number, container, child=inner)
         bundle.replicas.append(replica)
         if address is not None:
-            replica.address = _implied(cluster, bundle, f"{bundle.id}-ip-{address}", "heartbeat", "IPaddr2")
+            replica.address = _add_implicit_primitive(
+                cluster, bundle, f"{bundle.id}-ip-{address}", "heartbeat", "IPaddr2"
+            )
             address = _next_address(address)
         if inner is not None:
             inner.exclusive_probes = True
-            _connect(cluster, bundle, replica, inner)
+            _add_guest_node(cluster, bundle, replica, inner)
             container.utilization, inner.utilization = inner.utilization, container.utilization
 
 
-def _implied(
+def _add_implicit_primitive(
     cluster: ClusterModel, bundle: Resource, name: str, provider: str, agent: str, meta: dict[str, str] | None = None
 ) -> Resource:
     """Add a primitive that belongs to a replica."""
@@ -88,15 +90,15 @@ def _implied(
 
 def _next_address(address: str) -> str | None:
     """Return the address that the next replica has."""
-    found = _ADDRESS.fullmatch(address)
-    if found is None:
+    match = _ADDRESS.fullmatch(address)
+    if match is None:
         return None
-    third, last = int(found[2]), int(found[3])
+    third, last = int(match[2]), int(match[3])
     third, last = (third + 1, 1) if last > _LAST_HOST else (third, last + 1)
-    return f"{found[1]}.{third}.{last}"
+    return f"{match[1]}.{third}.{last}"
 
 
-def _connect(cluster: ClusterModel, bundle: Resource, replica: Replica, inner: Resource) -> None:
+def _add_guest_node(cluster: ClusterModel, bundle: Resource, replica: Replica, inner: Resource) -> None:
     """Create the guest node and the remote connection of a replica; only `inner` may run on that node."""
     name = f"{bundle.id}-{replica.number}"
     if cluster.resource(name) is not None:
@@ -112,7 +114,7 @@ def _connect(cluster: ClusterModel, bundle: Resource, replica: Replica, inner: R
     if inner.parent is not None:
         inner.parent.node_scores[node.id] = NodeScore(node, -INFINITY, Probes.NEVER)
     meta = {"internal_rsc": "true", "container": replica.container.id}
-    connection = _implied(cluster, bundle, name, "pacemaker", "remote", meta)
+    connection = _add_implicit_primitive(cluster, bundle, name, "pacemaker", "remote", meta)
     for node_score in connection.node_scores.values():
         if node_score.node.is_remote:
             node_score.score = -INFINITY

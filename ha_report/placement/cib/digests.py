@@ -17,20 +17,20 @@ from ha_report.placement.cib.values import milliseconds
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
 
-_LEFT_OUT = ("id", "crm_feature_set", "op-digest", "on_node", "on_node_uuid", "pcmk_external_ip")
-_MASKED = lazy_compile(r"\*+|[<(\[]\w+[>)\]]")  # a secret that the collector took out
+_NAMES_NOT_IN_DIGEST = ("id", "crm_feature_set", "op-digest", "on_node", "on_node_uuid", "pcmk_external_ip")
+_MASKED_VALUE = lazy_compile(r"\*+|[<(\[]\w+[>)\]]")  # a secret that the collector took out
 _DEFAULT_TIMEOUT_MS = 20_000
 
 
-def has_changed_since(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> bool:
+def parameters_changed_since(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> bool:
     """Return whether an operation would get other parameters now than it had."""
-    parameters = _parameters(cluster, resource, node, entry)
-    if any(_MASKED.fullmatch(value) for value in parameters.values()):
+    parameters = _digest_parameters(cluster, resource, node, entry)
+    if any(_MASKED_VALUE.fullmatch(value) for value in parameters.values()):
         return _public_parameters_changed(parameters, entry)
     restart_digest, full_digest = entry.attrib.get("op-restart-digest"), entry.attrib.get("op-digest")
     if restart_digest is not None:
-        forcing = entry.attrib.get("op-force-restart")
-        names = parameters if forcing is None else forcing.split(" ")
+        restart_names = entry.attrib.get("op-force-restart")
+        names = parameters if restart_names is None else restart_names.split(" ")
         if _digest({name: value for name, value in parameters.items() if name in names}) != restart_digest:
             return True
     return full_digest is not None and _digest(parameters) != full_digest
@@ -38,26 +38,30 @@ def has_changed_since(cluster: ClusterModel, resource: Resource, node: Node, ent
 
 def _public_parameters_changed(parameters: Mapping[str, str], entry: Element) -> bool:
     """Return whether the non-secret parameters changed; used when the collector has masked the secret ones."""
-    secrets, known = entry.attrib.get("op-secure-params", "").split(" "), entry.attrib.get("op-secure-digest")
-    rest = {name: value for name, value in parameters.items() if name not in secrets}
-    if known is None or any(_MASKED.fullmatch(value) for value in rest.values()):
+    secrets, recorded_digest = entry.attrib.get("op-secure-params", "").split(" "), entry.attrib.get("op-secure-digest")
+    public_parameters = {name: value for name, value in parameters.items() if name not in secrets}
+    if recorded_digest is None or any(_MASKED_VALUE.fullmatch(value) for value in public_parameters.values()):
         return False
-    without_timeout = {name: value for name, value in rest.items() if name != "CRM_meta_timeout"}  # before 2.1.5
-    return known not in (_digest(rest), _digest(without_timeout))
+    without_timeout = {
+        name: value for name, value in public_parameters.items() if name != "CRM_meta_timeout"
+    }  # before 2.1.5
+    return recorded_digest not in (_digest(public_parameters), _digest(without_timeout))
 
 
-def _parameters(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> dict[str, str]:
+def _digest_parameters(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> dict[str, str]:
     task, interval_ms = entry.attrib["operation"], interval_of(entry)
     rule_input = RuleInput(cluster.now, node_attributes=node.attributes)
-    found = parameters_on(cluster, resource, node)
+    parameters = parameters_on(cluster, resource, node)
     operation = configured_operation(resource, task, interval_ms)
-    of_operation: dict[str, str] = {}
-    add_settings(of_operation, operation, "instance_attributes", cluster.document, rule_input)
-    found = {name: value for name, value in (found | of_operation).items() if name not in _LEFT_OUT}
-    found = {name: value for name, value in found.items() if not name.startswith("CRM_meta_")}
+    operation_parameters: dict[str, str] = {}
+    add_settings(operation_parameters, operation, "instance_attributes", cluster.document, rule_input)
+    parameters = {
+        name: value for name, value in (parameters | operation_parameters).items() if name not in _NAMES_NOT_IN_DIGEST
+    }
+    parameters = {name: value for name, value in parameters.items() if not name.startswith("CRM_meta_")}
     if interval_ms:
-        found["CRM_meta_timeout"] = str(_timeout_ms(cluster, operation, rule_input))
-    return found
+        parameters["CRM_meta_timeout"] = str(_timeout_ms(cluster, operation, rule_input))
+    return parameters
 
 
 def _timeout_ms(cluster: ClusterModel, operation: Element | None, rule_input: RuleInput) -> int:

@@ -56,16 +56,16 @@ class IndexedCib:
 
     def section(self, *path: str) -> Element | None:
         """Return the element below the root to which a path of tags leads."""
-        found: Element | None = self.root
+        element: Element | None = self.root
         for tag in path:
-            found = child(found, tag)
-        return found
+            element = child(element, tag)
+        return element
 
 
 def children(element: Element | None, *tags: str) -> Iterator[Element]:
     """Yield the children with one of the tags; what needs an id and has none is left out."""
-    found = (inner for inner in (element.children if element is not None else ()) if inner.tag in tags)
-    return (inner for inner in found if inner.tag not in _TAGS_REQUIRING_ID or inner.attrib.get("id"))
+    tagged = (inner for inner in (element.children if element is not None else ()) if inner.tag in tags)
+    return (inner for inner in tagged if inner.tag not in _TAGS_REQUIRING_ID or inner.attrib.get("id"))
 
 
 def child(element: Element | None, *tags: str) -> Element | None:
@@ -95,7 +95,7 @@ def add_settings(
 
     The set with the id `first` takes precedence, then the one with the highest score, then the last one.
     """
-    sets = [found for entry in children(parent, tag) if (found := document.resolved(entry)) is not None]
+    sets = [resolved_set for entry in children(parent, tag) if (resolved_set := document.resolved(entry)) is not None]
     sets.reverse()
     sets.sort(
         key=lambda block: (block.attrib.get("id") != first or first is None, -score_of(block.attrib.get("score")))

@@ -8,13 +8,13 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.model.core import base_name
-from ha_report.placement.cib.operations import histories_of, interval_of
+from ha_report.placement.cib.operations import history_entries, interval_of
 from ha_report.placement.cib.values import line_of, milliseconds, score_of, score_sum, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, Resource
 
 _TRANSITION_KEY = lazy_compile(r"-?\d+:-?\d+:(\d+):")
-_ATTRIBUTE = lazy_compile(r"(fail-count|last-failure)-(.+?)(?:#(.+)_(\d+))?$")
+_FAILURE_ATTRIBUTE = lazy_compile(r"(fail-count|last-failure)-(.+?)(?:#(.+)_(\d+))?$")
 
 
 class EffectiveFailCount(NamedTuple):
@@ -29,33 +29,37 @@ def fail_count(
     cluster: ClusterModel, resource: Resource, node: Node, *, effective: bool = True, launched: bool = False
 ) -> EffectiveFailCount:
     """Return the fail count of a resource on a node; with `launched` also of what runs inside it."""
-    count, last, line = _recorded(resource, node)
+    count, last_failure, line = _recorded_fail_count(resource, node)
     if count > 0 and resource.failure_timeout_ms and blocks_on_failure(cluster, resource, node):
         resource.failure_timeout_ms = 0
     timeout_s = resource.failure_timeout_ms // 1000
-    if effective and count > 0 and last and timeout_s and cluster.now.timestamp() > last + timeout_s:
+    if effective and count > 0 and last_failure and timeout_s and cluster.now.timestamp() > last_failure + timeout_s:
         count = 0
     if launched and not resource.is_bundled:
         for inner in resource.launched:
-            found = fail_count(cluster, inner, node, effective=effective, launched=True)
-            count, last, line = count + found.failures, max(last, found.last_failure), line or found.line
-    return EffectiveFailCount(count, last, line if count else None)
+            inner_count = fail_count(cluster, inner, node, effective=effective, launched=True)
+            count, last_failure, line = (
+                count + inner_count.failures,
+                max(last_failure, inner_count.last_failure),
+                line or inner_count.line,
+            )
+    return EffectiveFailCount(count, last_failure, line if count else None)
 
 
-def _recorded(resource: Resource, node: Node) -> EffectiveFailCount:
-    count, last, line = 0, 0, None
+def _recorded_fail_count(resource: Resource, node: Node) -> EffectiveFailCount:
+    count, last_failure, line = 0, 0, None
     name = resource.history_id or resource.id
     if not resource.unique:
         name = base_name(name)
     for attribute, value in node.attributes.items():
-        found = _ATTRIBUTE.match(attribute) if name in attribute else None
-        if found is None or (found[2] if resource.unique else base_name(found[2])) != name:
+        match = _FAILURE_ATTRIBUTE.match(attribute) if name in attribute else None
+        if match is None or (match[2] if resource.unique else base_name(match[2])) != name:
             continue
-        if found[1] == "fail-count":
+        if match[1] == "fail-count":
             count, line = score_sum(count, score_of(value)), line_of(value) or line
         else:
-            last = max(last, whole_number(value) or 0)
-    return EffectiveFailCount(count, last, line)
+            last_failure = max(last_failure, whole_number(value) or 0)
+    return EffectiveFailCount(count, last_failure, line)
 
 
 def blocks_on_failure(cluster: ClusterModel, resource: Resource, node: Node) -> bool:
@@ -65,24 +69,24 @@ def blocks_on_failure(cluster: ClusterModel, resource: Resource, node: Node) -> 
     )
     name = base_name(resource.id)
     return any(
-        _has_failed(entry, operation, name)
+        _is_failure_of_operation(entry, operation, name)
         for operation in blocking
-        for entry in histories_of(cluster, node.name, name)
+        for entry in history_entries(cluster, node.name, name)
     )
 
 
-def _has_failed(entry: Element, configured: Element, name: str) -> bool:
+def _is_failure_of_operation(entry: Element, configured: Element, name: str) -> bool:
     interval = milliseconds(configured.attrib.get("interval"))
     if entry.attrib.get("operation") != configured.attrib.get("name") or interval != interval_of(entry):
         return False
     identifier = entry.attrib.get("id")
     if identifier == f"{name}_last_failure_0":
         return True
-    is_same = identifier == f"{name}_{configured.attrib.get('name')}_{interval}"
-    return is_same and whole_number(entry.attrib.get("rc-code")) != expected_rc(entry)
+    is_same_operation = identifier == f"{name}_{configured.attrib.get('name')}_{interval}"
+    return is_same_operation and whole_number(entry.attrib.get("rc-code")) != expected_rc(entry)
 
 
 def expected_rc(entry: Element) -> int:
     """Return the return code that the cluster expected of an operation; -1 where the history does not have it."""
-    found = _TRANSITION_KEY.match(entry.attrib.get("transition-key") or "")
-    return int(found[1]) if found else -1
+    match = _TRANSITION_KEY.match(entry.attrib.get("transition-key") or "")
+    return int(match[1]) if match else -1

@@ -12,12 +12,12 @@ from ha_report.placement.cib.elements import ImplicitElement, child, children
 from ha_report.placement.cib.nodes import (
     add_node,
     add_transient_attributes,
-    connect,
-    fence,
+    link_remote_connection,
+    mark_for_fencing,
     node_of_state,
     read_node_state,
-    set_remote_online,
     shutdown_requested,
+    update_remote_node_state,
 )
 from ha_report.placement.cib.operations import OnFail, compare_age
 from ha_report.placement.cib.options import duration_ms, is_on
@@ -37,7 +37,7 @@ def read_status(cluster: ClusterModel) -> None:
     cluster.histories = {
         (state.attrib.get("uname", ""), entry.attrib.get("id", "")): entry
         for state in states
-        for entry in _histories(state)
+        for entry in _lrm_resources(state)
     }
     for state in states:
         read_node_state(cluster, state)
@@ -54,10 +54,10 @@ def _set_remote_nodes_online(cluster: ClusterModel) -> None:
             if node.shutdown and node.connection is not None:
                 node.connection.next_role = Role.STOPPED
             if not node.history_read:
-                set_remote_online(node)
+                update_remote_node_state(node)
 
 
-def _histories(state: Element) -> list[Element]:
+def _lrm_resources(state: Element) -> list[Element]:
     return list(children(child(child(state, "lrm"), "lrm_resources"), "lrm_resource"))
 
 
@@ -67,10 +67,10 @@ def _read_node_history(cluster: ClusterModel, state: Element, *, everything: boo
     if node is None or node.history_read or not (everything or _is_history_usable(cluster, node)):
         return False
     if node.is_remote:
-        set_remote_online(node)
+        update_remote_node_state(node)
         _read_remote_attributes(cluster, node, state)
     node.history_read = True
-    for entry in _histories(state):
+    for entry in _lrm_resources(state):
         _read_resource_history(cluster, node, entry)
     _link_removed_to_launchers(cluster, state)
     return True
@@ -78,12 +78,12 @@ def _read_node_history(cluster: ClusterModel, state: Element, *, everything: boo
 
 def _is_history_usable(cluster: ClusterModel, node: Node) -> bool:
     connection = node.connection
-    locks = is_on(cluster.options, "shutdown-lock")
+    has_shutdown_lock = is_on(cluster.options, "shutdown-lock")
     if connection is not None and node.launcher is not None:
         return connection.role == Role.STARTED and node.launcher.role == Role.STARTED
     if node.is_remote:
-        return connection is not None and (locks or connection.role == Role.STARTED)
-    return locks or is_on(cluster.options, "fencing-enabled") or node.online
+        return connection is not None and (has_shutdown_lock or connection.role == Role.STARTED)
+    return has_shutdown_lock or is_on(cluster.options, "fencing-enabled") or node.online
 
 
 def _read_remote_attributes(cluster: ClusterModel, node: Node, state: Element) -> None:
@@ -99,29 +99,29 @@ def _read_remote_attributes(cluster: ClusterModel, node: Node, state: Element) -
 def _read_resource_history(cluster: ClusterModel, node: Node, entry: Element) -> None:
     name = entry.attrib.get("id")
     operations = list(children(entry, "lrm_rsc_op"))
-    locks = is_on(cluster.options, "shutdown-lock")
-    if name is None or (not operations and not locks):
+    has_shutdown_lock = is_on(cluster.options, "shutdown-lock")
+    if name is None or (not operations and not has_shutdown_lock):
         return
-    resource = _find(cluster, node, name)
+    resource = _resource_for_history(cluster, node, name)
     if resource is None:
         if not operations:
             return
-        resource = _removed(cluster, entry, name)
-    if locks:
-        _read_lock(cluster, resource, node, entry)
-    before, resource.role = resource.role, Role.UNKNOWN
+        resource = _add_removed_resource(cluster, entry, name)
+    if has_shutdown_lock:
+        _read_shutdown_lock(cluster, resource, node, entry)
+    previous_role, resource.role = resource.role, Role.UNKNOWN
     on_fail, last_failure = OnFail.IGNORE, None
     operations.reverse()
     for operation in sorted(operations, key=cmp_to_key(compare_age)):
         on_fail, last_failure = apply_result(cluster, resource, node, operation, on_fail, last_failure)
     _set_state(cluster, resource, node, on_fail, last_failure)
-    wanted = target_role(resource)
-    if wanted != Role.UNKNOWN and (resource.next_role == Role.UNKNOWN or wanted < resource.next_role):
-        resource.next_role = wanted
-    resource.role = max(resource.role, before)
+    configured_role = target_role(resource)
+    if configured_role != Role.UNKNOWN and (resource.next_role == Role.UNKNOWN or configured_role < resource.next_role):
+        resource.next_role = configured_role
+    resource.role = max(resource.role, previous_role)
 
 
-def _read_lock(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> None:
+def _read_shutdown_lock(cluster: ClusterModel, resource: Resource, node: Node, entry: Element) -> None:
     """Read whether a resource waits for the node that was shut down with it (shutdown-lock)."""
     since = whole_number(entry.attrib.get("shutdown-lock"))
     limit_s = duration_ms(cluster.options, "shutdown-lock-limit") // 1000
@@ -129,7 +129,7 @@ def _read_lock(cluster: ClusterModel, resource: Resource, node: Node, entry: Ele
         resource.lock_node = node
 
 
-def _find(cluster: ClusterModel, node: Node, name: str) -> Resource | None:
+def _resource_for_history(cluster: ClusterModel, node: Node, name: str) -> Resource | None:
     """Return the resource that a history entry belongs to; for an anonymous clone, the instance on `node`."""
     resource = cluster.resource(name)
     if resource is None:
@@ -141,53 +141,58 @@ def _find(cluster: ClusterModel, node: Node, name: str) -> Resource | None:
     if clone.kind == ResourceKind.CLONE and not clone.unique:
         if clone.parent is not None:  # in a bundle
             return next((replica.child for replica in clone.parent.replicas if replica.node is node), None)
-        resource = _instance(cluster, node, clone, base_name(name))
+        resource = _find_or_add_instance(cluster, node, clone, base_name(name))
     if resource is not None and name not in (resource.id, resource.history_id):
         resource.history_id = name
         cluster.by_history_id.setdefault(name, resource)
     return resource
 
 
-def _named(instance: Resource, name: str) -> Resource | None:
+def _primitive_named(instance: Resource, name: str) -> Resource | None:
     """Return the primitive `name` within a clone instance, ignoring the instance number."""
     return next(
         (inner for inner in instance.walk() if inner.element.attrib.get("id") == name or inner.id == name), None
     )
 
 
-def _instance(cluster: ClusterModel, node: Node, clone: Resource, name: str) -> Resource | None:
+def _find_or_add_instance(cluster: ClusterModel, node: Node, clone: Resource, name: str) -> Resource | None:
     """Return the instance that is on the node, else a free one, else a new one."""
-    found: Resource | None = None
-    free: Resource | None = None
-    is_taken = False
+    primitive: Resource | None = None
+    inactive: Resource | None = None
+    node_has_instance = False
     for instance in clone.children:
-        where = instance.nodes(current=True)
+        active_nodes = instance.nodes(current=True)
         pending = [part.pending_on for part in instance.walk() if part.pending_on is not None]
-        if (where + pending)[:1] == [node]:
-            found = _named(instance, name)
-            if found is not None and found.active_on:
-                is_taken, found = True, None
-            if found is not None:
+        if (active_nodes + pending)[:1] == [node]:
+            primitive = _primitive_named(instance, name)
+            if primitive is not None and primitive.active_on:
+                node_has_instance, primitive = True, None
+            if primitive is not None:
                 break
-        elif not where + pending and not is_taken and free is None and not instance.blocked:
-            free = _named(instance, name)
-    found = found or (None if is_taken else free)
-    is_lost = (not node.online or node.unclean) and not node.is_guest
-    if found is not None and not found.needs_fencing and is_lost and clone.instance_max != len(cluster.nodes):
-        found = None  # it is not recovered there, and the instance is free for another node
-    if found is None:
+        elif not active_nodes + pending and not node_has_instance and inactive is None and not instance.blocked:
+            inactive = _primitive_named(instance, name)
+    primitive = primitive or (None if node_has_instance else inactive)
+    is_node_lost = (not node.online or node.unclean) and not node.is_guest
+    if (
+        primitive is not None
+        and not primitive.needs_fencing
+        and is_node_lost
+        and clone.instance_max != len(cluster.nodes)
+    ):
+        primitive = None  # it is not recovered there, and the instance is free for another node
+    if primitive is None:
         added = add_instance(cluster, clone)
-        found = _named(added, name) if added is not None else None
-    return found
+        primitive = _primitive_named(added, name) if added is not None else None
+    return primitive
 
 
-def _removed(cluster: ClusterModel, entry: Element, name: str) -> Resource:
-    """Return a resource that runs, or ran, and is no longer configured."""
+def _add_removed_resource(cluster: ClusterModel, entry: Element, name: str) -> Resource:
+    """Add and return an orphan: a resource that is in the history but no longer in the configuration."""
     element = ImplicitElement("primitive", {**entry.attrib, "id": name}, entry.line)
     resource = read_resource(cluster, element)
     if resource.is_connection:
         node = cluster.node(name) or add_node(cluster, name, name, is_remote=True)
-        connect(cluster, resource)
+        link_remote_connection(cluster, resource)
         node.shutdown = True
     resource.removed_launched = "container" in entry.attrib
     resource.removed = True
@@ -200,7 +205,7 @@ def _removed(cluster: ClusterModel, entry: Element, name: str) -> Resource:
 
 
 def _link_removed_to_launchers(cluster: ClusterModel, state: Element) -> None:
-    for entry in _histories(state):
+    for entry in _lrm_resources(state):
         launcher = cluster.resource(entry.attrib.get("container"))
         resource = cluster.resource(entry.attrib.get("id"))
         if launcher is not None and resource is not None and resource.removed_launched and resource.launcher is None:
@@ -238,17 +243,17 @@ def _fence_for_active(cluster: ClusterModel, resource: Resource, node: Node) -> 
     """Fence a node that is lost while a resource is thought to run there."""
     if node.is_guest:
         resource.failed = True
-        fence(node, "active-there")
+        mark_for_fencing(node, "active-there")
     elif is_on(cluster.options, "fencing-enabled"):
         if node.is_remote and node.connection is not None and not node.connection.failed:
             node.seen = False
-        fence(node, "active-there")
+        mark_for_fencing(node, "active-there")
 
 
 def _apply_failure(cluster: ClusterModel, resource: Resource, node: Node, effect: OnFail, line: int | None) -> None:
     is_active = resource.role > Role.STOPPED
     if effect == OnFail.FENCE_NODE:
-        fence(node, "failed-there")
+        mark_for_fencing(node, "failed-there")
     elif effect == OnFail.STANDBY_NODE:
         node.standby = node.standby_on_fail = True
         resource.bans.append(Ban(node, "standby-after-failure", line))
@@ -265,12 +270,12 @@ def _apply_failure(cluster: ClusterModel, resource: Resource, node: Node, effect
         resource.failed = True
     elif effect == OnFail.RESET_REMOTE:
         resource.failed = True
-        _reset_remote(cluster, resource)
+        _apply_reset_remote(cluster, resource)
 
 
-def _reset_remote(cluster: ClusterModel, resource: Resource) -> None:
+def _apply_reset_remote(cluster: ClusterModel, resource: Resource) -> None:
     node = cluster.node(resource.id)
     if node is not None and not node.is_guest and not node.is_fenced and is_on(cluster.options, "fencing-enabled"):
-        fence(node, "connection-lost")
+        mark_for_fencing(node, "connection-lost")
     if resource.reconnect_ms:
         resource.next_role = Role.STOPPED

@@ -47,10 +47,10 @@ def add_attributes(
     node.attributes |= {"#uname": node.name, "#id": node.id, "#is_dc": "true" if is_dc else "false"}
     if name:
         node.attributes["#cluster-name"] = name
-    found: dict[str, str] = {} if overwrite else node.attributes
+    attributes: dict[str, str] = {} if overwrite else node.attributes
     rule_input = RuleInput(cluster.now)
-    add_settings(found, attributes_parent, "instance_attributes", cluster.document, rule_input)
-    node.attributes |= found
+    add_settings(attributes, attributes_parent, "instance_attributes", cluster.document, rule_input)
+    node.attributes |= attributes
     capacity: dict[str, str] = {}
     add_settings(capacity, attributes_parent, "utilization", cluster.document, rule_input)
     node.capacity = {key: whole_number(value) or 0 for key, value in capacity.items()} | node.capacity
@@ -70,9 +70,9 @@ def read_node_state(cluster: ClusterModel, element: Element) -> None:
         return
     add_transient_attributes(cluster, node, element)
     node.unclean, node.seen = False, True
-    _set_online(cluster, node, element)
+    _update_online_state(cluster, node, element)
     if not cluster.quorate and node.online and cluster.no_quorum_policy == "fence":
-        fence(node, "no-quorum")
+        mark_for_fencing(node, "no-quorum")
 
 
 def node_of_state(cluster: ClusterModel, element: Element) -> Node | None:
@@ -94,13 +94,13 @@ def shutdown_requested(node: Node) -> bool:
     return node.attributes.get("shutdown", "0") != "0"
 
 
-def _set_online(cluster: ClusterModel, node: Node, element: Element) -> None:
+def _update_online_state(cluster: ClusterModel, node: Node, element: Element) -> None:
     node.shutdown = shutdown_requested(node)
     node.expected_up = not node.shutdown and (element.attrib.get("expected") or "").lower() == "member"
     if is_on(cluster.options, "fencing-enabled"):
-        node.online = _is_online_with_fencing(cluster, node, element)
+        node.online = _determine_online_with_fencing(cluster, node, element)
     else:
-        node.online = _is_online_without_fencing(cluster, node, element)
+        node.online = _determine_online_without_fencing(cluster, node, element)
     if not node.online or node.shutdown:
         node.score = -INFINITY
 
@@ -108,9 +108,9 @@ def _set_online(cluster: ClusterModel, node: Node, element: Element) -> None:
 def _member_since(cluster: ClusterModel, element: Element) -> int:
     """Return since when a node is a member; 0 if it is none, -1 if it was never seen."""
     text = element.attrib.get("in_ccm")
-    truth = boolean(text)
-    if truth is not None:
-        return int(cluster.now.timestamp()) if truth else 0
+    is_member = boolean(text)
+    if is_member is not None:
+        return int(cluster.now.timestamp()) if is_member else 0
     number = whole_number(text)
     return -1 if number is None or number < 0 else number
 
@@ -121,60 +121,62 @@ def _peer_since(element: Element) -> int:
     return {"offline": 0, "online": 1}.get(text, max(whole_number(text) or 0, 0))
 
 
-def _is_online_without_fencing(cluster: ClusterModel, node: Node, element: Element) -> bool:
+def _determine_online_without_fencing(cluster: ClusterModel, node: Node, element: Element) -> bool:
+    """Return whether a node is online; mark it unclean if its controller has vanished unexpectedly."""
     if _member_since(cluster, element) <= 0:
         return False
     if _peer_since(element) > 0:
         return (element.attrib.get("join") or "").lower() == "member"
     if node.expected_up:
-        fence(node, "process-gone")
+        mark_for_fencing(node, "process-gone")
     return False
 
 
-def _is_online_with_fencing(cluster: ClusterModel, node: Node, element: Element) -> bool:
-    member, peer = _member_since(cluster, element), _peer_since(element)
+def _determine_online_with_fencing(cluster: ClusterModel, node: Node, element: Element) -> bool:
+    """Return whether a node is online, and mark it as pending or for fencing where its state requires that."""
+    member_since, peer_since = _member_since(cluster, element), _peer_since(element)
     join, expected = element.attrib.get("join"), element.attrib.get("expected") or "down"
     terminate = node.attributes.get("terminate")
     if node.shutdown:
-        return peer > 0
-    if member < 0:
-        fence(node, "never-seen")
+        return peer_since > 0
+    if member_since < 0:
+        mark_for_fencing(node, "never-seen")
         return False
     if join == "banned":
-        fence(node, "not-admitted")
-        return member > 0
+        mark_for_fencing(node, "not-admitted")
+        return member_since > 0
     if is_true(terminate) or (whole_number(terminate) or 0) > 0:
-        if member <= 0 and peer <= 0 and join == "down":
+        if member_since <= 0 and peer_since <= 0 and join == "down":
             return False
-        fence(node, "fencing-requested")
+        mark_for_fencing(node, "fencing-requested")
     elif expected == "down":
-        _set_pending(cluster, node, member, peer)
+        _set_pending(cluster, node, member_since, peer_since)
     else:
-        _check_expected_member(node, member, peer, join)
-    return member > 0
+        _update_expected_member(node, member_since, peer_since, join)
+    return member_since > 0
 
 
-def _check_expected_member(node: Node, member: int, peer: int, join: str | None) -> None:
-    if member <= 0:
-        fence(node, "left")
-    elif peer <= 0:
-        fence(node, "process-gone")
+def _update_expected_member(node: Node, member_since: int, peer_since: int, join: str | None) -> None:
+    if member_since <= 0:
+        mark_for_fencing(node, "left")
+    elif peer_since <= 0:
+        mark_for_fencing(node, "process-gone")
     elif join in ("pending", "down"):
         node.standby = node.pending = True
     elif join != "member":
-        fence(node, "unknown-state")
+        mark_for_fencing(node, "unknown-state")
 
 
-def _set_pending(cluster: ClusterModel, node: Node, member: int, peer: int) -> None:
+def _set_pending(cluster: ClusterModel, node: Node, member_since: int, peer_since: int) -> None:
     """Mark a node that is joining; one that takes longer than node-pending-timeout is fenced."""
     timeout_s = duration_ms(cluster.options, "node-pending-timeout") // 1000
-    if timeout_s and member > 0 and peer <= 0 and cluster.now.timestamp() >= member + timeout_s:
-        fence(node, "process-gone")
-    elif member > 0 or peer > 0:
+    if timeout_s and member_since > 0 and peer_since <= 0 and cluster.now.timestamp() >= member_since + timeout_s:
+        mark_for_fencing(node, "process-gone")
+    elif member_since > 0 or peer_since > 0:
         node.standby = node.pending = True
 
 
-def fence(node: Node, reason: str) -> None:
+def mark_for_fencing(node: Node, reason: str) -> None:
     """Mark a node that has to be fenced; a guest node is recovered with the resource that it runs in."""
     connection, launcher = node.connection, node.launcher
     if launcher is not None:
@@ -204,7 +206,7 @@ def can_fence(cluster: ClusterModel, node: Node) -> bool:
     return node.online
 
 
-def set_remote_online(node: Node) -> None:
+def update_remote_node_state(node: Node) -> None:
     """Derive the state of a remote node from the resource that connects to it."""
     connection = node.connection
     if connection is None:
@@ -225,7 +227,7 @@ def set_remote_online(node: Node) -> None:
         node.online, node.needs_reset = False, True
 
 
-def connect(cluster: ClusterModel, connection: Resource) -> None:
+def link_remote_connection(cluster: ClusterModel, connection: Resource) -> None:
     """Link a remote connection resource to its remote node."""
     node = cluster.node(connection.id)
     if not connection.is_connection or connection.kind != ResourceKind.PRIMITIVE or node is None:

@@ -10,11 +10,11 @@ from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import add_settings, children
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import RuleInput
-from ha_report.placement.cib.values import compared, milliseconds, whole_number
+from ha_report.placement.cib.values import milliseconds, three_way_compare, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Resource
 
-_MAGIC = lazy_compile(r"-?\d+:-?\d+;(\d+):(-?\d+):\d+:(\S+)")
+_TRANSITION_MAGIC = lazy_compile(r"-?\d+:-?\d+;(\d+):(-?\d+):\d+:(\S+)")
 _PROMOTED = ("promoted", "master")
 
 
@@ -33,7 +33,7 @@ class OnFail(IntEnum):
     FENCE_NODE = 9
 
 
-_CONFIGURED = {
+_ON_FAIL_BY_VALUE = {
     "block": OnFail.BLOCK,
     "standby": OnFail.STANDBY_NODE,
     "ignore": OnFail.IGNORE,
@@ -50,34 +50,34 @@ def compare_age(first: Element, second: Element, *, same_node: bool = True) -> i
 
     Call ids from different nodes cannot be compared.
     """
-    first_call, second_call = _call(first), _call(second)
+    first_call, second_call = _call_id(first), _call_id(second)
     if (same_node and first.attrib.get("id") == second.attrib.get("id")) or first_call == second_call == -1:
         return 0
     if first_call >= 0 and second_call >= 0:
-        return (compared(first_call, second_call) if same_node else 0) or _by_time(first, second)
-    return _by_transition(first, second, first_call, second_call)
+        return (three_way_compare(first_call, second_call) if same_node else 0) or _compare_by_time(first, second)
+    return _compare_by_transition(first, second, first_call, second_call)
 
 
-def _by_transition(first: Element, second: Element, first_call: int, second_call: int) -> int:
+def _compare_by_transition(first: Element, second: Element, first_call: int, second_call: int) -> int:
     """Compare two operations of which one is pending and has no call id yet."""
-    magic = [_MAGIC.match(element.attrib.get("transition-magic") or "") for element in (first, second)]
+    magic = [_TRANSITION_MAGIC.match(element.attrib.get("transition-magic") or "") for element in (first, second)]
     if magic[0] is None or magic[1] is None:
         return 0
     if magic[0][3] != magic[1][3] or magic[0][2] == magic[1][2]:
         if second_call == -1:
             return -1
         return 1 if first_call == -1 else 0
-    return compared(int(magic[0][2]), int(magic[1][2]))
+    return three_way_compare(int(magic[0][2]), int(magic[1][2]))
 
 
-def _call(element: Element) -> int:
+def _call_id(element: Element) -> int:
     number = whole_number(element.attrib.get("call-id"))
     return -1 if number is None else number
 
 
-def _by_time(first: Element, second: Element) -> int:
+def _compare_by_time(first: Element, second: Element) -> int:
     times = [whole_number(element.attrib.get("last-rc-change")) for element in (first, second)]
-    return 0 if times[0] is None or times[1] is None else compared(times[0], times[1])
+    return 0 if times[0] is None or times[1] is None else three_way_compare(times[0], times[1])
 
 
 def interval_of(entry: Element) -> int:
@@ -88,24 +88,24 @@ def interval_of(entry: Element) -> int:
 def on_fail_of(cluster: ClusterModel, resource: Resource, task: str, interval_ms: int) -> OnFail:
     """Return what the cluster does when an operation of a resource fails."""
     value = _configured_on_fail(cluster, resource, task, interval_ms)
-    fencing = is_on(cluster.options, "fencing-enabled")
-    is_start = task == "start" or (task == "monitor" and interval_ms == 0)
+    fencing_enabled = is_on(cluster.options, "fencing-enabled")
+    is_start_or_probe = task == "start" or (task == "monitor" and interval_ms == 0)
     node = cluster.node(resource.id) if resource.is_connection else None
-    resets = node is not None and node.is_remote and not node.is_guest and not is_start
+    resets_remote_node = node is not None and node.is_remote and not node.is_guest and not is_start_or_probe
     if value == "fence":
-        found: OnFail | None = OnFail.FENCE_NODE if fencing else OnFail.STOP
+        configured: OnFail | None = OnFail.FENCE_NODE if fencing_enabled else OnFail.STOP
     elif value == "restart-container":
-        found = OnFail.RESTART_CONTAINER if resource.launcher is not None else None
+        configured = OnFail.RESTART_CONTAINER if resource.launcher is not None else None
     else:
-        found = _CONFIGURED.get(value or "")
-    if found is not None and not (resets and not resource.managed):
-        return found
+        configured = _ON_FAIL_BY_VALUE.get(value or "")
+    if configured is not None and not (resets_remote_node and not resource.managed):
+        return configured
     if resource.launcher is not None:
         return OnFail.RESTART_CONTAINER
-    if resets:
+    if resets_remote_node:
         return OnFail.RESET_REMOTE if resource.managed else OnFail.STOP
     if task == "stop":
-        return OnFail.FENCE_NODE if fencing else OnFail.BLOCK
+        return OnFail.FENCE_NODE if fencing_enabled else OnFail.BLOCK
     return OnFail.RESTART
 
 
@@ -130,7 +130,7 @@ def _configured_on_fail(cluster: ClusterModel, resource: Resource, task: str, in
     if task == "stop" and value in ("demote", "standby", "stop"):
         return None  # they need a stop that works
     if task == "demote" and value is None:
-        return _of_promoted_monitor(resource)
+        return _on_fail_of_promoted_monitor(resource)
     if value == "demote" and task != "promote" and not (element is not None and _is_promoted_monitor(element)):
         return None
     return value
@@ -144,16 +144,16 @@ def _is_promoted_monitor(element: Element) -> bool:
     )
 
 
-def _of_promoted_monitor(resource: Resource) -> str | None:
+def _on_fail_of_promoted_monitor(resource: Resource) -> str | None:
     """Return the on-fail of the monitor for the promoted role, which counts for a demote, too."""
-    found = [
+    values = [
         operation.attrib["on-fail"].lower()
         for operation in resource.operations
         if _is_promoted_monitor(operation) and "on-fail" in operation.attrib
     ]
-    return next((value for value in reversed(found) if value != "demote"), None)
+    return next((value for value in reversed(values) if value != "demote"), None)
 
 
-def histories_of(cluster: ClusterModel, node: str, resource: str) -> list[Element]:
+def history_entries(cluster: ClusterModel, node: str, resource: str) -> list[Element]:
     """Return the operations that a node's history has of a resource."""
     return list(children(cluster.histories.get((node, resource)), "lrm_rsc_op"))

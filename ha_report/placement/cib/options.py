@@ -7,21 +7,21 @@ from collections.abc import Mapping
 
 from ha_report.placement.cib.values import boolean, milliseconds, score_of
 
-_NAMES = {
+_OPTION_ALIASES = {
     "fencing-enabled": ("fencing-enabled", "stonith-enabled"),
     "stop-removed-resources": ("stop-removed-resources", "stop-orphan-resources"),
 }
 _TRUE_BY_DEFAULT = frozenset(
     {"symmetric-cluster", "fencing-enabled", "startup-fencing", "start-failure-is-fatal", "stop-removed-resources"}
 )
-_POLICIES = ("stop", "freeze", "ignore", "demote", "fence", "suicide")
+_NO_QUORUM_POLICIES = ("stop", "freeze", "ignore", "demote", "fence", "suicide")
 
 
 def option(options: Mapping[str, str], name: str) -> str | None:
     """Return the value of an option, under its current or an older name."""
-    names = _NAMES.get(name, (name,))
-    found = next((options[alias] for alias in names if alias in options), None)
-    return options.get(name.replace("-", "_")) if found is None else found  # as Heartbeat 2 writes it
+    names = _OPTION_ALIASES.get(name, (name,))
+    value = next((options[alias] for alias in names if alias in options), None)
+    return options.get(name.replace("-", "_")) if value is None else value  # as Heartbeat 2 writes it
 
 
 def is_on(options: Mapping[str, str], name: str) -> bool:
@@ -45,20 +45,20 @@ def quorum_policy(options: Mapping[str, str], *, quorate: bool, panic: bool) -> 
     value = (option(options, "no-quorum-policy") or "stop").lower()
     if value in ("fence", "suicide"):
         return "fence" if is_on(options, "fencing-enabled") and (panic or quorate) else "stop"
-    return value if value in _POLICIES else "stop"
+    return value if value in _NO_QUORUM_POLICIES else "stop"
 
 
 def health_scores(options: Mapping[str, str]) -> dict[str, int] | None:
     """Return the scores of red, yellow and green health attributes; None without a node-health-strategy."""
     strategy = (option(options, "node-health-strategy") or "none").lower()
-    infinite = -1_000_000
+    minus_infinity = -1_000_000
     fixed = {
-        "migrate-on-red": {"red": infinite, "yellow": 0, "green": 0},
-        "only-green": {"red": infinite, "yellow": infinite, "green": 0},
+        "migrate-on-red": {"red": minus_infinity, "yellow": 0, "green": 0},
+        "only-green": {"red": minus_infinity, "yellow": minus_infinity, "green": 0},
     }
     if strategy in fixed:
         return fixed[strategy]
     if strategy not in ("progressive", "custom"):
         return None
-    defaults = {"red": infinite, "yellow": 0, "green": 0}
+    defaults = {"red": minus_infinity, "yellow": 0, "green": 0}
     return {name: score_of(option(options, f"node-health-{name}"), default) for name, default in defaults.items()}

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from itertools import pairwise
 
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.constraints import constraint_resource, members, resource_sets, resources_in
+from ha_report.placement.cib.constraints import constraint_resource, expand_resource_name, resource_sets, resources_in
 from ha_report.placement.cib.values import boolean, score_of, whole_number
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Order, Resource, ResourceKind
@@ -39,24 +39,26 @@ def _read_pair(cluster: ClusterModel, element: Element) -> None:
     then_action = element.attrib.get("then-action") or first_action
     if not _is_mandatory(element.attrib):
         return
-    for first_name in members(cluster, element.attrib.get("first")):
-        for then_name in members(cluster, element.attrib.get("then")):
+    for first_name in expand_resource_name(cluster, element.attrib.get("first")):
+        for then_name in expand_resource_name(cluster, element.attrib.get("then")):
             first, then = constraint_resource(cluster, first_name), constraint_resource(cluster, then_name)
             if first is not None and then is not None:
-                _add(cluster, element, [first], first_action, then, then_action, _required_instances(first, element))
+                _add_order(
+                    cluster, element, [first], first_action, then, then_action, _required_instances(first, element)
+                )
 
 
 def _required_instances(first: Resource, element: Element) -> int:
     """Return how many instances of a clone must be active (clone-min); 0 if no minimum is set."""
     if first.kind != ResourceKind.CLONE:
         return 0
-    least = whole_number(first.meta.get("clone-min"))
-    if least is not None:
-        return least
+    clone_min = whole_number(first.meta.get("clone-min"))
+    if clone_min is not None:
+        return clone_min
     return 1 if boolean(element.attrib.get("require-all")) is False else 0
 
 
-def _add(
+def _add_order(
     cluster: ClusterModel,
     element: Element,
     first: list[Resource],
@@ -79,7 +81,7 @@ def _order_members(cluster: ClusterModel, element: Element, resource_set: Elemen
         return
     action = resource_set.attrib.get("action") or "start"
     for first, then in pairwise(resources_in(cluster, resource_set)):
-        _add(cluster, element, [first], action, then, action)
+        _add_order(cluster, element, [first], action, then, action)
 
 
 def _order_sets(cluster: ClusterModel, element: Element, first: Element, then: Element) -> None:
@@ -88,7 +90,7 @@ def _order_sets(cluster: ClusterModel, element: Element, first: Element, then: E
     before = resources_in(cluster, first)
     for resource in resources_in(cluster, then):
         if boolean(first.attrib.get("require-all")) is False:
-            _add(cluster, element, before, actions[0], resource, actions[1], needed=1)
+            _add_order(cluster, element, before, actions[0], resource, actions[1], needed=1)
             continue
         for earlier in before:
-            _add(cluster, element, [earlier], actions[0], resource, actions[1])
+            _add_order(cluster, element, [earlier], actions[0], resource, actions[1])

@@ -7,7 +7,15 @@ from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement, add_settings, child, children
 from ha_report.placement.cib.options import is_on
 from ha_report.placement.cib.rules import RuleInput
-from ha_report.placement.cib.values import INFINITY, CibValue, count_of, is_true, milliseconds, score_of, whole_number
+from ha_report.placement.cib.values import (
+    INFINITY,
+    CibValue,
+    instance_count,
+    is_true,
+    milliseconds,
+    score_of,
+    whole_number,
+)
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Node, NodeScore, Probes, Resource, ResourceKind, Role, with_ancestors
 
@@ -59,7 +67,7 @@ def read_settings(cluster: ClusterModel, element: Element, parent: Resource | No
     resource = Resource(name, merged, KINDS[element.tag], parent)
     _set_meta(cluster, resource)
     _set_operations(cluster, resource)
-    _set_behaviour(cluster, resource)
+    _apply_meta_attributes(cluster, resource)
     _set_failure_handling(cluster, resource)
     resource.next_role = target_role(resource)
     capacity: dict[str, str] = {}
@@ -104,9 +112,9 @@ def _set_operations(cluster: ClusterModel, resource: Resource) -> None:
     """Keep the operations; those of a template count where the primitive has none of this name and role."""
     seen: set[tuple[str | None, str | None]] = set()
     for section in reversed(list(children(resource.element, "operations"))):
-        found = list(children(cluster.document.resolved(section), "op"))
-        resource.operations += [operation for operation in found if _operation_key(operation) not in seen]
-        seen |= {_operation_key(operation) for operation in found}
+        operations = list(children(cluster.document.resolved(section), "op"))
+        resource.operations += [operation for operation in operations if _operation_key(operation) not in seen]
+        seen |= {_operation_key(operation) for operation in operations}
 
 
 def _operation_key(element: Element) -> tuple[str | None, str | None]:
@@ -114,7 +122,7 @@ def _operation_key(element: Element) -> tuple[str | None, str | None]:
     return element.attrib.get("name"), None if role in ("", "started", "slave", "unpromoted") else role
 
 
-def _set_behaviour(cluster: ClusterModel, resource: Resource) -> None:
+def _apply_meta_attributes(cluster: ClusterModel, resource: Resource) -> None:
     meta = resource.meta
     managed = meta.get("is-managed", "default")
     resource.managed = managed.lower() == "default" or is_true(managed)
@@ -129,25 +137,25 @@ def _set_behaviour(cluster: ClusterModel, resource: Resource) -> None:
     resource.multiple_active = (meta.get("multiple-active") or "stop_start").lower()
     resource.unique = resource.top.kind != ResourceKind.CLONE or _is_unique(resource)
     resource.promotable = resource.top.kind == ResourceKind.CLONE and is_true(meta.get("promotable"))
-    resource.requires = _requires(cluster, resource)
+    resource.requires = _effective_requires(cluster, resource)
 
 
 def _is_unique(resource: Resource) -> bool:
     value = resource.meta.get("globally-unique")
-    return is_true(value) if value is not None else count_of(resource.meta.get("clone-node-max"), 1) > 1
+    return is_true(value) if value is not None else instance_count(resource.meta.get("clone-node-max"), 1) > 1
 
 
-def _requires(cluster: ClusterModel, resource: Resource) -> str:
+def _effective_requires(cluster: ClusterModel, resource: Resource) -> str:
     """Return the effective value of `requires`: nothing, quorum, fencing or unfencing."""
-    fencing = is_on(cluster.options, "fencing-enabled")
+    fencing_enabled = is_on(cluster.options, "fencing-enabled")
     value = (resource.meta.get("requires") or "").lower()
     if value in ("nothing", "quorum", "fencing"):
         return value
     if value == "unfencing":
-        return "quorum" if resource.is_fence_device or not fencing else value
+        return "quorum" if resource.is_fence_device or not fencing_enabled else value
     if resource.is_fence_device or resource.is_connection:
         return "quorum"
-    if fencing:
+    if fencing_enabled:
         return "fencing"
     return "nothing" if cluster.no_quorum_policy == "ignore" else "quorum"
 
@@ -198,10 +206,10 @@ def _make_anonymous(cluster: ClusterModel, clone: Resource) -> None:
 def _add_instances(cluster: ClusterModel, clone: Resource) -> None:
     meta = clone.meta
     if clone.promotable:
-        clone.promoted_max = count_of(meta.get("promoted-max", meta.get("master-max")), 1)
-        clone.promoted_node_max = count_of(meta.get("promoted-node-max", meta.get("master-node-max")), 1)
-    clone.node_max = count_of(meta.get("clone-node-max"), 1) if clone.unique else 1
-    clone.instance_max = count_of(meta.get("clone-max"), max(1, len(cluster.nodes)))
+        clone.promoted_max = instance_count(meta.get("promoted-max", meta.get("master-max")), 1)
+        clone.promoted_node_max = instance_count(meta.get("promoted-node-max", meta.get("master-node-max")), 1)
+    clone.node_max = instance_count(meta.get("clone-node-max"), 1) if clone.unique else 1
+    clone.instance_max = instance_count(meta.get("clone-max"), max(1, len(cluster.nodes)))
     clone.template = child(clone.element, "primitive", "group")
     meta.setdefault("resource-stickiness", CibValue("1", 0))
     meta["globally-unique"] = CibValue("true" if clone.unique else "false", 0)
@@ -228,16 +236,16 @@ def allow_by_default(cluster: ClusterModel, resource: Resource) -> None:
     if is_on(cluster.options, "symmetric-cluster"):
         for node in cluster.nodes:
             if node.probes != Probes.NEVER:
-                _allow(resource, node)
+                _allow_on_node(resource, node)
     elif resource.is_connection and "container" in resource.meta:
         cluster.add_score_on_all_nodes(resource, 0)
 
 
-def _allow(resource: Resource, node: Node) -> None:
+def _allow_on_node(resource: Resource, node: Node) -> None:
     if resource.exclusive_probes:
         return
     for inner in resource.children:
-        _allow(inner, node)
+        _allow_on_node(inner, node)
     if node.id not in resource.node_scores:
         resource.node_scores[node.id] = NodeScore(node, node.score, node.probes)
 
@@ -245,7 +253,7 @@ def _allow(resource: Resource, node: Node) -> None:
 def parameters_on(cluster: ClusterModel, resource: Resource, node: Node) -> dict[str, str]:
     """Return the parameters of a resource, with those of its group and clone; rules may choose other ones for each node."""
     rule_input = RuleInput(cluster.now, node_attributes=node.attributes)
-    found: dict[str, str] = {}
+    parameters: dict[str, str] = {}
     for ancestor in with_ancestors(resource):
-        add_settings(found, ancestor.element, "instance_attributes", cluster.document, rule_input)
-    return found
+        add_settings(parameters, ancestor.element, "instance_attributes", cluster.document, rule_input)
+    return parameters

@@ -6,9 +6,9 @@ Source: Pacemaker's lib/pengine/unpack.c (unpack_rsc_op, remap_operation, update
 from dataclasses import dataclass
 
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.digests import has_changed_since
+from ha_report.placement.cib.digests import parameters_changed_since
 from ha_report.placement.cib.fail_counts import expected_rc, fail_count
-from ha_report.placement.cib.migrations import migration_failed, migration_succeeded
+from ha_report.placement.cib.migrations import apply_migration_failure, apply_migration_success
 from ha_report.placement.cib.nodes import can_fence
 from ha_report.placement.cib.operations import OnFail, interval_of, on_fail_of
 from ha_report.placement.cib.options import is_on
@@ -19,7 +19,15 @@ from ha_report.placement.model import Ban, Node, NodeScore, Resource, ResourceKi
 # How an operation ended, as `op-status` has it (include/crm/common/results.h).
 PENDING, DONE, CANCELLED, TIMEOUT, NOT_SUPPORTED, ERROR, HARD, FATAL, NOT_INSTALLED = range(-1, 8)
 _NO_DEVICE, _NO_SECRETS = 10, 11
-_OK, _INVALID, _UNIMPLEMENTED, _NO_PRIVILEGE, _MISSING, _NOT_CONFIGURED, _NOT_RUNNING = 0, 2, 3, 4, 5, 6, 7
+_OK, _INVALID_PARAM, _UNIMPLEMENTED, _NO_PRIVILEGE, _RC_NOT_INSTALLED, _NOT_CONFIGURED, _NOT_RUNNING = (
+    0,
+    2,
+    3,
+    4,
+    5,
+    6,
+    7,
+)
 _ERROR = 1
 _PROMOTED, _FAILED_PROMOTED, _DEGRADED, _DEGRADED_PROMOTED = 8, 9, 190, 191
 _TASKS = ("monitor", "start", "stop", "promote", "demote", "migrate_to", "migrate_from", "asyncmon")
@@ -49,24 +57,24 @@ class Result:
         if not self.is_probe:
             return False
         rc, status = whole_number(self.entry.attrib.get("rc-code")), whole_number(self.entry.attrib.get("op-status"))
-        return (rc in (_MISSING, _INVALID) or status == NOT_INSTALLED) and not self.resource.is_bundled
+        return (rc in (_RC_NOT_INSTALLED, _INVALID_PARAM) or status == NOT_INSTALLED) and not self.resource.is_bundled
 
 
 def apply_result(
     cluster: ClusterModel, resource: Resource, node: Node, entry: Element, on_fail: OnFail, last_failure: Element | None
 ) -> tuple[OnFail, Element | None]:
     """Apply a result; return the on-fail response to all failures so far, and the last failure."""
-    result = _result(resource, node, entry)
+    result = _parse_result(resource, node, entry)
     if result is None:
         return on_fail, last_failure
-    expired = _is_expired(cluster, result)
-    original = result.rc
+    expired = _apply_expiry(cluster, result)
+    original_rc = result.rc
     on_fail = _remap_result(cluster, result, on_fail, expired=expired)
-    if expired and _is_ignored(result, original):
+    if expired and _discard_expired(result, original_rc):
         return on_fail, last_failure
     if result.is_missing_agent:
         on_fail = _update_role(cluster, result, result.expected, last_failure, on_fail)
-        _ban(result, "probe-failed")
+        _ban_from_node(result, "probe-failed")
         return on_fail, last_failure
     if result.status == PENDING:
         _set_pending(result, last_failure)
@@ -76,7 +84,7 @@ def apply_result(
     return _apply_failure(cluster, result, on_fail, last_failure)
 
 
-def _result(resource: Resource, node: Node, entry: Element) -> Result | None:
+def _parse_result(resource: Resource, node: Node, entry: Element) -> Result | None:
     """Return a result as recorded; None for an operation that says nothing about where the resource runs."""
     task = entry.attrib.get("operation")
     status, rc = whole_number(entry.attrib.get("op-status")), whole_number(entry.attrib.get("rc-code"))
@@ -87,16 +95,19 @@ def _result(resource: Resource, node: Node, entry: Element) -> Result | None:
     return Result(resource, node, entry, task, interval_of(entry), status, rc, expected_rc(entry))
 
 
-def _is_expired(cluster: ClusterModel, result: Result) -> bool:
-    """Return whether a failure is so old that it no longer counts (failure-timeout)."""
+def _apply_expiry(cluster: ClusterModel, result: Result) -> bool:
+    """Return whether a result is past its failure-timeout.
+
+    Also mark the fail count as cleared if it has expired, or if the parameters changed after the failure.
+    """
     resource, node = result.resource, result.node
     timeout_s = resource.failure_timeout_ms // 1000
-    changed = whole_number(result.entry.attrib.get("last-rc-change"))
+    changed_at = whole_number(result.entry.attrib.get("last-rc-change"))
     is_last_failure = result.entry.attrib.get("id", "").endswith("_last_failure_0")
     if result.status == NOT_INSTALLED:
         return False
-    is_old = bool(timeout_s and changed and cluster.now.timestamp() >= changed + timeout_s)
-    if is_old and not _waits_for_fencing(cluster, result):
+    is_past_timeout = bool(timeout_s and changed_at and cluster.now.timestamp() >= changed_at + timeout_s)
+    if is_past_timeout and not _waits_for_fencing(cluster, result):
         if fail_count(cluster, resource, node, effective=False).failures:
             if fail_count(cluster, resource, node).failures:
                 return False
@@ -104,8 +115,8 @@ def _is_expired(cluster: ClusterModel, result: Result) -> bool:
         elif is_last_failure and resource.reconnect_ms:
             resource.cleared_on.add(node.id)
         return not (result.is_probe and result.rc in (_OK, _NOT_RUNNING, _PROMOTED, _DEGRADED, _DEGRADED_PROMOTED))
-    is_retried = is_last_failure and result.task in ("start", "monitor")
-    if is_retried and has_changed_since(cluster, resource, node, result.entry):
+    may_be_retried = is_last_failure and result.task in ("start", "monitor")
+    if may_be_retried and parameters_changed_since(cluster, resource, node, result.entry):
         resource.cleared_on.add(node.id)
     return False
 
@@ -119,9 +130,9 @@ def _waits_for_fencing(cluster: ClusterModel, result: Result) -> bool:
     return result.task == "monitor" and node is not None and not node.is_fenced
 
 
-def _is_ignored(result: Result, original: int) -> bool:
-    """Return whether an expired result is to be ignored."""
-    if result.is_missing_agent and original != result.expected:
+def _discard_expired(result: Result, original_rc: int) -> bool:
+    """Return whether to discard an expired result. Discarding a failed probe makes a stopped role unknown."""
+    if result.is_missing_agent and original_rc != result.expected:
         if result.resource.role <= Role.STOPPED:
             result.resource.role = Role.UNKNOWN
         return True
@@ -156,9 +167,9 @@ def _remap_rc(cluster: ClusterModel, result: Result, on_fail: OnFail, *, expired
         result.status = FATAL
     elif result.rc == _UNIMPLEMENTED and result.interval_ms:
         result.status = NOT_SUPPORTED
-    elif result.rc in (_UNIMPLEMENTED, _MISSING, _INVALID, _NO_PRIVILEGE):
+    elif result.rc in (_UNIMPLEMENTED, _RC_NOT_INSTALLED, _INVALID_PARAM, _NO_PRIVILEGE):
         if not expired:
-            _block_if_stuck(cluster, result)
+            _block_if_unfenceable(cluster, result)
         result.status = HARD
     elif result.rc not in (_OK, _NOT_RUNNING):
         result.status = ERROR
@@ -174,7 +185,7 @@ def _remap_promoted(result: Result, *, expired: bool) -> None:
         result.resource.role = Role.PROMOTED
 
 
-def _block_if_stuck(cluster: ClusterModel, result: Result) -> None:
+def _block_if_unfenceable(cluster: ClusterModel, result: Result) -> None:
     """Block a resource whose stop failed on a node that cannot be fenced."""
     if result.task == "stop" and not can_fence(cluster, result.node):
         result.resource.managed, result.resource.blocked = False, True
@@ -185,7 +196,7 @@ def _record_ban(result: Result, node: Node | None, why: str) -> None:
     result.resource.bans.append(Ban(node, why, result.entry.line, result.task, result.rc))
 
 
-def _ban(result: Result, why: str) -> None:
+def _ban_from_node(result: Result, why: str) -> None:
     """Ban the resource from the result's node; for an anonymous clone, all its instances."""
     resource = result.resource if result.resource.unique else result.resource.top
     resource.add_score(result.node, -INFINITY)
@@ -201,7 +212,7 @@ def set_active(resource: Resource) -> None:
 def _set_pending(result: Result, last_failure: Element | None) -> None:
     """Apply a pending operation, unless a later failure of the same operation is recorded."""
     resource = result.resource
-    if last_failure is not None and _is_same_and_newer(result, last_failure):
+    if last_failure is not None and _is_superseded_by_failure(result, last_failure):
         return
     if result.task == "start":
         set_active(resource)
@@ -211,14 +222,14 @@ def _set_pending(result: Result, last_failure: Element | None) -> None:
         resource.pending_action, resource.pending_on = result.task, result.node
 
 
-def _is_same_and_newer(result: Result, failure: Element) -> bool:
-    changed = whole_number(result.entry.attrib.get("last-rc-change"))
-    failed = whole_number(failure.attrib.get("last-rc-change"))
-    is_same = failure.attrib.get("operation") == result.task and interval_of(failure) == result.interval_ms
-    return is_same and changed is not None and failed is not None and failed >= changed
+def _is_superseded_by_failure(result: Result, failure: Element) -> bool:
+    changed_at = whole_number(result.entry.attrib.get("last-rc-change"))
+    failed_at = whole_number(failure.attrib.get("last-rc-change"))
+    is_same_operation = failure.attrib.get("operation") == result.task and interval_of(failure) == result.interval_ms
+    return is_same_operation and changed_at is not None and failed_at is not None and failed_at >= changed_at
 
 
-def _key(entry: Element) -> str | None:
+def _operation_key(entry: Element) -> str | None:
     return entry.attrib.get("operation_key", entry.attrib.get("id"))
 
 
@@ -228,25 +239,30 @@ def _update_role(
     """Set the role after a successful operation; return the on-fail response that still applies."""
     resource, task = result.resource, result.task
     roles = {"start": Role.STARTED, "stop": Role.STOPPED, "promote": Role.PROMOTED, "migrate_from": Role.STARTED}
-    clears = task in roles
-    if rc == _MISSING or result.is_missing_agent:
-        resource.role, clears = Role.STOPPED, False
+    clears_failure = task in roles
+    if rc == _RC_NOT_INSTALLED or result.is_missing_agent:
+        resource.role, clears_failure = Role.STOPPED, False
     elif rc == _NOT_RUNNING:
-        clears = True
+        clears_failure = True
     elif task == "demote":
-        resource.role, clears = Role.UNPROMOTED, on_fail == OnFail.DEMOTE
+        resource.role, clears_failure = Role.UNPROMOTED, on_fail == OnFail.DEMOTE
     elif task in roles:
         resource.role = roles[task]
     elif task == "migrate_to":
-        migration_succeeded(cluster, resource, result.node, result.entry)
+        apply_migration_success(cluster, resource, result.node, result.entry)
     else:
-        clears = task == "monitor" and last_failure is not None and _key(result.entry) == _key(last_failure)
+        clears_failure = (
+            task == "monitor"
+            and last_failure is not None
+            and _operation_key(result.entry) == _operation_key(last_failure)
+        )
         if resource.role < Role.STARTED:
             set_active(resource)
-    return _cleared(resource, on_fail) if clears else on_fail
+    return _clear_failure(resource, on_fail) if clears_failure else on_fail
 
 
-def _cleared(resource: Resource, on_fail: OnFail) -> OnFail:
+def _clear_failure(resource: Resource, on_fail: OnFail) -> OnFail:
+    """Return the on-fail response that remains after a recovery, and reset the next role if none does."""
     lasting = (OnFail.STOP, OnFail.BAN, OnFail.STANDBY_NODE, OnFail.FENCE_NODE)
     if on_fail in lasting or (on_fail == OnFail.RESET_REMOTE and resource.reconnect_ms):
         return on_fail
@@ -261,7 +277,7 @@ def _apply_failure(
     strategy = on_fail_of(cluster, resource, result.task, result.interval_ms)
     if result.status == NOT_INSTALLED:
         on_fail = OnFail.BAN if strategy == OnFail.IGNORE else on_fail
-        _ban(result, "hard-error")
+        _ban_from_node(result, "hard-error")
     elif strategy == OnFail.IGNORE or (strategy == OnFail.RESTART_CONTAINER and result.task == "stop"):
         on_fail = _update_role(cluster, result, result.expected, last_failure, on_fail)
         resource.ignores_failure = True
@@ -270,7 +286,7 @@ def _apply_failure(
         return on_fail, last_failure
     _set_role_after_failure(cluster, result, strategy)
     if result.status == HARD:
-        _ban(result, "hard-error")
+        _ban_from_node(result, "hard-error")
     elif result.status == FATAL:
         cluster.add_score_on_all_nodes(resource if resource.unique else resource.top, -INFINITY)
         _record_ban(result, None, "fatal-error")
@@ -283,12 +299,12 @@ def _set_role_after_failure(cluster: ClusterModel, result: Result, strategy: OnF
         resource.add_score(result.node, -INFINITY)
         _record_ban(result, result.node, "stop-failed")
     elif task in ("migrate_to", "migrate_from"):
-        migration_failed(cluster, resource, result.node, result.entry, task)
+        apply_migration_failure(cluster, resource, result.node, result.entry, task)
     elif task == "promote":
         resource.role = Role.PROMOTED
     elif task == "demote":
         _set_role_after_demote(result, strategy)
-    if result.is_probe and result.rc == _MISSING:
+    if result.is_probe and result.rc == _RC_NOT_INSTALLED:
         resource.role = Role.STOPPED
     elif resource.role < Role.STARTED:
         set_active(resource)

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.cib_tree import Element
-from ha_report.placement.cib.values import compared, milliseconds, parse_date, whole_number
+from ha_report.placement.cib.values import milliseconds, parse_date, three_way_compare, whole_number
 
 _SUBMATCH = lazy_compile(r"%(\d)")
 _RANGE = lazy_compile(r"(\d*)-?(\d*)")
@@ -37,41 +37,41 @@ def is_met(rule: Element | None, rule_input: RuleInput) -> bool:
     """Return whether a rule is met."""
     if rule is None:
         return False
-    results = (_condition(condition, rule_input) for condition in rule.children)
+    results = (_is_condition_met(condition, rule_input) for condition in rule.children)
     if not rule.children:
         return True
     return any(results) if (rule.attrib.get("boolean-op") or "and").lower() == "or" else all(results)
 
 
-def _condition(element: Element, rule_input: RuleInput) -> bool:
+def _is_condition_met(element: Element, rule_input: RuleInput) -> bool:
     evaluate = _CONDITIONS.get(element.tag)
     return evaluate is not None and evaluate(element, rule_input)
 
 
-def expanded(text: str, groups: Sequence[str]) -> str:
+def expand_submatches(text: str, groups: Sequence[str]) -> str:
     """Replace %0 to %9 in a text with the submatches of an rsc-pattern."""
     if not groups:
         return text
-    return _SUBMATCH.sub(lambda found: groups[int(found[1])] if int(found[1]) < len(groups) else "", text)
+    return _SUBMATCH.sub(lambda match: groups[int(match[1])] if int(match[1]) < len(groups) else "", text)
 
 
-def _attribute(element: Element, rule_input: RuleInput) -> bool:
+def _attribute_matches(element: Element, rule_input: RuleInput) -> bool:
     name, operation = element.attrib.get("attribute"), (element.attrib.get("operation") or "").lower()
     if name is None:
         return False
-    actual = rule_input.node_attributes.get(expanded(name, rule_input.groups))
+    actual = rule_input.node_attributes.get(expand_submatches(name, rule_input.groups))
     if operation in ("defined", "not_defined"):
         return (actual is not None) == (operation == "defined")
-    reference = _reference(element, rule_input)
+    reference = _reference_value(element, rule_input)
     compare = _COMPARISONS.get(operation)
     if compare is None or "value" not in element.attrib:
         return False
     if operation not in ("eq", "ne") and (actual is None or reference is None):
         return False
-    return bool(compare(_order(actual, reference, _type(element, operation, actual, reference)), 0))
+    return bool(compare(_compare_as(actual, reference, _comparison_type(element, operation, actual, reference)), 0))
 
 
-def _reference(element: Element, rule_input: RuleInput) -> str | None:
+def _reference_value(element: Element, rule_input: RuleInput) -> str | None:
     value = element.attrib.get("value") or ""
     source = (element.attrib.get("value-source") or "literal").lower()
     if source == "param":
@@ -79,10 +79,10 @@ def _reference(element: Element, rule_input: RuleInput) -> str | None:
     return rule_input.meta.get(value) if source == "meta" else value
 
 
-def _type(element: Element, operation: str, actual: str | None, reference: str | None) -> str:
-    given = element.attrib.get("type")
-    if given:
-        return given.lower()
+def _comparison_type(element: Element, operation: str, actual: str | None, reference: str | None) -> str:
+    explicit_type = element.attrib.get("type")
+    if explicit_type:
+        return explicit_type.lower()
     if operation in ("eq", "ne"):
         return "string"
     return "number" if "." in f"{actual}{reference}" else "integer"
@@ -91,54 +91,54 @@ def _type(element: Element, operation: str, actual: str | None, reference: str |
 def misleading_type(element: Element, rule_input: RuleInput) -> tuple[str, str] | None:
     """Return the type by which an expression orders two numerals, and a likelier one that gives the opposite result."""
     operation = (element.attrib.get("operation") or "").lower()
-    actual = rule_input.node_attributes.get(expanded(element.attrib.get("attribute", ""), rule_input.groups))
-    reference = _reference(element, rule_input)
+    actual = rule_input.node_attributes.get(expand_submatches(element.attrib.get("attribute", ""), rule_input.groups))
+    reference = _reference_value(element, rule_input)
     if operation not in ("lt", "lte", "gt", "gte") or not all(
         _NUMERAL.fullmatch(value or "") for value in (actual, reference)
     ):
         return None
     used, other = (
-        _type(element, operation, actual, reference),
+        _comparison_type(element, operation, actual, reference),
         "version" if "." in f"{actual}{reference}" else "integer",
     )
-    results = {_COMPARISONS[operation](_order(actual, reference, kind), 0) for kind in (used, other)}
+    results = {_COMPARISONS[operation](_compare_as(actual, reference, kind), 0) for kind in (used, other)}
     is_doubtful = used == "string" or not element.attrib.get("type")
     return (used, other) if is_doubtful and len(results) > 1 else None
 
 
-def _order(first: str | None, second: str | None, kind: str) -> int:
+def _compare_as(first: str | None, second: str | None, kind: str) -> int:
     """Return a number below, equal to or above 0, as `first` comes before, with or after `second`."""
     if first is None or second is None:
         return (first is not None) - (second is not None)
     try:
         if kind == "integer":
-            return compared(whole_number(first) or int(first), whole_number(second) or int(second))
+            return three_way_compare(whole_number(first) or int(first), whole_number(second) or int(second))
         if kind == "number":
-            return compared(float(first), float(second))
+            return three_way_compare(float(first), float(second))
     except ValueError:
         pass
     if kind == "version":
-        return compared(_version(first), _version(second))
-    return compared(first.lower(), second.lower())
+        return three_way_compare(_version_numbers(first), _version_numbers(second))
+    return three_way_compare(first.lower(), second.lower())
 
 
-def _version(text: str) -> list[int]:
+def _version_numbers(text: str) -> list[int]:
     return [int(part) for part in re.findall(r"\d{1,9}", text)]
 
 
-def _agent(element: Element, rule_input: RuleInput) -> bool:
+def _agent_matches(element: Element, rule_input: RuleInput) -> bool:
     names = zip(("class", "provider", "type"), rule_input.agent, strict=True)
     return all(element.attrib.get(name) in (None, value) for name, value in names)
 
 
-def _operation(element: Element, rule_input: RuleInput) -> bool:
+def _operation_matches(element: Element, rule_input: RuleInput) -> bool:
     interval = element.attrib.get("interval")
     return element.attrib.get("name") == rule_input.operation and (
         interval is None or milliseconds(interval) == rule_input.interval_ms
     )
 
 
-def _date(element: Element, rule_input: RuleInput) -> bool:
+def _date_matches(element: Element, rule_input: RuleInput) -> bool:
     now, operation = rule_input.now, (element.attrib.get("operation") or "in_range").lower()
     if operation == "date_spec":
         return any(_is_in_date_spec(spec, now) for spec in element.children if spec.tag == "date_spec")
@@ -150,11 +150,11 @@ def _date(element: Element, rule_input: RuleInput) -> bool:
     if operation != "in_range" or (start is None and end is None):
         return False
     if end is None and start is not None:
-        end = next((_after(start, inner) for inner in element.children if inner.tag == "duration"), None)
+        end = next((_add_duration(start, inner) for inner in element.children if inner.tag == "duration"), None)
     return (start is None or now >= start) and (end is None or now <= end)
 
 
-def _after(start: datetime, duration: Element) -> datetime:
+def _add_duration(start: datetime, duration: Element) -> datetime:
     from dateutil.relativedelta import relativedelta  # noqa: PLC0415 - few configurations have dates
 
     parts = {name: whole_number(duration.attrib.get(name)) or 0 for name in _DURATIONS}
@@ -179,17 +179,17 @@ def _is_in_date_spec(element: Element, now: datetime) -> bool:
 
 
 def _is_in_range(text: str, value: int) -> bool:
-    found = _RANGE.fullmatch(text.strip())
-    if found is None:
+    match = _RANGE.fullmatch(text.strip())
+    if match is None:
         return False
-    low, high = found[1], found[2] if "-" in text else found[1]
+    low, high = match[1], match[2] if "-" in text else match[1]
     return (not low or value >= int(low)) and (not high or value <= int(high))
 
 
 _CONDITIONS: dict[str, Callable[[Element, RuleInput], bool]] = {
     "rule": is_met,
-    "expression": _attribute,
-    "date_expression": _date,
-    "rsc_expression": _agent,
-    "op_expression": _operation,
+    "expression": _attribute_matches,
+    "date_expression": _date_matches,
+    "rsc_expression": _agent_matches,
+    "op_expression": _operation_matches,
 }

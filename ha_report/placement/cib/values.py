@@ -64,11 +64,11 @@ def boolean(text: str | None) -> bool | None:
 @lru_cache(maxsize=1024)  # a history repeats few values thousands of times
 def whole_number(text: str | None) -> int | None:
     """Return the whole number with which a text begins."""
-    found = _NUMBER.match(text or "")
-    return int(found[1]) if found else None
+    match = _NUMBER.match(text or "")
+    return int(match[1]) if match else None
 
 
-def count_of(text: str | None, default: int, least: int = 0) -> int:
+def instance_count(text: str | None, default: int, least: int = 0) -> int:
     """Return a count of instances from `least` to MAX_INSTANCES; the default where there is none."""
     number = whole_number(text)
     return default if number is None else min(max(number, least), MAX_INSTANCES)
@@ -96,12 +96,12 @@ def score_sum(first: int, second: int) -> int:
     return clamped(first + second)
 
 
-def total(scores: Iterable[int]) -> int:
+def total_score(scores: Iterable[int]) -> int:
     """Return the sum of scores."""
     return reduce(score_sum, scores, 0)
 
 
-def compared(first: Any, second: Any) -> int:
+def three_way_compare(first: Any, second: Any) -> int:
     """Return -1, 0 or 1, as `first` is below, equal to or above `second`."""
     return int(first > second) - int(first < second)
 
@@ -114,8 +114,8 @@ def milliseconds(text: str | None) -> int:
     if iso:
         days, hours, minutes, seconds = (int(part or 0) for part in iso.groups())
         return (((days * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000
-    found = _INTERVAL.match(text)
-    return int(int(found[1]) * _UNITS_MS.get(found[2].lower(), 0)) if found else 0
+    match = _INTERVAL.match(text)
+    return int(int(match[1]) * _UNITS_MS.get(match[2].lower(), 0)) if match else 0
 
 
 def parse_date(text: str | None) -> datetime | None:
@@ -130,10 +130,10 @@ def parse_date(text: str | None) -> datetime | None:
             day = datetime(int(ordinal[1]), 1, 1, tzinfo=timezone.utc) + timedelta(days=int(ordinal[2]) - 1)
             clock = date_parser.parse(ordinal[3]).time() if ordinal[3] else day.time()
             return datetime.combine(day.date(), clock, timezone.utc)
-        found = date_parser.parse(text)
+        parsed = date_parser.parse(text)
     except (ValueError, OverflowError):
         return None
-    return found if found.tzinfo else found.replace(tzinfo=timezone.utc)
+    return parsed if parsed.tzinfo else parsed.replace(tzinfo=timezone.utc)
 
 
 def natural_order(name: str) -> tuple[tuple[int, int | str], ...]:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.incident.model.core import OcfRc
 from ha_report.placement.assignment.assign import is_banned_by_fail_count
-from ha_report.placement.assignment.capacity import colocated, placement_strategy
+from ha_report.placement.assignment.capacity import colocated_resources, placement_strategy
 from ha_report.placement.cib.fail_counts import fail_count
 from ha_report.placement.cib.options import is_on, option
 from ha_report.placement.cib.resources import parameters_on
@@ -18,19 +18,19 @@ from ha_report.placement.reasons.reason import (
     SchedulerResult,
     ban_reason,
     configured_id,
+    fill_placeholders,
+    format_score,
     health_reason,
-    shown_score,
-    with_words,
 )
 from ha_report.translation import Phrase
 
 
-def limit_reasons(placement: SchedulerResult, resource: Resource, node: Node) -> Iterator[Reason]:
+def node_ban_reasons(placement: SchedulerResult, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield what keeps a resource from a node, whatever the other resources do; the most lasting reason first."""
     cluster = placement.cluster
-    yield from _locations(cluster, resource, node)
-    yield from _discovery(cluster, resource, node)
-    yield from _kinds_of_nodes(resource, node)
+    yield from _location_reasons(cluster, resource, node)
+    yield from _discovery_reasons(cluster, resource, node)
+    yield from _remote_node_reasons(resource, node)
     if resource.lock_node is not None and resource.lock_node is not node:
         name, locked = configured_id(resource), resource.lock_node.name
         text = Phrase(
@@ -40,7 +40,7 @@ def limit_reasons(placement: SchedulerResult, resource: Resource, node: Node) ->
         )
         line = line_of(option(cluster.options, "shutdown-lock"))
         yield Reason("shutdown-lock", text, line, resource=name, node=locked, name="shutdown-lock")
-    yield from _failures(cluster, resource, node)
+    yield from _failure_reasons(cluster, resource, node)
     yield from capacity_reasons(cluster, resource, node)
 
 
@@ -61,19 +61,19 @@ def rule_reasons(cluster: ClusterModel, location: Location, node: Node) -> tuple
     return tuple(condition_reasons(location.rule, rule_input, node.name))
 
 
-def _locations(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
+def _location_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     for ancestor, location, score in locations_of(resource, node):
         if score > -INFINITY:
             continue
         name = configured_id(ancestor)
         if location.id == "node-health":
-            yield bad_health(node, name)
+            yield bad_health_reason(node, name)
         else:
             ban = ban_reason(location.id, name, node.name, location.line)
             yield ban._replace(because=rule_reasons(cluster, location, node)) if ban.kind == "location" else ban
 
 
-def bad_health(node: Node, resource: str) -> Reason:
+def bad_health_reason(node: Node, resource: str) -> Reason:
     """Return that the worst health attribute of a node keeps a resource away."""
     bad = [(name, value) for name, value in node.attributes.items() if name.startswith("#health") and value != "green"]
     bad.sort(key=lambda entry: {"red": -INFINITY, "yellow": -1}.get(entry[1].lower(), score_of(entry[1])))
@@ -81,7 +81,7 @@ def bad_health(node: Node, resource: str) -> Reason:
     return health_reason(resource, node.name, name, value, line_of(value))
 
 
-def _discovery(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
+def _discovery_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield the reasons that follow from resource-discovery=exclusive and symmetric-cluster=false."""
     node_score = resource.node_scores.get(node.id)
     exclusive = [ancestor for ancestor in with_ancestors(resource) if ancestor.exclusive_probes and ancestor.locations]
@@ -104,22 +104,22 @@ def _discovery(cluster: ClusterModel, resource: Resource, node: Node) -> Iterato
             node=node.name,
         )
         line = line_of(option(cluster.options, "symmetric-cluster"))
-        yield Reason("opt-in", text, line, node=node.name, because=tuple(_unmet_permissions(cluster, resource, node)))
+        yield Reason("opt-in", text, line, node=node.name, because=tuple(_unmet_rule_reasons(cluster, resource, node)))
 
 
-def _unmet_permissions(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
+def _unmet_rule_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield why the rules that would allow a resource on a node are not met."""
     for location in (location for ancestor in with_ancestors(resource) for location in ancestor.locations):
         if location.rule and node.id not in location.scores and score_of(location.rule.attrib.get("score")) >= 0:
             yield from rule_reasons(cluster, location, node)
 
 
-def _kinds_of_nodes(resource: Resource, node: Node) -> Iterator[Reason]:
+def _remote_node_reasons(resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield that a resource cannot run on this kind of node."""
     if not node.is_remote:
         return
-    launches = any(inner.is_connection for inner in resource.launched)
-    if resource.is_fence_device or resource.is_connection or launches:
+    launches_guest_node = any(inner.is_connection for inner in resource.launched)
+    if resource.is_fence_device or resource.is_connection or launches_guest_node:
         text = Phrase(
             "{node} is a remote or guest node: fence devices, and connections to such nodes, only run on cluster nodes",
             node=node.name,
@@ -127,7 +127,7 @@ def _kinds_of_nodes(resource: Resource, node: Node) -> Iterator[Reason]:
         yield Reason("remote-node", text, node.line, node=node.name)
 
 
-_RESULTS: dict[int | None, str] = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc}
+_RC_TEXTS: dict[int | None, str] = {rc.value: rc.name.lower().replace("_", " ") for rc in OcfRc}
 _NODE_BAN_TEXTS = {
     "stop-failed": Phrase("{resource} could not be stopped on {node}"),
     "hard-error": Phrase("{resource} failed on {node} with an error that the cluster does not retry there ({result})"),
@@ -136,7 +136,7 @@ _NODE_BAN_TEXTS = {
 }
 
 
-def _failures(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
+def _failure_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
     name = configured_id(resource)
     instances = (
         [part for part in resource.top.walk() if configured_id(part) == name] if not resource.unique else [resource]
@@ -144,29 +144,31 @@ def _failures(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator
     for ban in (
         ban for instance in instances for ban in instance.bans if ban.node is node and ban.why in _NODE_BAN_TEXTS
     ):
-        is_rejected = ban.why == "probe-failed" and ban.rc == OcfRc.INVALID_PARAM  # nothing is missing
-        text = with_words(
-            _NODE_BAN_TEXTS["hard-error" if is_rejected else ban.why],
+        has_invalid_parameter = ban.why == "probe-failed" and ban.rc == OcfRc.INVALID_PARAM  # nothing is missing
+        text = fill_placeholders(
+            _NODE_BAN_TEXTS["hard-error" if has_invalid_parameter else ban.why],
             resource=name,
             node=node.name,
-            result=_RESULTS.get(ban.rc, "unknown error"),
+            result=_RC_TEXTS.get(ban.rc, "unknown error"),
         )
         yield Reason(ban.why, text, ban.line, resource=name, node=node.name)
-    reached = next((instance for instance in instances if is_banned_by_fail_count(cluster, instance, node)), None)
-    if reached is not None:
-        found = fail_count(cluster, reached, node, launched=True)
-        words = {"resource": name, "node": node.name, "count": shown_score(found.failures)}
+    banned_instance = next(
+        (instance for instance in instances if is_banned_by_fail_count(cluster, instance, node)), None
+    )
+    if banned_instance is not None:
+        count = fail_count(cluster, banned_instance, node, launched=True)
+        words = {"resource": name, "node": node.name, "count": format_score(count.failures)}
         text = (
             Phrase("{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words)
-            if found.failures >= INFINITY
+            if count.failures >= INFINITY
             else Phrase(
                 "{resource} failed too often on {node}: its fail count is {count}, and its migration-threshold is"
                 " {threshold}",
-                threshold=str(reached.migration_threshold),
+                threshold=str(banned_instance.migration_threshold),
                 **words,
             )
         )
-        yield Reason("fail-count", text, found.line, resource=name, node=node.name)
+        yield Reason("fail-count", text, count.line, resource=name, node=node.name)
 
 
 def capacity_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> Iterator[Reason]:
@@ -174,7 +176,7 @@ def capacity_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> I
     if placement_strategy(cluster) == "default" or resource.assigned_to is node:
         return
     need: dict[str, int] = dict(resource.utilization)
-    for other in colocated(resource):
+    for other in colocated_resources(resource):
         if other.kind == ResourceKind.PRIMITIVE and other is not resource and other.assigned_to is not node:
             need = {key: need.get(key, 0) + other.utilization.get(key, 0) for key in need | other.utilization}
     for key, amount in need.items():

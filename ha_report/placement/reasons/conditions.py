@@ -4,13 +4,13 @@ from collections.abc import Iterator
 
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.placement.cib.elements import ImplicitElement
-from ha_report.placement.cib.rules import RuleInput, expanded, is_met, misleading_type
+from ha_report.placement.cib.rules import RuleInput, expand_submatches, is_met, misleading_type
 from ha_report.placement.cib.values import line_of
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
-_NAMES_OF_NODE = ("#uname", "#id")
-_BUILT_IN = ("#kind", "#is_dc", "#cluster-name", "#site-name")
+_NODE_NAME_ATTRIBUTES = ("#uname", "#id")
+_BUILT_IN_ATTRIBUTES = ("#kind", "#is_dc", "#cluster-name", "#site-name")
 
 
 def condition_reasons(rule: Element, rule_input: RuleInput, node: str) -> Iterator[Reason]:
@@ -23,13 +23,13 @@ def condition_reasons(rule: Element, rule_input: RuleInput, node: str) -> Iterat
             yield from condition_reasons(condition, rule_input, node)
         elif condition.tag == "date_expression":
             yield _date_reason(condition, is_now=outcome)
-        elif condition.tag == "expression" and condition.attrib.get("attribute") not in _NAMES_OF_NODE:
+        elif condition.tag == "expression" and condition.attrib.get("attribute") not in _NODE_NAME_ATTRIBUTES:
             reason = _attribute_reason(condition, rule_input, node)
             yield reason._replace(because=tuple(_comparison_reasons(condition, rule_input)))
 
 
 def _attribute_reason(condition: Element, rule_input: RuleInput, node: str) -> Reason:
-    name = expanded(condition.attrib.get("attribute", ""), rule_input.groups)
+    name = expand_submatches(condition.attrib.get("attribute", ""), rule_input.groups)
     value, operation = rule_input.node_attributes.get(name), condition.attrib.get("operation", "")
     test = f"{name} {operation} {condition.attrib['value']}" if "value" in condition.attrib else f"{operation} {name}"
     if value is None:
@@ -37,10 +37,16 @@ def _attribute_reason(condition: Element, rule_input: RuleInput, node: str) -> R
     else:
         clause = Phrase("{name} is {value} on {node}", name=name, value=str(value), node=node)
     text = Phrase('The rule tests "{test}", and {value}', test=test, value=clause)
-    kind = "built-in-attribute" if name in _BUILT_IN else "node-attribute"
+    kind = "built-in-attribute" if name in _BUILT_IN_ATTRIBUTES else "node-attribute"
     line = line_of(value) or condition.line
     return Reason(
-        kind, text, line, node=node, name=name, value=value and str(value), clause=None if name in _BUILT_IN else clause
+        kind,
+        text,
+        line,
+        node=node,
+        name=name,
+        value=value and str(value),
+        clause=None if name in _BUILT_IN_ATTRIBUTES else clause,
     )
 
 

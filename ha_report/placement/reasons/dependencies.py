@@ -15,25 +15,25 @@ Explain = Callable[[Resource, Node], tuple[Reason, ...]]  # why another resource
 
 
 def dependency_reasons(
-    placement: SchedulerResult, resource: Resource, node: Node, together: list[Resource], explain: Explain
+    placement: SchedulerResult, resource: Resource, node: Node, group_members: list[Resource], explain: Explain
 ) -> Iterator[Reason]:
     """Yield which other resources keep a resource from a node, besides those of its own group."""
     for colocation in this_with(resource):
-        if colocation.primary in together:
+        if colocation.primary in group_members:
             continue
         if colocation.score >= INFINITY and colocation.dependent_role in (Role.UNKNOWN, resource.next_role):
-            yield from _needs(colocation, resource, node, explain)
+            yield from _colocation_reasons(colocation, resource, node, explain)
         elif colocation.score <= -INFINITY:
-            yield from _avoids(colocation, colocation.primary, resource, node)
-    limits = [*instance_limits(resource, node)]
+            yield from _anti_colocation_reasons(colocation, colocation.primary, resource, node)
+    limits = [*instance_limit_reasons(resource, node)]
     yield from (limit for limit in limits if limit.kind == "clone-max")  # dependents only choose among the nodes
     for colocation in with_this(resource):
-        if colocation.dependent in together:
+        if colocation.dependent in group_members:
             continue
         if colocation.score >= INFINITY and has_influence(colocation):
-            yield from _needed_by(placement, colocation, resource, node, explain)
+            yield from _banned_dependent_reasons(placement, colocation, resource, node, explain)
         elif colocation.score <= -INFINITY and node in colocation.dependent.nodes():
-            yield from _avoids(colocation, colocation.dependent, resource, node)
+            yield from _anti_colocation_reasons(colocation, colocation.dependent, resource, node)
     yield from (limit for limit in limits if limit.kind != "clone-max")
 
 
@@ -51,7 +51,7 @@ def _primary_nodes(colocation: Colocation) -> list[Node]:
     return list(dict.fromkeys(host for host in hosts if host is not None))
 
 
-def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Explain) -> Iterator[Reason]:
+def _colocation_reasons(colocation: Colocation, resource: Resource, node: Node, explain: Explain) -> Iterator[Reason]:
     primary_nodes = _primary_nodes(colocation)
     if node in primary_nodes or not colocation.primary.node_scores:
         return
@@ -80,7 +80,9 @@ def _needs(colocation: Colocation, resource: Resource, node: Node, explain: Expl
     yield Reason("colocation", text, colocation.line, element, other, node.name, because=because)
 
 
-def _avoids(colocation: Colocation, other: Resource, resource: Resource, node: Node) -> Iterator[Reason]:
+def _anti_colocation_reasons(
+    colocation: Colocation, other: Resource, resource: Resource, node: Node
+) -> Iterator[Reason]:
     nodes = _primary_nodes(colocation) if other is colocation.primary else other.nodes()
     if node in nodes:
         words = {"resource": configured_id(resource), "other": configured_id(other), "node": node.name}
@@ -93,7 +95,7 @@ def _avoids(colocation: Colocation, other: Resource, resource: Resource, node: N
         yield Reason("anti-colocation", text, colocation.line, colocation.id, configured_id(other), node.name)
 
 
-def _needed_by(
+def _banned_dependent_reasons(
     placement: SchedulerResult, colocation: Colocation, resource: Resource, node: Node, explain: Explain
 ) -> Iterator[Reason]:
     """Yield what has to run with the resource, and may not run on the node."""
@@ -110,7 +112,7 @@ def _needed_by(
         yield Reason("needed-by", text, colocation.line, element, configured_id(dependent), node.name, because=because)
 
 
-def instance_limits(resource: Resource, node: Node) -> Iterator[Reason]:
+def instance_limit_reasons(resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield a reason if a clone or bundle has reached its instance limit, on the node or in total."""
     clone = next(
         (
@@ -174,10 +176,10 @@ def waiting_reason(
     if block.why == "no-quorum":
         text = Phrase("The cluster has no quorum, and starts nothing without it")
         return Reason("no-quorum", text, block.line, name="no-quorum-policy")
-    return _waits_for_other(block, resource, explain_all)
+    return _waiting_for_other_reason(block, resource, explain_all)
 
 
-def _waits_for_other(
+def _waiting_for_other_reason(
     block: StartBlocker, resource: Resource, explain_all: Callable[[Resource], tuple[Reason, ...]]
 ) -> Reason:
     """Return for which other resource, or for which node, a resource waits."""

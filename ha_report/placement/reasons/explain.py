@@ -7,11 +7,11 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.placement.assignment.blocked import StartBlocker
 from ha_report.placement.cib.values import INFINITY
 from ha_report.placement.model import Node, Resource, ResourceKind, Role, with_ancestors
-from ha_report.placement.reasons.banned_from_node import capacity_reasons, limit_reasons
-from ha_report.placement.reasons.dependencies import dependency_reasons, instance_limits, waiting_reason
+from ha_report.placement.reasons.banned_from_node import capacity_reasons, node_ban_reasons
+from ha_report.placement.reasons.dependencies import dependency_reasons, instance_limit_reasons, waiting_reason
 from ha_report.placement.reasons.nodes import node_reasons
 from ha_report.placement.reasons.not_promoted import promotion_reasons
-from ha_report.placement.reasons.preferences import negative_reasons, preference_reasons
+from ha_report.placement.reasons.preferences import negative_score_reasons, preference_reasons
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult, configured_id
 from ha_report.placement.reasons.stopped_everywhere import setting_reasons
 from ha_report.translation import Phrase
@@ -34,10 +34,10 @@ def units_of(resources: Iterable[Resource], name: str) -> list[list[Resource]]:
 
     A clone has a unit for each instance, and a group is one unit of its members.
     """
-    found = [part for resource in resources for part in resource.walk() if _is_named(part, name)]
-    bundles = {part.outermost for part in found if part.is_bundled and part.outermost.child in with_ancestors(part)}
-    found = [part for part in found if part.outermost not in bundles] + list(bundles)
-    outer = [part for part in found if not any(ancestor in found for ancestor in with_ancestors(part)[1:])]
+    matching = [part for resource in resources for part in resource.walk() if _is_named(part, name)]
+    bundles = {part.outermost for part in matching if part.is_bundled and part.outermost.child in with_ancestors(part)}
+    matching = [part for part in matching if part.outermost not in bundles] + list(bundles)
+    outer = [part for part in matching if not any(ancestor in matching for ancestor in with_ancestors(part)[1:])]
     return [unit for resource in outer for unit in _units(resource)]
 
 
@@ -68,13 +68,13 @@ class Explainer:
         """Return the answer for a resource on each node where it may be."""
         units = units_of(self._placement.cluster.resources, name)
         units = [unit for unit in units if not unit[0].removed or unit[0].active_on]
-        nodes = [node for node in self._placement.cluster.nodes if _concerns(units, node)]
+        nodes = [node for node in self._placement.cluster.nodes if _is_relevant_node(units, node)]
         return [self.answer(name, units, node) for node in nodes if units]
 
     def answer(self, name: str, units: list[list[Resource]], node: Node) -> PlacementAnswer:
         """Return the answer for the units of a resource on one node."""
         active_unit = next((unit for unit in units if all(node in member.active_on for member in unit)), None)
-        assigned_unit = next((unit for unit in units if self._goes_to(unit, node)), None)
+        assigned_unit = next((unit for unit in units if self._will_run_on(unit, node)), None)
         if active_unit is not None:
             verdict = NodeVerdict.RUNS if node.online and not node.unclean else NodeVerdict.UNKNOWN
             unmanaged = self._why_unmanaged(active_unit, node)
@@ -82,7 +82,7 @@ class Explainer:
             reasons = (
                 unmanaged + self._why_unpromoted(active_unit, node) if stays else self._why_leaving(active_unit, node)
             )
-            return PlacementAnswer(name, node.name, verdict, _role(active_unit), stays, reasons)
+            return PlacementAnswer(name, node.name, verdict, _role_name(active_unit), stays, reasons)
         if assigned_unit is not None:
             text = Phrase("The cluster is about to start {resource} on {node}", resource=name, node=node.name)
             starts = Reason("starts", text, name="requires" if assigned_unit[0].needs_fencing else None)
@@ -121,11 +121,11 @@ class Explainer:
         return (reason, *self.why_not(unit, node))
 
     def _why_unpromoted(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
-        found: list[Reason] = []
+        reasons: list[Reason] = []
         for inner in (member.inside for member in unit):
             inner_node = (inner.assigned_to if inner.is_bundled else None) or node  # the inside of its container
-            found += promotion_reasons(self._placement, inner, inner_node, self._explain_all)
-        return tuple(_distinct(found))
+            reasons += promotion_reasons(self._placement, inner, inner_node, self._why_stopped_everywhere)
+        return tuple(_distinct(reasons))
 
     def _may_run(self, unit: list[Resource], node: Node) -> bool:
         blocks = self._placement.blocks.starts
@@ -138,7 +138,7 @@ class Explainer:
             for member in unit
         )
 
-    def _goes_to(self, unit: list[Resource], node: Node) -> bool:
+    def _will_run_on(self, unit: list[Resource], node: Node) -> bool:
         return all(
             member.assigned_to is node
             and member.next_role != Role.STOPPED
@@ -150,25 +150,25 @@ class Explainer:
         """Return why a unit may not run on a node; reasons that are independent of other resources come first."""
         key = unit[0], node.id
         self._in_progress.append(key)
-        found = list(_distinct([*self._direct_reasons(unit, node), *self._dependency_reasons(unit, node)]))
+        reasons = list(_distinct([*self._direct_reasons(unit, node), *self._dependency_reasons(unit, node)]))
         self._in_progress.pop()
-        known = {str(reason.text) for reason in found}
-        new = [
+        reason_texts = {str(reason.text) for reason in reasons}
+        informative = [
             reason
-            for reason in found
-            if not reason.because or any(str(cause.text) not in known for cause in reason.because)
+            for reason in reasons
+            if not reason.because or any(str(cause.text) not in reason_texts for cause in reason.because)
         ]
-        return tuple(new or found) or self._why_elsewhere(unit, node)
+        return tuple(informative or reasons) or self._why_elsewhere(unit, node)
 
     def _why_elsewhere(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         """Return why a unit is not on a node on which it may be."""
         first = next((member for member in unit if member.assigned_to is not None), unit[0])
         chosen, score = first.assigned_to, self._placement.score(first, node)
         if chosen is not None and chosen is not node and node.is_available and score >= 0:
-            limits = [reason for reason in instance_limits(first, node) if reason.kind == "clone-max"]
+            limits = [reason for reason in instance_limit_reasons(first, node) if reason.kind == "clone-max"]
             return tuple(_distinct([*limits, *preference_reasons(self._placement, first, chosen, node)]))
-        if -INFINITY < score < 0 and (found := tuple(_distinct(negative_reasons(first, node)))):
-            return found
+        if -INFINITY < score < 0 and (reasons := tuple(_distinct(negative_score_reasons(first, node)))):
+            return reasons
         text = Phrase(
             "The cluster gives {node} the score {score} for {resource}. The reason is not known",
             node=node.name,
@@ -182,27 +182,27 @@ class Explainer:
         key = unit[0], node.id
         if key not in self._cached_reasons:
             cluster = self._placement.cluster
-            found = [reason for member in unit for reason in setting_reasons(cluster, member)]
-            found += node_reasons(cluster, node)
-            found += [
+            reasons = [reason for member in unit for reason in setting_reasons(cluster, member)]
+            reasons += node_reasons(cluster, node)
+            reasons += [
                 reason
                 for member in self._with_group_members(unit)
-                for reason in limit_reasons(self._placement, member, node)
+                for reason in node_ban_reasons(self._placement, member, node)
             ]
-            self._cached_reasons[key] = tuple(found)
+            self._cached_reasons[key] = tuple(reasons)
         return self._cached_reasons[key]
 
     def _dependency_reasons(self, unit: list[Resource], node: Node) -> Iterator[Reason]:
         """Yield the reasons that are caused by other resources."""
-        blocks, together = self._placement.blocks.starts, self._with_group_members(unit)
+        blocks, group_members = self._placement.blocks.starts, self._with_group_members(unit)
         for member in unit:
             if member in blocks and blocks[member].other not in unit:
-                yield waiting_reason(blocks[member], member, self._explain_all)
-        for member in together:
-            yield from dependency_reasons(self._placement, member, node, together, self._explain)
-        yield from self._with_group(unit[0], node)
+                yield waiting_reason(blocks[member], member, self._why_stopped_everywhere)
+        for member in group_members:
+            yield from dependency_reasons(self._placement, member, node, group_members, self._explain_dependency)
+        yield from self._group_reasons(unit[0], node)
 
-    def _with_group(self, resource: Resource, node: Node) -> Iterator[Reason]:
+    def _group_reasons(self, resource: Resource, node: Node) -> Iterator[Reason]:
         """Yield that a member of a group waits for the one before it, or goes where the others are."""
         group = resource.parent
         if group is None or group.kind != ResourceKind.GROUP or group.children[0] is resource:
@@ -212,7 +212,9 @@ class Explainer:
         down = next((member for member in before if member.assigned_to is None or member in blocks), None)
         first = before[0]
         if down is not None and group.ordered:
-            yield waiting_reason(StartBlocker("group", down, line=down.element.line), resource, self._explain_all)
+            yield waiting_reason(
+                StartBlocker("group", down, line=down.element.line), resource, self._why_stopped_everywhere
+            )
         elif group.colocated and first.assigned_to is not None and first.assigned_to is not node:
             text = Phrase(
                 "{resource} runs with the rest of {group}, which is assigned to {node}",
@@ -220,8 +222,10 @@ class Explainer:
                 group=configured_id(group),
                 node=first.assigned_to.name,
             )
-            is_choice = node.is_available and self._placement.score(first, node) >= 0
-            because = tuple(preference_reasons(self._placement, first, first.assigned_to, node)) if is_choice else ()
+            is_node_allowed = node.is_available and self._placement.score(first, node) >= 0
+            because = (
+                tuple(preference_reasons(self._placement, first, first.assigned_to, node)) if is_node_allowed else ()
+            )
             name = configured_id(group)
             yield Reason("with-group", text, group.element.line, resource=name, node=node.name, because=because)
 
@@ -232,7 +236,7 @@ class Explainer:
             return unit
         return [*unit, *(member for member in parent.children if member not in unit)]
 
-    def _explain(self, resource: Resource, node: Node) -> tuple[Reason, ...]:
+    def _explain_dependency(self, resource: Resource, node: Node) -> tuple[Reason, ...]:
         """Return why another resource is not on a node; nothing for one that is being explained already.
 
         Only the first dependency is followed, so that the explanation does not branch.
@@ -246,14 +250,16 @@ class Explainer:
             return ()
         self._in_progress.append((unit[0], node.id))
         try:
-            found = self._direct_reasons(unit, node) or tuple(islice(self._dependency_reasons(unit, node), 1))
+            reasons = self._direct_reasons(unit, node) or tuple(islice(self._dependency_reasons(unit, node), 1))
             if all(node in member.nodes() for member in unit):
                 return self._why_unpromoted(unit, node)[:1]
-            return found or tuple(reason for reason in self._why_elsewhere(unit, node) if reason.kind != "unexplained")
+            return reasons or tuple(
+                reason for reason in self._why_elsewhere(unit, node) if reason.kind != "unexplained"
+            )
         finally:
             self._in_progress.pop()
 
-    def _explain_all(self, resource: Resource) -> tuple[Reason, ...]:
+    def _why_stopped_everywhere(self, resource: Resource) -> tuple[Reason, ...]:
         """Return why a resource runs on no node."""
         units = _units(resource)
         if not units:
@@ -266,14 +272,14 @@ class Explainer:
                 return everywhere
             self._in_progress.append(key)
             try:
-                return (waiting_reason(self._placement.blocks.starts[first], first, self._explain_all),)
+                return (waiting_reason(self._placement.blocks.starts[first], first, self._why_stopped_everywhere),)
             finally:
                 self._in_progress.pop()
-        nodes = [node for node in self._placement.cluster.nodes if _concerns(units, node)]
-        return tuple(reason for node in nodes for reason in self._explain(resource, node)[:1])
+        nodes = [node for node in self._placement.cluster.nodes if _is_relevant_node(units, node)]
+        return tuple(reason for node in nodes for reason in self._explain_dependency(resource, node)[:1])
 
 
-def _concerns(units: list[list[Resource]], node: Node) -> bool:
+def _is_relevant_node(units: list[list[Resource]], node: Node) -> bool:
     """Return whether a node is relevant to a resource; a bundle node is relevant only to what can run in it."""
     return not node.is_in_bundle or any(
         node in member.active_on or (node.id in member.node_scores and member.node_scores[node.id].score > -INFINITY)
@@ -282,7 +288,7 @@ def _concerns(units: list[list[Resource]], node: Node) -> bool:
     )
 
 
-def _role(unit: list[Resource]) -> str | None:
+def _role_name(unit: list[Resource]) -> str | None:
     return _ROLE_NAMES.get(max((member.inside.role for member in unit), default=Role.UNKNOWN))
 
 

@@ -27,9 +27,9 @@ _WHY_LOST = {
 def node_reasons(cluster: ClusterModel, node: Node) -> Iterator[Reason]:
     """Yield why a node is not available, the most lasting reason first."""
     if node.unclean:
-        yield _lost(cluster, node)
+        yield _lost_reason(cluster, node)
     elif not node.online:
-        yield _offline(node)
+        yield _offline_reason(node)
     elif node.shutdown:
         text = Phrase("{node} is being shut down", node=node.name)
         yield Reason("node-shutdown", text, line_of(node.attributes.get("shutdown")) or node.state_line, node=node.name)
@@ -37,14 +37,14 @@ def node_reasons(cluster: ClusterModel, node: Node) -> Iterator[Reason]:
         text = Phrase("{node} is joining the cluster and is not ready yet", node=node.name)
         yield Reason("node-pending", text, node.state_line, node=node.name)
     elif node.standby:
-        yield _standby(node)
+        yield _standby_reason(node)
     if node.maintenance:
         text = Phrase("{node} is in maintenance: the cluster starts and stops nothing there", node=node.name)
         line = line_of(node.attributes.get("maintenance")) or node.state_line
         yield Reason("node-maintenance", text, line, node=node.name)
 
 
-def _lost(cluster: ClusterModel, node: Node) -> Reason:
+def _lost_reason(cluster: ClusterModel, node: Node) -> Reason:
     why = _WHY_LOST[node.unclean_reason or "never-seen"]
     if can_fence(cluster, node):
         text = Phrase("{node} is lost and has to be fenced: {why}", node=node.name, why=why)
@@ -53,7 +53,7 @@ def _lost(cluster: ClusterModel, node: Node) -> Reason:
     return Reason("node-lost-for-good", text, node.state_line or node.line, node=node.name)
 
 
-def _offline(node: Node) -> Reason:
+def _offline_reason(node: Node) -> Reason:
     connection = node.connection
     if connection is None or not node.is_remote:
         return Reason("node-offline", Phrase("{node} is offline", node=node.name), node.state_line, node=node.name)
@@ -70,7 +70,7 @@ def _offline(node: Node) -> Reason:
     )
 
 
-def _standby(node: Node) -> Reason:
+def _standby_reason(node: Node) -> Reason:
     value = node.attributes.get("standby")
     line = line_of(value) or node.state_line
     if value is None:

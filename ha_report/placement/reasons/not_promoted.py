@@ -12,7 +12,7 @@ from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Node, Resource, Role, with_ancestors
 from ha_report.placement.reasons.banned_from_node import rule_reasons
 from ha_report.placement.reasons.dependencies import waiting_reason
-from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, shown_score
+from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, format_score
 from ha_report.placement.reasons.stopped_everywhere import meta_attribute_owner
 from ha_report.translation import Phrase
 
@@ -30,15 +30,15 @@ def promotion_reasons(
         )
         ancestor = configured_id(meta_attribute_owner(resource, "target-role"))
         yield Reason("not-to-be-promoted", text, line_of(target), resource=ancestor, name="target-role")
-    banned = list(_banned(placement, resource, node))
+    banned = list(_promotion_ban_reasons(placement, resource, node))
     yield from banned
     if resource in placement.blocks.promotions:
         yield waiting_reason(placement.blocks.promotions[resource], resource, explain_all)
     if not banned:  # a ban takes the score away, too
-        yield from _by_score(resource, node)
+        yield from _promotion_score_reasons(resource, node)
 
 
-def _banned(placement: SchedulerResult, resource: Resource, node: Node) -> Iterator[Reason]:
+def _promotion_ban_reasons(placement: SchedulerResult, resource: Resource, node: Node) -> Iterator[Reason]:
     for ancestor in with_ancestors(resource):
         for location in ancestor.locations:
             if location.role == Role.PROMOTED and location.scores.get(node.id, 0) <= -INFINITY:
@@ -65,7 +65,7 @@ def _banned(placement: SchedulerResult, resource: Resource, node: Node) -> Itera
                 yield Reason("ticket", text, ticket.line, ticket.id, configured_id(ancestor), name=ticket.ticket)
 
 
-def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
+def _promotion_score_reasons(resource: Resource, node: Node) -> Iterator[Reason]:
     name, clone = configured_id(resource), resource.top
     instances = [part for part in clone.walk() if not part.children and base_name(part.id) == base_name(resource.id)]
     promoted = [
@@ -83,7 +83,7 @@ def _by_score(resource: Resource, node: Node) -> Iterator[Reason]:
             score=str(score),
         )
         line = line_of(node.attributes.get(f"master-{name}")) or clone.element.line
-        clause = Phrase("its promotion score is {score} on {node}", score=shown_score(score), node=node.name)
+        clause = Phrase("its promotion score is {score} on {node}", score=format_score(score), node=node.name)
         yield Reason("no-promotion-score", text, line, resource=name, node=node.name, value=str(score), clause=clause)
     elif score is None:
         text = Phrase(

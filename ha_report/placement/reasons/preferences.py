@@ -5,33 +5,37 @@ from collections.abc import Iterator
 from ha_report.placement.assignment.colocation_lists import this_with, with_this
 from ha_report.placement.cib.values import INFINITY, line_of
 from ha_report.placement.model import Colocation, Location, Node, Resource, ResourceKind
-from ha_report.placement.reasons.banned_from_node import bad_health, locations_of
-from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, shown_score
+from ha_report.placement.reasons.banned_from_node import bad_health_reason, locations_of
+from ha_report.placement.reasons.reason import Reason, SchedulerResult, configured_id, format_score
 from ha_report.translation import Phrase
 
 
 def preference_reasons(placement: SchedulerResult, resource: Resource, chosen: Node, node: Node) -> Iterator[Reason]:
     """Yield why `chosen` was preferred to `node`, the largest score first."""
     node_total, chosen_total = placement.score(resource, node), placement.score(resource, chosen)
-    found = [*_stickiness(resource, chosen), *_locations(resource, chosen, node), *_colocations(resource, chosen)]
-    found.sort(key=lambda pair: -abs(pair[0]))
-    if chosen_total > node_total and found:
-        yield from (reason for _, reason in found)
+    scored_reasons = [
+        *_stickiness_preferences(resource, chosen),
+        *_location_preferences(resource, chosen, node),
+        *_colocation_preferences(resource, chosen),
+    ]
+    scored_reasons.sort(key=lambda pair: -abs(pair[0]))
+    if chosen_total > node_total and scored_reasons:
+        yield from (reason for _, reason in scored_reasons)
     elif chosen_total > node_total:
         text = Phrase(
             "{chosen} has the higher score for {resource}: {there}, and {node} has {here}. The reason is not known",
             chosen=chosen.name,
             resource=configured_id(resource),
-            there=shown_score(chosen_total),
+            there=format_score(chosen_total),
             node=node.name,
-            here=shown_score(node_total),
+            here=format_score(node_total),
         )
         yield Reason("score", text, resource.element.line, resource=configured_id(resource), node=chosen.name)
     else:
-        yield _tie(placement, resource, chosen, node)
+        yield _tie_break_reason(placement, resource, chosen, node)
 
 
-def _tie(placement: SchedulerResult, resource: Resource, chosen: Node, node: Node) -> Reason:
+def _tie_break_reason(placement: SchedulerResult, resource: Resource, chosen: Node, node: Node) -> Reason:
     """Return what decided between two nodes with the same score."""
     loads = placement.assigner.loads.get(resource, {})
     words = {"resource": configured_id(resource), "chosen": chosen.name, "node": node.name}
@@ -48,23 +52,23 @@ def _tie(placement: SchedulerResult, resource: Resource, chosen: Node, node: Nod
     return Reason("equal", text, resource.element.line, resource=words["resource"], node=chosen.name)
 
 
-def negative_reasons(resource: Resource, node: Node) -> Iterator[Reason]:
+def negative_score_reasons(resource: Resource, node: Node) -> Iterator[Reason]:
     """Yield what gives a node a negative score, which keeps a resource away without a ban."""
     for ancestor, location, score in locations_of(resource, node):
         if score < 0:
             yield _negative_location_reason(location, ancestor, node, score)
-    for colocation, other in _colocated(resource):
+    for colocation, other in _colocation_partners(resource):
         if colocation.score < 0 and node in other.nodes():
             text = Phrase(
                 "{resource} avoids the node of {other} (score {score})",
                 resource=configured_id(resource),
                 other=configured_id(other),
-                score=shown_score(colocation.score),
+                score=format_score(colocation.score),
             )
             yield Reason("apart", text, colocation.line, colocation.id, configured_id(other), node.name)
 
 
-def _colocated(resource: Resource) -> list[tuple[Colocation, Resource]]:
+def _colocation_partners(resource: Resource) -> list[tuple[Colocation, Resource]]:
     """Return the colocations that concern a resource, each with the other resource."""
     return [(colocation, colocation.primary) for colocation in this_with(resource)] + [
         (colocation, colocation.dependent) for colocation in with_this(resource)
@@ -73,30 +77,30 @@ def _colocated(resource: Resource) -> list[tuple[Colocation, Resource]]:
 
 def _negative_location_reason(location: Location, ancestor: Resource, node: Node, score: int) -> Reason:
     if location.id == "node-health":
-        return bad_health(node, configured_id(ancestor))
+        return bad_health_reason(node, configured_id(ancestor))
     text = Phrase(
         "The constraint {id} counts against {node} for {resource} (score {score})",
         id=location.id,
         node=node.name,
         resource=configured_id(ancestor),
-        score=shown_score(score),
+        score=format_score(score),
     )
     return Reason("avoids", text, location.line, location.id, configured_id(ancestor), node.name)
 
 
-def _stickiness(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]]:
+def _stickiness_preferences(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]]:
     if resource.active_on == [chosen] and resource.stickiness > 0 and resource.managed:
         text = Phrase(
             "{resource} runs on {chosen}, and its resource-stickiness of {score} keeps it there",
             resource=configured_id(resource),
             chosen=chosen.name,
-            score=shown_score(resource.stickiness),
+            score=format_score(resource.stickiness),
         )
         line = line_of(resource.meta.get("resource-stickiness"))
         yield resource.stickiness, Reason("stickiness", text, line, resource=configured_id(resource), node=chosen.name)
 
 
-def _locations(resource: Resource, chosen: Node, node: Node) -> Iterator[tuple[int, Reason]]:
+def _location_preferences(resource: Resource, chosen: Node, node: Node) -> Iterator[tuple[int, Reason]]:
     group = resource.parent
     members = group.children if group is not None and group.kind == ResourceKind.GROUP else [resource]
     for member in members:
@@ -108,7 +112,7 @@ def _locations(resource: Resource, chosen: Node, node: Node) -> Iterator[tuple[i
                     id=location.id,
                     chosen=chosen.name,
                     resource=configured_id(ancestor),
-                    score=shown_score(score),
+                    score=format_score(score),
                 )
                 reason = Reason("prefers", text, location.line, location.id, configured_id(ancestor), chosen.name)
                 yield score - other, reason
@@ -117,14 +121,14 @@ def _locations(resource: Resource, chosen: Node, node: Node) -> Iterator[tuple[i
                 yield -score, _negative_location_reason(location, ancestor, node, score)
 
 
-def _colocations(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]]:
-    for colocation, other in _colocated(resource):
+def _colocation_preferences(resource: Resource, chosen: Node) -> Iterator[tuple[int, Reason]]:
+    for colocation, other in _colocation_partners(resource):
         if 0 < colocation.score < INFINITY and chosen in other.nodes():
             text = Phrase(
                 "{resource} prefers the node of {other} (score {score})",
                 resource=configured_id(resource),
                 other=configured_id(other),
-                score=shown_score(colocation.score),
+                score=format_score(colocation.score),
             )
             yield (
                 colocation.score,

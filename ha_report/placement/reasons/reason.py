@@ -85,7 +85,7 @@ def without_dependencies(reason: Reason) -> Iterator[Reason]:
     if not reason.because or reason.kind in ("location", "promotion-ban", "opt-in"):
         yield reason
     else:
-        yield from (found for cause in reason.because for found in without_dependencies(cause))
+        yield from (root for cause in reason.because for root in without_dependencies(cause))
 
 
 def ban_reason(constraint: str | None, resource: str, node: str, line: int | None) -> Reason:
@@ -117,13 +117,13 @@ def configured_id(resource: Resource) -> str:
     return resource.id if resource.unique else resource.element.attrib["id"]
 
 
-def shown_score(score: int) -> str:
+def format_score(score: int) -> str:
     """Return a score as a CIB writes it."""
     if score >= INFINITY:
         return "INFINITY"
     return "-INFINITY" if score <= -INFINITY else str(score)
 
 
-def with_words(text: Phrase, **words: str) -> Phrase:
+def fill_placeholders(text: Phrase, **words: str) -> Phrase:
     """Return a template phrase with its placeholders filled in."""
     return Phrase(text.template or str(text), **words)

@@ -8,7 +8,7 @@ from ha_report.placement.cib.resources import role_of
 from ha_report.placement.cib.values import is_true, line_of
 from ha_report.placement.cluster_model import ClusterModel
 from ha_report.placement.model import Ban, Resource, ResourceKind, Role, with_ancestors
-from ha_report.placement.reasons.reason import Reason, configured_id, with_words
+from ha_report.placement.reasons.reason import Reason, configured_id, fill_placeholders
 from ha_report.translation import Phrase
 
 
@@ -18,11 +18,11 @@ def setting_reasons(cluster: ClusterModel, resource: Resource) -> Iterator[Reaso
         text = Phrase("{resource} is no longer configured", resource=resource.id)
         yield Reason("removed", text, resource.element.line, resource=resource.id)
         return
-    yield from _disabled(resource)
-    yield from _cluster_wide(cluster)
-    yield from _unmanaged(cluster, resource)
-    yield from _tickets(cluster, resource)
-    yield from _blocked(resource)
+    yield from _disabled_reasons(resource)
+    yield from _cluster_wide_reasons(cluster)
+    yield from _unmanaged_reasons(cluster, resource)
+    yield from _ticket_reasons(cluster, resource)
+    yield from _failure_reasons(resource)
 
 
 def meta_attribute_owner(resource: Resource, name: str) -> Resource:
@@ -32,7 +32,7 @@ def meta_attribute_owner(resource: Resource, name: str) -> Resource:
     return inheriting[-1] if inheriting else resource
 
 
-def _disabled(resource: Resource) -> Iterator[Reason]:
+def _disabled_reasons(resource: Resource) -> Iterator[Reason]:
     value = resource.meta.get("target-role")
     if role_of(value) == Role.STOPPED:
         name = configured_id(meta_attribute_owner(resource, "target-role"))
@@ -40,7 +40,7 @@ def _disabled(resource: Resource) -> Iterator[Reason]:
         yield Reason("disabled", text, line_of(value), resource=name)
 
 
-def _cluster_wide(cluster: ClusterModel) -> Iterator[Reason]:
+def _cluster_wide_reasons(cluster: ClusterModel) -> Iterator[Reason]:
     options = cluster.options
     if is_on(options, "stop-all-resources"):
         text = Phrase("The cluster stops all resources (stop-all-resources=true)")
@@ -53,7 +53,7 @@ def _cluster_wide(cluster: ClusterModel) -> Iterator[Reason]:
         yield Reason("no-fence-device", text, line_of(option(options, "fencing-enabled")))
 
 
-def _unmanaged(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:
+def _unmanaged_reasons(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:
     meta = resource.meta
     if is_on(cluster.options, "maintenance-mode"):
         return
@@ -67,11 +67,11 @@ def _unmanaged(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:
         yield Reason("unmanaged", text, line_of(meta.get("is-managed")), resource=name, name="is-managed")
 
 
-def _tickets(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:
+def _ticket_reasons(cluster: ClusterModel, resource: Resource) -> Iterator[Reason]:
     for ancestor in with_ancestors(resource):
         for constraint in ancestor.tickets:
-            is_for_all = constraint.role != Role.PROMOTED or constraint.loss_policy == "stop"
-            if is_for_all and not has_ticket(cluster, constraint.ticket):
+            stops_all_roles = constraint.role != Role.PROMOTED or constraint.loss_policy == "stop"
+            if stops_all_roles and not has_ticket(cluster, constraint.ticket):
                 text = Phrase(
                     "{resource} needs the ticket {ticket}, which is not active at this site",
                     resource=configured_id(ancestor),
@@ -97,10 +97,12 @@ _CLUSTER_BAN_TEXTS = {
 }
 
 
-def _blocked(resource: Resource) -> Iterator[Reason]:
+def _failure_reasons(resource: Resource) -> Iterator[Reason]:
     """Yield the failures that keep a resource from all nodes."""
-    name, first = configured_id(resource), dict[str, Ban]()
+    name, first_bans = configured_id(resource), dict[str, Ban]()
     instances = resource.top.walk() if resource.top.kind == ResourceKind.CLONE and not resource.unique else [resource]
     for ban in (ban for instance in instances if configured_id(instance) == name for ban in instance.bans):
-        if ban.why in _CLUSTER_BAN_TEXTS and first.setdefault(ban.why, ban) is ban:
-            yield Reason(ban.why, with_words(_CLUSTER_BAN_TEXTS[ban.why], resource=name), ban.line, resource=name)
+        if ban.why in _CLUSTER_BAN_TEXTS and first_bans.setdefault(ban.why, ban) is ban:
+            yield Reason(
+                ban.why, fill_placeholders(_CLUSTER_BAN_TEXTS[ban.why], resource=name), ban.line, resource=name
+            )

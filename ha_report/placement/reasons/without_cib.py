@@ -34,7 +34,7 @@ _EXPRESSION = lazy_compile(
 _AND_OPERATOR = lazy_compile(r"\band\b|boolean-op=and")
 
 
-def not_listed(incident: Incident) -> list[str]:
+def hidden_banned_resources(incident: Incident) -> list[str]:
     """Return the resources that are banned from all nodes and missing from a status that hides inactive resources."""
     if hidden_resources(incident) is None:
         return []
@@ -45,21 +45,21 @@ def not_listed(incident: Incident) -> list[str]:
     return [name for name in names if all(any(bans_on(incident, name, node.name)) for node in incident.nodes)]
 
 
-def shown_reasons(incident: Incident, name: str) -> list[Reason]:
+def reasons_without_cib(incident: Incident, name: str) -> list[Reason]:
     """Return for each node why a resource may not run there; nothing unless each node that is up has a reason."""
     up = [node.name for node in incident.nodes if (node.state or "online") == "online"] or known_nodes(incident)
-    found = [reason for node in up if (reason := next(_reasons(incident, name, node), None))]
+    reasons = [reason for node in up if (reason := next(_reasons_on_node(incident, name, node), None))]
     away = [node for node in incident.nodes if node.name not in up]
-    states = [Reason("node-away", state_of(node), node=node.name) for node in away]
-    return [*found, *states] if found and len(found) == len(up) else []
+    states = [Reason("node-away", node_state_sentence(node), node=node.name) for node in away]
+    return [*reasons, *states] if reasons and len(reasons) == len(up) else []
 
 
-def _reasons(incident: Incident, name: str, node: str) -> Iterator[Reason]:
-    yield from _fail_counts(incident, name, node)
+def _reasons_on_node(incident: Incident, name: str, node: str) -> Iterator[Reason]:
+    yield from _fail_count_reasons(incident, name, node)
     yield from bans_on(incident, name, node)
     properties = properties_of(incident)
     if properties.get("node-health-strategy", "none" if properties else None) != "none":
-        for attribute, line in _red_health(incident, node):
+        for attribute, line in _red_health_attributes(incident, node):
             yield _with_source(health_reason(name, node, attribute, "red", None), line)
     if properties.get("symmetric-cluster", "true").lower() not in TRUE and not constraints(incident, "location"):
         text = Phrase(
@@ -76,14 +76,14 @@ def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:
     """Yield the location constraints that ban a resource, or its group or clone, from a node."""
     names = name_and_parent_names(incident, name)
     for ban in constraints_on(incident, name, "location"):
-        if ban.score in MINUS_INFINITY and not is_for_promoted_role(ban) and _applies(incident, ban, node):
+        if ban.score in MINUS_INFINITY and not is_for_promoted_role(ban) and _applies_to_node(incident, ban, node):
             ancestor = next(resource for resource in ban.resources if resource in names)
             conditions = condition_reasons(_rule_of(ban), _rule_input(incident, node), node)
-            because = tuple(_with_shown_value(incident, condition) for condition in conditions if ban.node is None)
+            because = tuple(_with_attribute_source(incident, condition) for condition in conditions if ban.node is None)
             yield _with_source(ban_reason(ban.id, ancestor, node, None), ban.source)._replace(because=because)
 
 
-def _with_shown_value(incident: Incident, condition: Reason) -> Reason:
+def _with_attribute_source(incident: Incident, condition: Reason) -> Reason:
     lines = line_of(incident, condition.name or "", f": {condition.value}")
     return _with_source(condition._replace(line=None), next(iter(lines), None))
 
@@ -97,7 +97,7 @@ def _rule_input(incident: Incident, node: str) -> RuleInput:
     return RuleInput(instant(incident.window_us[1] or 0), built_in | incident.attributes.get(node, {}))
 
 
-def _applies(incident: Incident, constraint: Constraint, node: str) -> bool:
+def _applies_to_node(incident: Incident, constraint: Constraint, node: str) -> bool:
     """Return whether a constraint names a node, or its rule is met there; a status need not list the attributes."""
     if constraint.node is not None or not incident.attributes:
         return constraint.node == node
@@ -108,10 +108,10 @@ def _applies(incident: Incident, constraint: Constraint, node: str) -> bool:
 def _rule_of(constraint: Constraint) -> Element:
     """Return the comparisons of node attributes in a constraint, as a CIB has them."""
     expressions: list[Element] = []
-    for found in _EXPRESSION.finditer(constraint.text):
-        comparison = {key: value for key, value in found.groupdict().items() if value}
-        test = {"attribute": found["name"], "operation": found["test"]}
-        expressions.append(ImplicitElement("expression", test if found["test"] else comparison, constraint.source.line))
+    for match in _EXPRESSION.finditer(constraint.text):
+        comparison = {key: value for key, value in match.groupdict().items() if value}
+        test = {"attribute": match["name"], "operation": match["test"]}
+        expressions.append(ImplicitElement("expression", test if match["test"] else comparison, constraint.source.line))
     operator = "and" if _AND_OPERATOR.search(constraint.text) else "or"
     return ImplicitElement("rule", {"boolean-op": operator}, constraint.source.line, expressions)
 
@@ -119,20 +119,20 @@ def _rule_of(constraint: Constraint) -> Element:
 @per_incident
 def _fail_counts_of(incident: Incident) -> dict[tuple[str, str], list[FailCount]]:
     """Return the fail counts of the last snapshot by resource and node."""
-    found: dict[tuple[str, str], list[FailCount]] = {}
+    counts: dict[tuple[str, str], list[FailCount]] = {}
     for count in incident.fail_counts:
-        found.setdefault((base_name(count.resource), count.node), []).append(count)
-    return found
+        counts.setdefault((base_name(count.resource), count.node), []).append(count)
+    return counts
 
 
-def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
+def _fail_count_reasons(incident: Incident, name: str, node: str) -> Iterator[Reason]:
     for count in (
         entry
         for ancestor in name_and_parent_names(incident, name)
         for entry in _fail_counts_of(incident).get((ancestor, node), ())
     ):
-        is_reached = score_of(count.value) >= (score_of(count.threshold) or INFINITY)
-        if is_reached:
+        reaches_threshold = score_of(count.value) >= (score_of(count.threshold) or INFINITY)
+        if reaches_threshold:
             words = {"resource": name, "node": node, "count": count.value}
             text = Phrase(
                 "{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words
@@ -142,21 +142,21 @@ def _fail_counts(incident: Incident, name: str, node: str) -> Iterator[Reason]:
 
 
 @per_incident
-def _red_health(incident: Incident, node: str) -> list[tuple[str, Source | Evidence | None]]:
+def _red_health_attributes(incident: Incident, node: str) -> list[tuple[str, Source | Evidence | None]]:
     """Return the health attributes of a node that are red, with their proof: by the logs, then by a status."""
-    of_node = (event for event in events_of(incident, "attribute-changed") if event.node == node)
-    changes = distinct_events(event for event in of_node if (event.reason or "").startswith("#health"))
+    node_events = (event for event in events_of(incident, "attribute-changed") if event.node == node)
+    changes = distinct_events(event for event in node_events if (event.reason or "").startswith("#health"))
     logged = {event.reason or "": (event.value, Source(event.file, event.line)) for event in changes}
-    found: list[tuple[str, Source | Evidence | None]] = [
+    red_attributes: list[tuple[str, Source | Evidence | None]] = [
         (name, source) for name, (value, source) in logged.items() if value == "red"
     ]
     for name, value in incident.attributes.get(node, {}).items():
         if name.startswith("#health") and value in ("red", *MINUS_INFINITY):
-            found.append((name, next(iter(line_of(incident, name, value)), None)))
-    return found
+            red_attributes.append((name, next(iter(line_of(incident, name, value)), None)))
+    return red_attributes
 
 
-def state_of(node: NodeState) -> str:
+def node_state_sentence(node: NodeState) -> str:
     """Return the state of a node as a sentence: "node02 is in standby"."""
     state = node.state or ""
     if state.startswith("standby"):

@@ -41,7 +41,7 @@ def explains_state(incident, report):
 def report_data(case):
     if case.incident is None:
         return scorer()["NO_REPORT"]
-    return json.loads(json.dumps(report_json.without_events(case.report)))
+    return json.loads(json.dumps(report_json.document_without_events(case.report)))
 
 
 @each_case(LABELLED)

@@ -5,7 +5,7 @@ import random
 from ha_report.incident.history.last_state import is_down_now, is_node_up
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.model.core import base_name
-from reports.summary.state_lines import overall_parts
+from reports.summary.state_lines import overall_lines
 from tests.support.incidents import set_date
 
 CUTS = 3  # of each case
@@ -14,7 +14,7 @@ CUTS = 3  # of each case
 def states(incident):
     """Return the statements on the end of the files that are known to be true or false."""
     state = service_state(incident)
-    is_calm = any(part.kind == "good" for part in overall_parts(incident, state, is_sure=True))
+    is_calm = any(part.kind == "good" for part in overall_lines(incident, state, is_sure=True))
     is_down = any(outage.trouble == "down" for outage in state.outages) or any(
         node.is_known for node in state.members.down
     )

@@ -2,7 +2,7 @@
 
 from ha_report.incident.results.finding import Aspect
 from reports.postmortem.build_postmortem import UNKNOWN_IMPACT, UNKNOWN_REPAIR
-from reports.summary.state_lines import NONE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
+from reports.summary.state_lines import NO_FAILURE_LISTED, NOTHING_FAILED, UNKNOWN_STATE
 from reports.timeline.affected_lanes import with_members
 
 NO_FACTS = ("decided", "transition", "stopped")  # marks that repeat a line of the scheduler
@@ -41,7 +41,7 @@ def is_about_files(report, part):
     lacks_names = (report.state.hidden and part.kind == "doubtful") or (
         not report.state.resources and part.kind == "good"
     )
-    return part.kind == "source" or lacks_names or part.whole in (NOTHING_FAILED, NONE_LISTED, UNKNOWN_STATE)
+    return part.kind == "source" or lacks_names or part.whole in (NOTHING_FAILED, NO_FAILURE_LISTED, UNKNOWN_STATE)
 
 
 def without_facts(report):

@@ -329,7 +329,7 @@ def test_why_has_the_moves_of_which_the_dcs_log_is_missing(read):
 
 def test_report_json_lists_a_left_over_node_but_does_not_count_it():
     with copied(DATA / "node-left-over/positive") as folder, incident_of(folder) as incident:
-        data = report_json.without_events(build_report(incident, [], version="0"))
+        data = report_json.document_without_events(build_report(incident, [], version="0"))
     assert [node["roles"] for node in data["nodes"] if node["state"] == "offline"] == [["left over"]]
     assert data["state"]["nodes"] == len(data["nodes"]) - 1
 

@@ -63,5 +63,5 @@ def test_a_list_is_not_dated_by_its_last_member():
 
 def test_a_title_on_an_offline_node_names_its_absence():
     report = report_of(**status())
-    facts = {finding["title"]: finding["facts"] for finding in report_json.without_events(report)["findings"]}
+    facts = {finding["title"]: finding["facts"] for finding in report_json.document_without_events(report)["findings"]}
     assert facts["node02 is offline"] == ["absent-1"]

@@ -7,7 +7,7 @@ import pytest
 from ha_report.incident.lines.quotes import LineOffsets, Quotes
 from ha_report.incident.model.core import Evidence, InputFile
 from reports.content import context_lines
-from reports.content.context_lines import LONGEST_NEIGHBOUR, MAX_LINES, line_contexts
+from reports.content.context_lines import LONGEST_NEIGHBOUR, MAX_QUOTED_LINES, line_contexts
 from tests.reports.incidents import BEGIN_US, event, incident
 
 LOGS = {
@@ -99,7 +99,7 @@ def test_a_proof_of_a_hundred_moments_keeps_its_size(tmp_path):
     )
     proof = tuple(Evidence("log", line, lines[line - 1]) for line in range(1, 900, 9))
     found = line_contexts(many, proof)
-    assert tuple(found) == proof[:MAX_LINES]
+    assert tuple(found) == proof[:MAX_QUOTED_LINES]
     line = [line for around in found.values() for line in around.lines]
     assert max(len(entry.line.text) for entry in line if not entry.quoted) <= LONGEST_NEIGHBOUR + 2
 

@@ -9,11 +9,11 @@ import pytest
 from ha_report.errors import UserError
 from ha_report.incident.model.core import FailCount, NodeState, ResourceState, Snapshot
 from reports.content.event_importance import event_table
-from reports.content.excerpts import excerpt_of, important_steps
+from reports.content.excerpts import excerpt_of, important_step_indexes
 from reports.content.node_cards import counts_by_node, counts_by_resource, last_status_files, node_cards
 from reports.content.report_data import StoryStep
 from reports.exports.events_csv import quoted
-from reports.report_folder import cannot_write, check_destination
+from reports.report_folder import check_destination, write_error
 from reports.text.formatting import iso_time, result_text, window_text
 from tests.reports.incidents import BEGIN, FAILED_START, event, incident, log, result
 from tests.reports.timeline.timelines import second
@@ -45,13 +45,13 @@ def test_an_excerpt_prefers_what_is_near_any_failure_and_is_in_order_of_time():
 def test_a_short_story_has_the_errors_and_what_happened_near_them():
     steps = [(None, "notice"), (second(0), "notice"), (second(600), "notice"), (second(610), "error")]
     story = [StoryStep(time, None, severity, "x", f"{time}", None) for time, severity in steps]
-    assert important_steps(story, 2) == {2, 3}
+    assert important_step_indexes(story, 2) == {2, 3}
 
 
 def test_steps_near_an_error_are_found_though_the_errors_are_out_of_order():
     steps = [(second(0), "notice"), (second(600), "notice"), (second(9000), "error"), (second(610), "error")]
     story = [StoryStep(time, None, severity, "x", f"{time}", None) for time, severity in steps]
-    assert important_steps(story, 3) == {1, 2, 3}
+    assert important_step_indexes(story, 3) == {1, 2, 3}
 
 
 def test_a_time_of_another_zone_is_written_in_utc():
@@ -113,5 +113,5 @@ def test_a_folder_that_is_in_the_way_is_refused_with_the_name_of_its_first_file(
 
 @pytest.mark.parametrize(("file", "place"), [(None, ""), ("out", ""), ("out/report.md", " (out/report.md)")])
 def test_an_error_of_writing_names_the_file_unless_it_is_the_folder_itself(file, place):
-    error = cannot_write(Path("out"), OSError(errno.ENOSPC, "No space left on device", file))
+    error = write_error(Path("out"), OSError(errno.ENOSPC, "No space left on device", file))
     assert str(error).splitlines()[0] == f"out could not be written: No space left on device{place}."

@@ -7,7 +7,13 @@ import pytest
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.knowledge.base import commands
 from reports.content.build_report import build_report
-from reports.findings.remedy_steps import PLACEHOLDERS, RemedyStep, all_steps, remedy_steps, sections
+from reports.findings.remedy_steps import (
+    PLACEHOLDERS,
+    RemedyStep,
+    group_under_headings,
+    remedy_and_verification_steps,
+    remedy_steps,
+)
 from reports.html.page import render
 from reports.text.language import language_of
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, of_rule
@@ -58,7 +64,7 @@ def test_a_command_names_its_machine_and_its_effect(sentence, command, expected)
 )
 def test_commands_run_where_it_failed_unless_their_sentence_says_where(rule, sentence, command, machine):
     finding = of_rule(NO_ROUTE, rule, remedy=(sentence, Command(command)))
-    [step], _ = all_steps(finding, NODES)
+    [step], _ = remedy_and_verification_steps(finding, NODES)
     assert step.commands[0].machine == machine
 
 
@@ -81,13 +87,17 @@ def test_a_command_without_an_origin_promises_nothing():
 )
 def test_the_verification_expects_no_failed_action_only_after_a_clean_up(step, expected):
     verify = ("It must be free:", Command("ss"), Command("crm_mon -1rf"))
-    _, verification = all_steps(NO_ROUTE._replace(remedy=("Do:", Command(step, "changes")), verify=verify), NODES)
+    _, verification = remedy_and_verification_steps(
+        NO_ROUTE._replace(remedy=("Do:", Command(step, "changes")), verify=verify), NODES
+    )
     assert [step.sentence for step in verification] == [f"{expected} It must be free:"]
 
 
 @pytest.mark.parametrize(("command", "word"), [("corosync-quorumtool -s", "quorate"), ("readlink -f /srv", "fault")])
 def test_a_command_that_comes_alone_gets_a_sentence(command, word):
-    remedy, verification = all_steps(NO_ROUTE._replace(remedy=(Command("df"),), verify=(Command(command),)), NODES)
+    remedy, verification = remedy_and_verification_steps(
+        NO_ROUTE._replace(remedy=(Command("df"),), verify=(Command(command),)), NODES
+    )
     assert remedy[0].sentence
     assert word in verification[0].sentence
 
@@ -142,5 +152,5 @@ def test_one_switch_chooses_between_crm_and_pcs():
 )
 def test_no_heading_stands_twice_and_no_step_moves(kinds, expected):
     steps = [RemedyStep("Do this.", (), kind, number) for number, kind in enumerate(kinds.split(), 1)]
-    assert [(heading, len(run)) for heading, run in sections(steps)] == list(expected.items())
-    assert [step for _, run in sections(steps) for step in run] == steps
+    assert [(heading, len(run)) for heading, run in group_under_headings(steps)] == list(expected.items())
+    assert [step for _, run in group_under_headings(steps) for step in run] == steps

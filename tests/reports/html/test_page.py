@@ -10,7 +10,7 @@ import pytest
 from ha_report.incident.model.core import InputFile, Source
 from reports.content.build_report import build_report
 from reports.content.report_data import ConfigurationRow
-from reports.html.markup import breakable, marked, message, prose, time_element
+from reports.html.markup import breakable, highlight_words, message_html, prose, time_element
 from reports.html.page import SCRIPTS, STYLES, render
 from tests.reports.html.parsed_page import Page
 from tests.reports.incidents import (
@@ -190,7 +190,7 @@ def test_headings_go_down_one_step_at_a_time(made):
 
 def test_the_deciding_words_are_marked_to_the_end_of_their_last_word():
     assert (
-        marked("<error>: certificate has expired.", ("has expir",))
+        highlight_words("<error>: certificate has expired.", ("has expir",))
         == "&lt;error&gt;: certificate <mark>has expired</mark>."
     )
 
@@ -200,10 +200,10 @@ def test_the_deciding_words_are_marked_to_the_end_of_their_last_word():
     [
         (prose("set `nic` <now>"), "set <code>nic</code> &lt;now&gt;"),
         (prose(None), ""),
-        (message("ok | call=<1>"), 'ok<span class="soft"> | call=&lt;1&gt;</span>'),
-        (message(" ok| a=1"), 'ok<span class="soft">| a=1</span>'),
-        (message("a||b"), "a||b"),
-        (message("ok"), "ok"),
+        (message_html("ok | call=<1>"), 'ok<span class="soft"> | call=&lt;1&gt;</span>'),
+        (message_html(" ok| a=1"), 'ok<span class="soft">| a=1</span>'),
+        (message_html("a||b"), "a||b"),
+        (message_html("ok"), "ok"),
         (breakable("a/b.log"), "a/<wbr>b.log"),
         (breakable("a.example.com"), "a.<wbr>example.<wbr>com"),
         (breakable("<a>"), "&lt;a&gt;"),

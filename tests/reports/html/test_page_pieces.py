@@ -13,8 +13,8 @@ from reports.content.build_report import build_report
 from reports.content.report_data import ConfigurationRow
 from reports.html.embedded_data import data_block, event_columns
 from reports.html.environment import printable
-from reports.html.markup import marked, message, phrase, prose, time_element
-from reports.html.page import node_colour, nodes_of, render, risky_settings
+from reports.html.markup import highlight_words, message_html, phrase, prose, time_element
+from reports.html.page import findings_by_setting, node_colour, render, running_nodes
 from reports.text.formatting import common_folder
 from reports.text.language import language_of
 from tests.reports.html.page_text import tree_of
@@ -50,12 +50,12 @@ def test_private_characters_in_a_log_line_do_not_become_a_time():
 
 
 def test_only_the_details_of_a_message_are_grey():
-    assert message("Quorum lost") == "Quorum lost"
-    assert message("Quorum lost | members=1") == 'Quorum lost<span class="soft"> | members=1</span>'
+    assert message_html("Quorum lost") == "Quorum lost"
+    assert message_html("Quorum lost | members=1") == 'Quorum lost<span class="soft"> | members=1</span>'
 
 
 def test_without_words_to_mark_a_line_stays_as_it_is():
-    assert marked("Quorum lost: <1>", ()) == "Quorum lost: &lt;1&gt;"
+    assert highlight_words("Quorum lost: <1>", ()) == "Quorum lost: &lt;1&gt;"
 
 
 def test_an_archive_does_not_count_for_the_folder_of_its_files():
@@ -77,8 +77,8 @@ def test_a_node_without_a_card_has_no_colour():
 
 
 def test_only_a_status_shows_where_a_resource_runs_now():
-    assert nodes_of(report_of(nic_none()), "r_ip") == ["node01"]
-    assert nodes_of(report_of(replace(nic_none(), snapshots=[])), "r_ip") == []
+    assert running_nodes(report_of(nic_none()), "r_ip") == ["node01"]
+    assert running_nodes(report_of(replace(nic_none(), snapshots=[])), "r_ip") == []
 
 
 def test_the_settings_that_a_finding_quotes_lead_to_it():
@@ -86,7 +86,7 @@ def test_the_settings_that_a_finding_quotes_lead_to_it():
         ConfigurationRow("parameter", "r_ip", "ip", "", Source("node01/cib.xml", line)) for line in (20, 21)
     )
     report = replace(report_of(nic_none(), NO_ROUTE), settings=settings)
-    assert risky_settings(report) == {Source("node01/cib.xml", 21): NO_ROUTE}
+    assert findings_by_setting(report) == {Source("node01/cib.xml", 21): NO_ROUTE}
 
 
 def test_a_page_has_its_zone_its_day_and_its_text_for_a_ticket():

@@ -16,7 +16,7 @@ from ha_report.incident.results.placement_answers import (
 from reports.content.build_report import build_report
 from reports.exports import report_json
 from reports.html.page import render
-from reports.html.placement_table import FEW_RESOURCES
+from reports.html.placement_table import MAX_UNFOLDED_RESOURCES
 from tests.reports.exports.schema import CLOSED
 from tests.reports.html.parsed_page import Page
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
@@ -69,7 +69,7 @@ def test_a_node_that_does_not_concern_a_resource_has_an_empty_cell():
     assert [row.count("<td") for row in rows] == [2, 2]
 
 
-@pytest.mark.parametrize(("number", "is_folded"), [(FEW_RESOURCES - 1, False), (FEW_RESOURCES, True)])
+@pytest.mark.parametrize(("number", "is_folded"), [(MAX_UNFOLDED_RESOURCES - 1, False), (MAX_UNFOLDED_RESOURCES, True)])
 def test_many_resources_that_simply_run_are_folded(number, is_folded):
     text = section(render(report(BANNED, *(RUNS._replace(resource=f"app{index}") for index in range(number)))))
     shown, fold, folded = text.partition('<details class="fold">')

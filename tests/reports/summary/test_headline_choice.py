@@ -10,7 +10,7 @@ from ha_report.incident.model.core import FailCount, InputFile, NodeState, Resou
 from ha_report.incident.results.finding import Claim, Depth
 from ha_report.translation import Phrase
 from reports.content.build_report import build_report
-from reports.summary.healthy_headline import counted_failures, coverage
+from reports.summary.healthy_headline import coverage_sentences, fail_count_sentences
 from reports.summary.state_lines import state_lines_of
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, of_rule, result
 
@@ -118,14 +118,14 @@ def test_the_errors_of_the_agent_come_first_among_the_lines_about_a_failure():
 
 def test_only_fail_counts_above_zero_that_nothing_explains_speak_against_the_cluster():
     counts = [FailCount("web", "node01", "0"), FailCount("db", "node01", "2"), FailCount("mail", "node01", "1")]
-    assert list(counted_failures(incident(fail_counts=counts), {("db", "node01")})) == [
+    assert list(fail_count_sentences(incident(fail_counts=counts), {("db", "node01")})) == [
         "Fail counts show failures that are not in these files: mail 1 on node01."
     ]
 
 
 def test_a_report_without_failures_says_which_nodes_and_time_its_files_cover():
     files = [InputFile(f"node{number}/messages", f"node{number}") for number in range(9, 0, -1)]
-    assert list(coverage(incident([event(5, "Quorum acquired")]), files)) == [
+    assert list(coverage_sentences(incident([event(5, "Quorum acquired")]), files)) == [
         "The files of node1, node2, node3 and 6 more cover 2026-11-23 02:01:05 UTC."
     ]
-    assert list(coverage(incident([event(5, "Quorum acquired", time_us=None)]), files)) == []
+    assert list(coverage_sentences(incident([event(5, "Quorum acquired", time_us=None)]), files)) == []

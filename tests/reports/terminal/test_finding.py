@@ -10,7 +10,7 @@ from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Part
 from reports.content.build_report import build_report
 from reports.terminal import brief_view, full_view
-from reports.terminal.style import Terminal, columns
+from reports.terminal.style import Terminal, display_width
 from reports.text.language import language_of
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none
 
@@ -43,7 +43,7 @@ def brief(**changes):
 
 
 def rows(lines, width=80):
-    return sum(max(-(-columns(line) // width), 1) for line in lines)
+    return sum(max(-(-display_width(line) // width), 1) for line in lines)
 
 
 def test_each_part_has_its_label_and_its_line():

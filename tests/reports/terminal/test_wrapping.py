@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from reports.terminal.style import NEVER_STARTS_LINE, columns, padded, wrapped
+from reports.terminal.style import NEVER_STARTS_LINE, display_width, padded, wrapped
 
 TEXT = (
     "node02 で r_ip を起動できませんでした: node02 に 192.168.200.0/24 のインターフェースがありません (nic も未設定)。"
@@ -11,13 +11,13 @@ TEXT = (
 
 
 def test_a_japanese_character_takes_two_columns():
-    assert columns("r_ip を") == 7
+    assert display_width("r_ip を") == 7
     assert padded("ログ", 6) == "ログ  "
 
 
 def test_japanese_is_broken_where_a_line_is_full():
     lines = wrapped(TEXT, 40, "  ", "    ")
-    assert all(columns(line) <= 40 for line in lines)
+    assert all(display_width(line) <= 40 for line in lines)
     assert lines[0].startswith("  node02")
     assert all(line.startswith("    ") for line in lines[1:])
     assert len(lines) == 4

@@ -9,7 +9,7 @@ from ha_report.incident.model.core import InputFile
 from reports.content.build_report import build_report
 from reports.html.page import render
 from reports.timeline import density as density_module
-from reports.timeline.density import BINS, FEW_LOGS, density_of
+from reports.timeline.density import BINS, MAX_FINELY_COUNTED_LOGS, density_of
 from reports.timeline.layout import ERRORS_HEIGHT, GAP, TimelineLayout
 from tests.reports.incidents import BEGIN, BEGIN_US, VERSION, event, incident, nic_none
 
@@ -80,7 +80,7 @@ def test_of_many_logs_fewer_borders_are_asked_for_and_no_line_is_lost():
         asked.append(len(borders))
         return counter(*range(1, 180))(borders)
 
-    names = [f"log{number}" for number in range(FEW_LOGS + 1)]
+    names = [f"log{number}" for number in range(MAX_FINELY_COUNTED_LOGS + 1)]
     made = incident(inputs=[log(name, 179) for name in names], counters=dict.fromkeys(names, count))
     assert sum(lines_of(strip(made)[0]).values()) == 179 * len(names)
     assert set(asked) == {BINS[-1] // density_module.COARSE_STEP + 1}

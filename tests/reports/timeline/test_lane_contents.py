@@ -10,8 +10,8 @@ from reports.content.report_data import Bar, Mark
 from reports.timeline.affected_lanes import with_members
 from reports.timeline.build_timeline import merge_bars
 from reports.timeline.marks import MAX_TRANSITIONS, failure_marks, merge_marks, node_marks, transition_marks
-from reports.timeline.node_lanes import missing_lines, node_bars, node_spans
-from reports.timeline.resource_lanes import outage_bars, uncovered
+from reports.timeline.node_lanes import log_gap_bars, node_bars, node_spans
+from reports.timeline.resource_lanes import outage_bars, subtract_bars
 from tests.reports.incidents import BEGIN, BEGIN_US, FAILED_START, NO_ROUTE, START, event, incident, log
 from tests.reports.timeline.timelines import bar, kinds, node, second, start, stop, timeline_of
 
@@ -127,7 +127,7 @@ def test_lines_are_missing_where_a_node_joins_and_none_of_its_logs_says_so(value
     events = [node(3600, value, "node02", "node01"), *[event(3601, "x", writer="node02")] * logged_there]
     file = log("node02/ha-log", "node02")
     file.gaps_us = [(BEGIN_US, BEGIN_US + 7200 * 1_000_000)]
-    assert bool(missing_lines(incident(events, inputs=[file]))) is missing
+    assert bool(log_gap_bars(incident(events, inputs=[file]))) is missing
 
 
 def bars_of_node01(*events):
@@ -172,13 +172,13 @@ def test_a_node_that_goes_into_standby_again_and_again_has_its_bars_in_order():
 
 def test_a_doubt_covers_the_bars_of_its_node_and_outages_but_not_those_of_other_nodes():
     doubt, elsewhere = bar(10, 20, "possibly"), bar(0, 30)._replace(node="node02")
-    bars = uncovered([bar(0, 15), Bar(second(15), second(30), "down"), elsewhere], [doubt])
+    bars = subtract_bars([bar(0, 15), Bar(second(15), second(30), "down"), elsewhere], [doubt])
     assert spans(bars) == [(0, 10, "started"), (20, 30, "down"), (0, 30, "started")]
 
 
 def test_doubts_cover_a_bar_in_any_order_and_though_they_lie_inside_each_other():
     doubts = [bar(*span, "possibly") for span in ((22, 24), (6, 8), (0, 12), (26, 40))]
-    assert spans(uncovered([bar(10, 30)], doubts)) == [(12, 22, "started"), (24, 26, "started")]
+    assert spans(subtract_bars([bar(10, 30)], doubts)) == [(12, 22, "started"), (24, 26, "started")]
 
 
 @pytest.mark.parametrize(("failed", "expected"), [((20, 10), [(10, 30, "down")]), ((30,), [])])

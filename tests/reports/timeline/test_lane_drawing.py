@@ -7,7 +7,7 @@ from reports.content.report_data import Bar, Density, Lane, Mark, Timeline
 from reports.markdown import mermaid_gantt
 from reports.text.language import ENGLISH
 from reports.timeline import terminal_plot
-from reports.timeline.affected_lanes import fold_quiet, is_quiet
+from reports.timeline.affected_lanes import is_quiet, split_off_quiet_lanes
 from reports.timeline.layout import TimelineLayout, count_width, duration_text, first_row, ticks
 from reports.timeline.svg import SvgWriter
 from tests.reports.timeline.timelines import bar, second
@@ -99,7 +99,7 @@ def test_a_mark_for_many_failures_has_their_number_in_its_sentence():
 
 def test_a_node_on_which_something_failed_is_not_folded():
     nodes = [node(f"node0{number}") for number in range(1, 6)]
-    shown, _, quiet = fold_quiet(nodes, [web(marks=[failed(5, "node02")])])
+    shown, _, quiet = split_off_quiet_lanes(nodes, [web(marks=[failed(5, "node02")])])
     assert ([lane.name for lane in shown], len(quiet)) == (["node02"], 4)
 
 
@@ -175,5 +175,8 @@ def test_a_full_section_of_a_chart_keeps_what_went_wrong():
 
 def test_a_chart_has_the_lanes_in_trouble_until_it_is_full():
     lanes = [node("node01"), *(web(bar(0, 60, "down"))._replace(name=f"web{number}") for number in range(40))]
-    shown = [mermaid_gantt.section_name(lane, ENGLISH) for lane, _ in mermaid_gantt.affected(lanes, MINUTE, ENGLISH)]
+    shown = [
+        mermaid_gantt.section_name(lane, ENGLISH)
+        for lane, _ in mermaid_gantt.lanes_with_trouble(lanes, MINUTE, ENGLISH)
+    ]
     assert shown == [f"web{number}" for number in range(mermaid_gantt.MAX_ROWS)]

@@ -82,7 +82,7 @@ def test_a_large_cluster_still_fits_a_terminal():
 
 def test_what_the_terminal_has_no_room_for_is_counted():
     assert section(months(nodes=32, resources=200, days=30))[-1] == "  ... and 24 more nodes and 190 more resources"
-    assert terminal_plot.left_out(timeline(nic_none())) == [0, 0]
+    assert terminal_plot.omitted_lane_counts(timeline(nic_none())) == [0, 0]
 
 
 def test_a_long_name_keeps_its_end():

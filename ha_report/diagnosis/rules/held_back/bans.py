@@ -57,7 +57,7 @@ from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.placement.reasons.reason import links_of
-from ha_report.placement.reasons.without_cib import state_of
+from ha_report.placement.reasons.without_cib import node_state_sentence
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -125,7 +125,9 @@ def _summary(incident: Incident, blocking: Obstacles) -> str:
         return first.text
     absent = {root.node for root in blocking.roots if is_node_state(root)}
     absent_states = listed(
-        state_of(node) for node in incident.nodes if node.name in absent and node.state not in (None, "online")
+        node_state_sentence(node)
+        for node in incident.nodes
+        if node.name in absent and node.state not in (None, "online")
     )
     return (
         Phrase("{why}, and {others}", why=why, others=absent_states)

@@ -62,7 +62,7 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
 from ha_report.placement.reasons.reason import without_dependencies
-from ha_report.placement.reasons.without_cib import not_listed
+from ha_report.placement.reasons.without_cib import hidden_banned_resources
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
@@ -90,7 +90,7 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
         *nodes_in_standby(incident),
         *maintenance(incident, [name for name in waiting_for if name not in by_hand]),
     ]
-    others = not_listed(incident)
+    others = hidden_banned_resources(incident)
     disabled = []
     for root, dependents in roots_of(incident, waiting_for).items():
         if (setting := stopped_by_hand(incident, root)) is not None:

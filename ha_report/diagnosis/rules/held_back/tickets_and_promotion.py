@@ -33,7 +33,7 @@ from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.placement.intended_stops import stopped_as_configured
-from ha_report.placement.reasons.without_cib import not_listed
+from ha_report.placement.reasons.without_cib import hidden_banned_resources
 from ha_report.translation import Phrase
 
 _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
@@ -159,7 +159,7 @@ def _is_colocated_with_stopped(incident: Incident, names: set[str], failed: set[
     primaries = [tie.needed for tie in colocations if tie.dependent in names]
     required = {*primaries, *(inner for name in primaries for inner in primitives_in(incident, name))}
     return any(is_down_now(incident, name) for name in required & failed) or not required.isdisjoint(
-        not_listed(incident)
+        hidden_banned_resources(incident)
     )
 
 

@@ -25,14 +25,14 @@ def unhealthy_nodes(incident: Incident) -> Iterator[Finding]:
     )
     if state is None:
         return
-    from ha_report.placement.reasons.banned_from_node import bad_health  # noqa: PLC0415 - few clusters use node health
+    from ha_report.placement.reasons.banned_from_node import bad_health_reason  # noqa: PLC0415 - few clusters use node health
 
     reported = {link.node for links in outage_chains(incident).values() for link in links if link.kind == "health"}
     bans = (location for location in state.placement.cluster.locations if location.id == "node-health")
     nodes = {node.name: node for ban in bans for node in ban.nodes.values() if ban.scores[node.id] <= -INFINITY}
     if names := sorted(name for name, node in nodes.items() if node.online and name not in reported):
         subject = Phrase("Bad health keeps resources off {nodes}", nodes=listed(names, 3))
-        yield _finding(incident, subject, [bad_health(nodes[name], "") for name in names])
+        yield _finding(incident, subject, [bad_health_reason(nodes[name], "") for name in names])
 
 
 def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
