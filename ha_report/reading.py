@@ -13,7 +13,7 @@ from ha_report.errors import NothingToRead, ReversedWindow
 from ha_report.files import bundle_format
 from ha_report.files.bundle_format import first_names
 from ha_report.files.destination import NoTemporaryDirectory, temporary_folder
-from ha_report.incident.build import build, period_of, zone_of
+from ha_report.incident.build import build, covered_period, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.model.core import EMPTY_FILE, NOT_IN_BUNDLE, OUTSIDE_WINDOW, PARTLY_READ, InputFile
 from ha_report.incident.requested_window import AskedWindow
@@ -131,7 +131,7 @@ def _read_window(
     readings = read(named, zone, local_zone(), options._replace(window=guess))
     if isinstance(asked, Window) or not asked.depends_on_logs:
         return readings, guess
-    window = asked.for_logs(period_of(readings.inputs, []), zone_of(readings))
+    window = asked.for_logs(covered_period(readings.inputs, []), zone_of(readings))
     if window.is_reversed:
         raise ReversedWindow
     is_partial = any(entry.bytes >= MIN_SIZE or entry.skipped == OUTSIDE_WINDOW for entry in readings.inputs)

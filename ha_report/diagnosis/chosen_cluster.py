@@ -5,7 +5,12 @@ from typing import NamedTuple
 from ha_report.errors import UserError
 from ha_report.incident.build import build
 from ha_report.incident.incident import Readings, Window
-from ha_report.incident.multiple_clusters import DetectedCluster, clusters_in, readings_by_cluster, without_others
+from ha_report.incident.multiple_clusters import (
+    DetectedCluster,
+    clusters_in,
+    readings_by_cluster,
+    without_other_clusters,
+)
 from ha_report.incident.wording.phrases import listed
 from ha_report.placement.intended_stops import present_state
 from ha_report.translation import Phrase
@@ -45,7 +50,7 @@ def select_cluster(readings: Readings, window: Window, wanted: str | None) -> Re
     others = sorted(
         (cluster for cluster in clusters if cluster is not chosen), key=severities.__getitem__, reverse=True
     )
-    selected = without_others(readings, clusters, chosen)
+    selected = without_other_clusters(readings, clusters, chosen)
     caveat = Phrase(
         "only the cluster of {nodes}, one of {count} in these files (select with --cluster)",
         nodes=listed(chosen.nodes),

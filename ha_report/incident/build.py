@@ -20,8 +20,8 @@ from ha_report.times import microseconds
 
 _SCHEDULERS = {"pengine", "pacemaker-schedulerd"}
 _CLUSTER_LAYERS = {"heartbeat": "Heartbeat", "ccm": "Heartbeat", "corosync": "corosync", "openais": "openais"}
-_STARTS = {"Corosync Cluster ": "corosync", "Starting heartbeat": "heartbeat"}
-_ONLY_ON_DC = {"dc-takeover", "transition-ended", "transition-calculated", "action-failed", "action-requested"}
+_PROGRAM_BY_START_MESSAGE = {"Corosync Cluster ": "corosync", "Starting heartbeat": "heartbeat"}
+_DC_ONLY_EVENT_KINDS = {"dc-takeover", "transition-ended", "transition-calculated", "action-failed", "action-requested"}
 
 
 def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> Incident:
@@ -30,13 +30,13 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     A failure is filtered by its own time, not by the time of its reports: the scheduler repeats them much later.
     """
     normalise_node_names(readings)
-    snapshots = sorted(readings.snapshots, key=_by_age)
+    snapshots = sorted(readings.snapshots, key=_snapshot_sort_key)
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = without_leftovers(snapshot.nodes)
         snapshot.fencings = [event for event in snapshot.fencings if window.holds(event.time_us)]
     agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
-    ordered = sorted(readings.events, key=lambda event: (event.time_us is not None, event.time_us or 0))
-    name_remote_nodes(readings, ordered)
+    events_by_time = sorted(readings.events, key=lambda event: (event.time_us is not None, event.time_us or 0))
+    name_remote_nodes(readings, events_by_time)
     agents |= {
         instance.id: instance.agent
         for snapshot in snapshots
@@ -45,17 +45,17 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     }
     failed = [
         operation
-        for operation in failed_operations(readings.records, agents, recovery_times(ordered))
+        for operation in failed_operations(readings.records, agents, recovery_times(events_by_time))
         if window.holds(None if operation.time is None else microseconds(operation.time))
     ]
     incident = Incident(
         sources=sources,
         event_rows=sorted(
             (event for event in attribute_agent_lines(readings.events, agents) if window.holds(event.time_us)),
-            key=_by_time,
+            key=_event_sort_key,
         ),
         failed_operations=failed,
-        cluster=_cluster(snapshots, ordered, readings.programs),
+        cluster=_cluster_facts(snapshots, events_by_time, readings.programs),
         nodes=[],
         resources=[],
         fail_counts=_last_fail_counts(snapshots),
@@ -63,7 +63,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         snapshots=snapshots,
         inputs=readings.inputs,
         facts=sorted(readings.facts, key=lambda file: (file.time_us is not None, file.time_us or 0, file.file)),
-        window_us=period_of(readings.inputs, failed),
+        window_us=covered_period(readings.inputs, failed),
         zone=zone_of(readings),
         notes=readings.notes,
         other_hosts=readings.other_hosts,
@@ -88,28 +88,28 @@ def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
     for snapshot in incident.snapshots if incident.strangers else ():
         snapshot.nodes = [node for node in snapshot.nodes if node.name not in incident.strangers]
     status = last_status(incident)
-    shown = (*([status.snapshot] if status else []), *reversed(incident.snapshots))  # an excerpt may list no node
-    incident.attributes = next((snapshot.attributes for snapshot in shown if snapshot.attributes), {})
+    candidates = (*([status.snapshot] if status else []), *reversed(incident.snapshots))  # an excerpt may list no node
+    incident.attributes = next((snapshot.attributes for snapshot in candidates if snapshot.attributes), {})
     incident.nodes = listed_nodes(incident)
     incident.resources = listed_resources(incident, agents)
 
 
-def _by_time(event: Event) -> tuple[bool, int, str, int]:
+def _event_sort_key(event: Event) -> tuple[bool, int, str, int]:
     """Order events by time, those without a time last, then by file and line."""
     return event.time_us is None, event.time_us or 0, file_order(event.file), event.line
 
 
-def _by_age(snapshot: Snapshot) -> tuple[bool, int, int, str]:
+def _snapshot_sort_key(snapshot: Snapshot) -> tuple[bool, int, int, str]:
     """Order snapshots by time; within a second, the one that shows the state best comes last."""
-    best_last = ("cib", "crm_mon-text", "crm_mon-xml")
-    rank = best_last.index(snapshot.format) if snapshot.format in best_last else 0
+    formats_worst_first = ("cib", "crm_mon-text", "crm_mon-xml")
+    rank = formats_worst_first.index(snapshot.format) if snapshot.format in formats_worst_first else 0
     return snapshot.time_us is not None, snapshot.time_us or 0, rank, snapshot.file
 
 
 def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
     """Return the fail counts of the latest snapshot that shows any state."""
-    shown = [snapshot for snapshot in snapshots if snapshot.nodes or snapshot.fail_counts]
-    return shown[-1].fail_counts if shown else []
+    candidates = [snapshot for snapshot in snapshots if snapshot.nodes or snapshot.fail_counts]
+    return candidates[-1].fail_counts if candidates else []
 
 
 def zone_of(readings: Readings) -> timezone:
@@ -117,55 +117,61 @@ def zone_of(readings: Readings) -> timezone:
     return timezone(max(readings.offsets, key=readings.offsets.__getitem__, default=timedelta(0)))
 
 
-def period_of(inputs: list[InputFile], failed: list[FailedOperation]) -> tuple[int | None, int | None]:
-    """Return the first and the last time in the files; a CIB alone has no time itself, but its failures have."""
-    firsts = [file.first_time_us for file in inputs if file.first_time_us is not None]
-    lasts = [file.last_time_us for file in inputs if file.last_time_us is not None]
-    if not firsts:
-        firsts = lasts = [microseconds(operation.time) for operation in failed if operation.time is not None]
-    return min(firsts, default=None), max(lasts, default=None)
+def covered_period(inputs: list[InputFile], failed: list[FailedOperation]) -> tuple[int | None, int | None]:
+    """Return the first and the last time in the files.
+
+    If no file has a time, as with a single CIB, the times of the failed operations are used.
+    """
+    first_times = [file.first_time_us for file in inputs if file.first_time_us is not None]
+    last_times = [file.last_time_us for file in inputs if file.last_time_us is not None]
+    if not first_times:
+        first_times = last_times = [microseconds(operation.time) for operation in failed if operation.time is not None]
+    return min(first_times, default=None), max(last_times, default=None)
 
 
-def _cluster(snapshots: list[Snapshot], events: Sequence[Event], programs: Collection[str]) -> ClusterFacts:
+def _cluster_facts(snapshots: list[Snapshot], events: Sequence[Event], programs: Collection[str]) -> ClusterFacts:
     """Return the cluster's facts: each from the latest snapshot that has it, else from the logs."""
     newest_first = [snapshot.cluster for snapshot in reversed(snapshots)]
     quorum = next((cluster.quorum for cluster in newest_first if cluster.quorum is not None), None)
     return ClusterFacts(
         name=next((cluster.name for cluster in newest_first if cluster.name), None),
-        stack=next((cluster.stack for cluster in newest_first if cluster.stack), None) or _stack(events, programs),
-        dc=next((cluster.dc for cluster in newest_first if cluster.dc), None) or _dc(events),
-        quorum=_quorum(events) if quorum is None else quorum,
-        versions=_versions(events)
+        stack=next((cluster.stack for cluster in newest_first if cluster.stack), None)
+        or _stack_from_logs(events, programs),
+        dc=next((cluster.dc for cluster in newest_first if cluster.dc), None) or _dc_from_logs(events),
+        quorum=_quorum_from_logs(events) if quorum is None else quorum,
+        versions=_versions_from_logs(events)
         | {name: version for cluster in newest_first[::-1] for name, version in cluster.versions.items()},
     )
 
 
-def _dc(events: Sequence[Event]) -> str | None:
+def _dc_from_logs(events: Sequence[Event]) -> str | None:
     """Return the last DC: the node that a log names as DC, or that logged a message that only a DC logs."""
     for event in reversed(events):
         if event.kind == "dc-set":
             return event.node
-        if event.writer and (event.program in _SCHEDULERS or event.kind in _ONLY_ON_DC):
+        if event.writer and (event.program in _SCHEDULERS or event.kind in _DC_ONLY_EVENT_KINDS):
             return event.writer
     return None
 
 
-def _stack(events: Sequence[Event], programs: Collection[str]) -> str | None:
+def _stack_from_logs(events: Sequence[Event], programs: Collection[str]) -> str | None:
     all_programs = {event.program for event in events} | set(programs)
     stacks = {layer for program, layer in _CLUSTER_LAYERS.items() if program in all_programs}
     stacks |= {event.value for event in events if event.kind == "stack-detected" and event.value is not None}
     return stacks.pop() if len(stacks) == 1 else None
 
 
-def _quorum(events: Sequence[Event]) -> bool | None:
+def _quorum_from_logs(events: Sequence[Event]) -> bool | None:
     states = [event.value for event in events if event.kind == "quorum"]
     return states[-1] in ("acquired", "primary", "(re)attained") if states else None
 
 
-def _versions(events: Sequence[Event]) -> dict[str, str]:
+def _versions_from_logs(events: Sequence[Event]) -> dict[str, str]:
     """Return the versions in start-up messages.  The text identifies the program, as terminal output has no tag."""
     return {
-        next((name for words, name in _STARTS.items() if words in event.text), "pacemaker"): event.value
+        next(
+            (name for words, name in _PROGRAM_BY_START_MESSAGE.items() if words in event.text), "pacemaker"
+        ): event.value
         for event in events
         if event.kind == "stack-started" and event.value is not None
     }

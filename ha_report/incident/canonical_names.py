@@ -14,9 +14,9 @@ _ADDRESS = lazy_compile(r"[\d.:]+")
 
 def aliases_among(hosts: Iterable[str], nodes: Iterable[str]) -> dict[str, str]:
     """Map each of `hosts` that is a short or long name of exactly one node to that node, ignoring case."""
-    by_label = grouped(set(nodes), short_host_name)
-    same = {host: by_label.get(short_host_name(host), []) for host in hosts}
-    return {host: names[0] for host, names in same.items() if len(names) == 1 and host not in names}
+    by_short_name = grouped(set(nodes), short_host_name)
+    nodes_by_host = {host: by_short_name.get(short_host_name(host), []) for host in hosts}
+    return {host: names[0] for host, names in nodes_by_host.items() if len(names) == 1 and host not in names}
 
 
 def short_host_name(name: str) -> str:
@@ -51,10 +51,12 @@ def expand_clones_in_statuses(incident: Incident) -> None:
     """Replace the clones in statuses with their primitives: crm_mon of Pacemaker 1.0 names only the clone."""
     for snapshot in incident.snapshots:
         if snapshot.format == "crm_mon-text":
-            snapshot.resources = [row for state in snapshot.resources for row in _members(incident, snapshot, state)]
+            snapshot.resources = [
+                row for state in snapshot.resources for row in _primitive_states(incident, snapshot, state)
+            ]
 
 
-def _members(incident: Incident, snapshot: Snapshot, state: ResourceState) -> Iterator[ResourceState]:
+def _primitive_states(incident: Incident, snapshot: Snapshot, state: ResourceState) -> Iterator[ResourceState]:
     names: Iterable[str] = ()
     if state.agent is None and (configured := resource_of(incident, state.id)) is None:
         names = dict.fromkeys(base_name(other.id) for other in snapshot.resources if other.parent == state.id)

@@ -13,8 +13,8 @@ from ha_report.incident.model.core import Event
 if TYPE_CHECKING:
     import pandas as pd
 
-_NUMBERS = ("interval_ms", "call", "rc", "line", "pid")
-_FEW_VALUES = ("writer", "node", "program", "level", "kind", "resource", "operation", "status", "file")
+_INTEGER_COLUMNS = ("interval_ms", "call", "rc", "line", "pid")
+_CATEGORICAL_COLUMNS = ("writer", "node", "program", "level", "kind", "resource", "operation", "status", "file")
 
 
 def to_frame(events: Iterable[Event]) -> pd.DataFrame:
@@ -29,8 +29,8 @@ def to_frame(events: Iterable[Event]) -> pd.DataFrame:
         frame: pd.DataFrame = pd.DataFrame.from_records(list(events), columns=list(Event._fields))
         frame["time_us"] = pd.to_datetime(frame["time_us"].astype("Int64"), unit="us", utc=True)
         frame = frame.rename(columns={"time_us": "time"})
-        for name in _NUMBERS:
+        for name in _INTEGER_COLUMNS:
             frame[name] = frame[name].astype("Int64")
-        for name in _FEW_VALUES:
+        for name in _CATEGORICAL_COLUMNS:
             frame[name] = frame[name].astype("category")
     return frame

@@ -18,7 +18,7 @@ MAX_TEXT_LENGTH = 4096  # rules see no more characters, as some regexes take qua
 SYSTEM_PROGRAMS = ("kernel", "systemd")
 END_OF_TIME = 1 << 62
 # If several files have the same message, prefer the more detailed log.
-_BEST_FILES = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")
+_LOGS_BY_DETAIL = ("pacemaker.log", "corosync.log", "ha-log", "messages", "syslog")
 _COMMON_KINDS = (
     "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
 )  # fmt: skip
@@ -40,7 +40,7 @@ def _indexes_by_kind(incident: Incident) -> dict[str, list[int]]:
 
 
 def _truncated(event: Event) -> Event:
-    """Return an event with its texts cut to LONGEST characters."""
+    """Return an event with its texts cut to MAX_TEXT_LENGTH characters."""
     reason, value = event.reason and event.reason[:MAX_TEXT_LENGTH], event.value and event.value[:MAX_TEXT_LENGTH]
     return event._replace(text=event.text[:MAX_TEXT_LENGTH], reason=reason, value=value)
 
@@ -60,8 +60,8 @@ def cluster_events(incident: Incident) -> list[Event]:
 def events_at(incident: Incident, sources: Collection[Source | None]) -> dict[Source, Event]:
     """Return the events at `sources`, keyed by source."""
     lines = {source.line for source in sources if source}
-    found = ((Source(event.file, event.line), event) for event in incident.event_rows if event.line in lines)
-    return {source: event for source, event in found if source in sources}
+    candidates = ((Source(event.file, event.line), event) for event in incident.event_rows if event.line in lines)
+    return {source: event for source, event in candidates if source in sources}
 
 
 def results_of(incident: Incident, resource: str) -> list[Event]:
@@ -76,10 +76,10 @@ def events_about(incident: Incident, resources: Iterable[str], *kinds: str) -> l
 
 @per_incident
 def _events_about(incident: Incident, resources: frozenset[str], kinds: tuple[str, ...]) -> list[Event]:
-    found = [
+    events = [
         event for name in resources for kind in kinds for event in _events_by_resource(incident, kind).get(name, ())
     ]
-    return sorted(found, key=lambda event: (time_or_end(event), file_order(event.file), event.line))
+    return sorted(events, key=lambda event: (time_or_end(event), file_order(event.file), event.line))
 
 
 @per_incident
@@ -93,14 +93,18 @@ def failed_by_resource(incident: Incident) -> dict[str, list[FailedOperation]]:
     return grouped(incident.failed_operations, lambda failed: base_name(failed.resource))
 
 
-def first_about(
-    incident: Incident, resources: Iterable[str], kinds: tuple[str, ...], since_us: int | None, place: str | None = None
+def first_event_about(
+    incident: Incident,
+    resources: Iterable[str],
+    kinds: tuple[str, ...],
+    since_us: int | None,
+    node_or_value: str | None = None,
 ) -> Event | None:
     """Return the first event of `kinds` about `resources` from `since_us` on, in the most detailed log that has one.
 
-    With `place`, only events with this node or value count.
+    With `node_or_value`, only events with this node or value count.
     """
-    for events in _by_log(incident, frozenset(resources), kinds, place):
+    for events in _events_by_log_rank(incident, frozenset(resources), kinds, node_or_value):
         first = 0 if since_us is None else bisect_left(events, since_us - SECOND, key=time_or_end)
         if first < len(events):
             return events[first]
@@ -108,10 +112,12 @@ def first_about(
 
 
 @per_incident
-def _by_log(
-    incident: Incident, resources: frozenset[str], kinds: tuple[str, ...], place: str | None
+def _events_by_log_rank(
+    incident: Incident, resources: frozenset[str], kinds: tuple[str, ...], node_or_value: str | None
 ) -> list[list[Event]]:
-    events = (event for event in _events_about(incident, resources, kinds) if place in (None, event.node, event.value))
+    events = (
+        event for event in _events_about(incident, resources, kinds) if node_or_value in (None, event.node, event.value)
+    )
     by_rank = grouped(events, lambda event: file_rank(event.file))
     return [by_rank[rank] for rank in sorted(by_rank)]
 
@@ -149,25 +155,25 @@ def any_between(times: list[int], first: int, last: int) -> bool:
 
 def quotes(incident: Incident, sources: Iterable[Source | Event | None]) -> tuple[Evidence, ...]:
     """Return the lines at `sources` as evidence, without duplicates and unreadable lines."""
-    places = dict.fromkeys(Source(source.file, source.line) for source in sources if source is not None)
-    return tuple(evidence for evidence in map(incident.quotes.evidence, places) if evidence.text)
+    distinct_sources = dict.fromkeys(Source(source.file, source.line) for source in sources if source is not None)
+    return tuple(evidence for evidence in map(incident.quotes.evidence, distinct_sources) if evidence.text)
 
 
 @lru_cache(maxsize=1024)
 def file_rank(name: str) -> int:
     """Return the rank of a log by its file name: the detail log ranks before syslog."""
     base = name.rsplit("/", 1)[-1]
-    return next((rank for rank, known in enumerate(_BEST_FILES) if known in base), len(_BEST_FILES))
+    return next((rank for rank, log_name in enumerate(_LOGS_BY_DETAIL) if log_name in base), len(_LOGS_BY_DETAIL))
 
 
 def distinct_events(events: Iterable[Event]) -> list[Event]:
     """Return the events without those that repeat the same message of another file, in order of time."""
-    found: list[Event] = []
+    distinct: list[Event] = []
     # Message -> second -> calls of the executor: a second start soon after the first has another call.
-    known: dict[object, dict[int | None, set[int | None]]] = defaultdict(dict)
-    for event in _best_first(events):
+    seen_calls: dict[object, dict[int | None, set[int | None]]] = defaultdict(dict)
+    for event in _most_detailed_first(events):
         attribute = event.reason if event.kind == "attribute-changed" else None
-        seconds, call = known[_MESSAGE_KEY(event), attribute], event.call
+        seconds, call = seen_calls[_MESSAGE_KEY(event), attribute], event.call
         second = None if event.time_us is None else round(event.time_us / SECOND)
         for near in (None,) if second is None else (second, second - 1, second + 1):
             # A line without a call id matches any call.
@@ -175,11 +181,11 @@ def distinct_events(events: Iterable[Event]) -> list[Event]:
                 break
         else:
             seconds.setdefault(second, set()).add(call)
-            found.append(event)
-    return sorted(found, key=time_or_end)
+            distinct.append(event)
+    return sorted(distinct, key=time_or_end)
 
 
-def _best_first(events: Iterable[Event]) -> Iterator[Event]:
+def _most_detailed_first(events: Iterable[Event]) -> Iterator[Event]:
     """Return the events file by file, those of the most detailed log first."""
     by_file = grouped(events, attrgetter("file"))
     files = sorted(by_file, key=lambda name: (file_rank(name), file_order(name)))
@@ -195,7 +201,7 @@ class TimeIndex(Generic[Row]):
         self._begins = [begin_us for begin_us, _, _ in self._spans]
         self._latest_ends = list(accumulate((end_us for _, end_us, _ in self._spans), max))
 
-    def touching(self, begin_us: int, end_us: int) -> list[Row]:
+    def overlapping(self, begin_us: int, end_us: int) -> list[Row]:
         """Return the rows that overlap the span, in their original order."""
         spans = self._spans[bisect_left(self._latest_ends, begin_us) : bisect_right(self._begins, end_us)]
         return [self._rows[number] for number in sorted(number for _, end, number in spans if end >= begin_us)]

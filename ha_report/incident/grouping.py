@@ -10,10 +10,10 @@ Key = TypeVar("Key")
 
 def grouped(rows: Iterable[Row], key: Callable[[Row], Key]) -> dict[Key, list[Row]]:
     """Group the rows by key, keeping the order of keys and rows."""
-    found: dict[Key, list[Row]] = defaultdict(list)
+    groups: dict[Key, list[Row]] = defaultdict(list)
     for row in rows:
-        found[key(row)].append(row)
-    return dict(found)
+        groups[key(row)].append(row)
+    return dict(groups)
 
 
 def in_runs(rows: Iterable[Row], continues: Callable[[list[Row], Row], bool]) -> list[list[Row]]:

@@ -67,13 +67,13 @@ class Readings:
     # The path of each input, by its name in the report.
     paths: dict[str, Path] = field(default_factory=dict)
     places: dict[str, LineOffsets] = field(default_factory=dict)  # known offsets of lines in the inputs
-    counters: dict[str, LineCounter] = field(default_factory=dict)  # of the plain logs among them
-    cibs: dict[str, CibReader] = field(default_factory=dict)  # of the files that contain one
+    counters: dict[str, LineCounter] = field(default_factory=dict)  # line counters of the uncompressed logs
+    cibs: dict[str, CibReader] = field(default_factory=dict)  # a reader for each file that contains a CIB
     fields_of: Callable[[str], LineFields] = LineFields  # splits a line as the reader of logs does
     notes: list[str] = field(default_factory=list)
     caveats: list[str] = field(default_factory=list)  # short notes without which the answer would mislead
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
-    offsets: Counter[timedelta] = field(default_factory=Counter)  # of the files' zones, with the number of events
+    offsets: Counter[timedelta] = field(default_factory=Counter)  # the number of events for each UTC offset
     # Files in a bundle or a node's folder, as opposed to excerpts that a person selected.
     gathered: set[str] = field(default_factory=set)
     foreign: set[str] = field(default_factory=set)  # logs in which no program of a cluster wrote a line
@@ -98,7 +98,7 @@ class Incident:
     facts: list[FileFacts] = field(default_factory=list)  # in order of time, those without a time first
     strangers: dict[str, Source] = field(default_factory=dict)  # nodes that a status lists and corosync does not have
     window_us: tuple[int | None, int | None] = (None, None)  # first and last time in the files
-    zone: timezone = timezone.utc  # in which most lines give their times
+    zone: timezone = timezone.utc  # the time zone of most log lines
     notes: list[str] = field(default_factory=list)  # what the reader should know: missing years, zones, ...
     caveats: list[str] = field(default_factory=list)  # the notes that belong to the answer, in a few words
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
@@ -116,8 +116,8 @@ class Incident:
             "events": len(self.event_rows), "failed operations": len(self.failed_operations),
             "nodes": len(self.nodes), "resources": len(self.resources), "files": len(self.inputs),
         }  # fmt: skip
-        listed = ", ".join(f"{count} {name}" for name, count in counts.items())
-        return f"<Incident {self.cluster.name or 'of an unnamed cluster'}: {listed}>"
+        summary = ", ".join(f"{count} {name}" for name, count in counts.items())
+        return f"<Incident {self.cluster.name or 'of an unnamed cluster'}: {summary}>"
 
     def __getstate__(self) -> dict[str, object]:
         """Leave the cache out of copies, as a copy may be changed."""

@@ -10,12 +10,12 @@ from ha_report.incident.canonical_names import short_host_name
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import InputFile
 
-OF_OTHER_CLUSTER = "of another cluster"
+OTHER_CLUSTER_SKIP_REASON = "of another cluster"
 # Lines that name a node as a member, whatever host writes them.
 _MEMBER_KINDS = frozenset(
     {"node-state", "dc-set", "action-requested", "action-failed", "attribute-changed", "online-status"}
 )
-_MIN_NODES = 2  # nodes of a cluster; one that names only itself may be cut off from any cluster
+_MIN_NODES = 2  # a host that names only itself may be cut off from any cluster
 
 
 class DetectedCluster(NamedTuple):
@@ -63,34 +63,37 @@ def _connected_components(groups: Iterable[Iterable[str | None]]) -> Iterator[se
             neighbours[host].add(hosts[0])
             neighbours[hosts[0]].add(host)
     while neighbours:
-        found, pending = set(), [next(iter(neighbours))]
+        component, pending = set(), [next(iter(neighbours))]
         while pending:
-            found.add(host := pending.pop())
+            component.add(host := pending.pop())
             pending += neighbours.pop(host, ())
-        yield found
+        yield component
 
 
 def readings_by_cluster(readings: Readings, clusters: list[DetectedCluster]) -> list[Readings]:
-    """Return for each cluster the rows that are certainly its own."""
-    owners = _Owners(readings, clusters)
+    """Split the readings by cluster, dropping the rows whose cluster is unknown."""
+    owners = _ClusterAssigner(readings, clusters)
     parts = [
         Readings(paths=readings.paths, places=readings.places, programs=readings.programs, fields_of=readings.fields_of)
         for _ in clusters
     ]
-    for name, rows in owners.rows().items():
+    for name, rows in owners.rows_with_owners().items():
         for owner, row in rows:
             if owner is not None:
                 getattr(parts[owner], name).append(copy(row) if name in ("snapshots", "inputs") else row)
     return parts
 
 
-def without_others(readings: Readings, clusters: list[DetectedCluster], chosen: DetectedCluster) -> Readings:
+def without_other_clusters(readings: Readings, clusters: list[DetectedCluster], chosen: DetectedCluster) -> Readings:
     """Remove the rows of all clusters but `chosen`.  Rows of no cluster, such as a storage server's, are kept."""
-    owners, kept = _Owners(readings, clusters), (None, clusters.index(chosen))
-    rows = owners.rows()
-    inputs = [_as_listed(entry, owner in kept, owners.of_host(entry.node) in kept) for owner, entry in rows["inputs"]]
-    others = {entry.path for entry in inputs if entry.skipped == OF_OTHER_CLUSTER}
-    kept_rows = {name: [row for owner, row in owned if owner in kept] for name, owned in rows.items()}
+    owners, kept_owners = _ClusterAssigner(readings, clusters), (None, clusters.index(chosen))
+    rows = owners.rows_with_owners()
+    inputs = [
+        _input_for_chosen_cluster(entry, owner in kept_owners, owners.cluster_of(entry.node) in kept_owners)
+        for owner, entry in rows["inputs"]
+    ]
+    skipped_paths = {entry.path for entry in inputs if entry.skipped == OTHER_CLUSTER_SKIP_REASON}
+    kept_rows = {name: [row for owner, row in owned if owner in kept_owners] for name, owned in rows.items()}
     return replace(
         readings,
         inputs=inputs,
@@ -98,40 +101,42 @@ def without_others(readings: Readings, clusters: list[DetectedCluster], chosen: 
         records=kept_rows["records"],
         snapshots=kept_rows["snapshots"],
         facts=kept_rows["facts"],
-        cibs={path: cib for path, cib in readings.cibs.items() if path not in others},
-        counters={path: counter for path, counter in readings.counters.items() if path not in others},
+        cibs={path: cib for path, cib in readings.cibs.items() if path not in skipped_paths},
+        counters={path: counter for path, counter in readings.counters.items() if path not in skipped_paths},
         other_hosts=sorted(host for cluster in clusters if cluster is not chosen for host in cluster.hosts),
     )
 
 
-def _as_listed(entry: InputFile, is_used: bool, has_own_node: bool) -> InputFile:
-    if not is_used:
-        return InputFile(entry.path, bytes=entry.bytes, lines=entry.lines, skipped=OF_OTHER_CLUSTER)
-    return entry if has_own_node else replace(entry, node=None)
+def _input_for_chosen_cluster(entry: InputFile, keeps_file: bool, keeps_node: bool) -> InputFile:
+    if not keeps_file:
+        return InputFile(entry.path, bytes=entry.bytes, lines=entry.lines, skipped=OTHER_CLUSTER_SKIP_REASON)
+    return entry if keeps_node else replace(entry, node=None)
 
 
-class _Owners:
+class _ClusterAssigner:
     """Assigns each row the index of its cluster; None if it belongs to no known cluster, or to several."""
 
     def __init__(self, readings: Readings, clusters: list[DetectedCluster]) -> None:
         self._readings = readings
         self._hosts = {host: number for number, cluster in enumerate(clusters) for host in cluster.hosts}
 
-    def of_host(self, *hosts: str | None) -> int | None:
+    def cluster_of(self, *hosts: str | None) -> int | None:
         return next((self._hosts[host] for host in hosts if host in self._hosts), None)
 
-    def rows(self) -> Mapping[str, list[tuple[int | None, Any]]]:
+    def rows_with_owners(self) -> Mapping[str, list[tuple[int | None, Any]]]:
         """Return the rows with their owners, by the fields of Readings."""
         readings = self._readings
-        events = [(self.of_host(event.writer, event.node), event) for event in readings.events]
-        snapshots = [(self.of_host(*(node.name for node in status.nodes)), status) for status in readings.snapshots]
-        in_files: dict[str, set[int | None]] = defaultdict(set)
+        events = [(self.cluster_of(event.writer, event.node), event) for event in readings.events]
+        snapshots = [(self.cluster_of(*(node.name for node in status.nodes)), status) for status in readings.snapshots]
+        owners_by_file: dict[str, set[int | None]] = defaultdict(set)
         for owner, event in events:
-            in_files[event.file].add(owner)
+            owners_by_file[event.file].add(owner)
         for owner, status in snapshots:
-            in_files[status.file].add(owner)
+            owners_by_file[status.file].add(owner)
         files = {
-            entry.path: _only(in_files[entry.path]) if in_files[entry.path] - {None} else self.of_host(entry.node)
+            entry.path: _sole_owner(owners_by_file[entry.path])
+            if owners_by_file[entry.path] - {None}
+            else self.cluster_of(entry.node)
             for entry in readings.inputs
         }
         lines = {(event.file, event.line): owner for owner, event in events}
@@ -146,5 +151,5 @@ class _Owners:
         }
 
 
-def _only(owners: set[int | None]) -> int | None:
+def _sole_owner(owners: set[int | None]) -> int | None:
     return next(iter(owners)) if len(owners) == 1 else None

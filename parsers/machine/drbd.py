@@ -7,7 +7,7 @@ drbd.conf(5) of DRBD 8 and 9.
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.shell_prompt import command_in
+from ha_report.incident.lines.shell_prompt import parse_any_prompt
 from ha_report.incident.model.configuration import DrbdConnection, DrbdResource, MachineFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Setting
@@ -34,7 +34,7 @@ def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
     resource, host = None, None
     for number, line in enumerate(lines, start=1):
         source = Source(file, number)
-        if prompt := command_in(line.strip()):
+        if prompt := parse_any_prompt(line.strip()):
             host = prompt.host
         elif match := _PROC.match(line):
             row = DrbdConnection(f"drbd{match['device']}", match["state"], match["role"], match["disk"], source, host)

@@ -13,7 +13,7 @@ Sources: print_file() and lsof.8 of lsof; print_matches() of psmisc's fuser.c.
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, command_in
+from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_any_prompt
 from ha_report.incident.model.configuration import MachineFacts, OpenFile
 from ha_report.incident.model.core import Source
 from parsers.text.plain_text import without_terminal_codes
@@ -65,7 +65,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
         text, source = without_terminal_codes(line).strip(), Source(file, number)
         if len(line) > MAX_PROMPT_LENGTH or not text:
             continue
-        if prompt := command_in(text):
+        if prompt := parse_any_prompt(text):
             host, in_fuser_output = prompt.host, False
         elif row := _LSOF.fullmatch(text):
             path = _REMARK.sub("", row["path"])

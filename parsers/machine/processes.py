@@ -13,7 +13,7 @@ import re
 from collections.abc import Sequence
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, command_in
+from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_any_prompt
 from ha_report.incident.model.configuration import MachineFacts, RunningProcess
 from ha_report.incident.model.core import Source
 from parsers.recognise import PS_HEAD, PS_ROW, PS_TREE, TTY
@@ -37,7 +37,7 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
     host, program, head = None, "", list[str]()  # the prompt's host and program, and the columns of ps
     for number, line in enumerate(lines, start=1):
         text, rows = without_terminal_codes(line)[:MAX_PROMPT_LENGTH], list[_Row]()
-        if prompt := command_in(text.strip()):
+        if prompt := parse_any_prompt(text.strip()):
             called = _CALLED.match(prompt.command)
             host, program, head = prompt.host, called["program"] if called else "", []
         elif _HEAD.fullmatch(text.rstrip()) or not text.strip():

@@ -10,7 +10,7 @@ Sources: tools/corosync-quorumtool.c and exec/main.c (runtime.members) of corosy
 from collections.abc import Iterator, Sequence
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, prompt_in
+from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, parse_host_prompt
 from ha_report.incident.model.configuration import Member, MembersSeen
 from ha_report.incident.model.node_system import Setting
 from ha_report.placement.cib.values import boolean
@@ -43,7 +43,7 @@ def in_outputs(lines: Sequence[StrippedLine]) -> tuple[MembersSeen, ...]:
     host, command, quorate = None, "", None  # of the prompt above the current line, and of its output
     output = ""  # the parser's state: "begin of table", "table" or "keys"
     for source, text in _skip_long_lines(lines):
-        if prompt := prompt_in(text):
+        if prompt := parse_host_prompt(text):
             host, command = prompt
             quorate, output = None, ""
         elif row := _QUORATE.fullmatch(text):

@@ -54,7 +54,7 @@ def _drawn_span(fact: Fact) -> tuple[int, int]:
 
 def _bar_with_facts(bar: Bar, index: TimeIndex[Fact]) -> Bar:
     begin_us, end_us = microseconds(bar.begin), microseconds(bar.end)
-    near = index.touching(begin_us + 1, end_us - 1) or index.touching(begin_us, end_us)
+    near = index.overlapping(begin_us + 1, end_us - 1) or index.overlapping(begin_us, end_us)
     on_node = [fact for fact in near if bar.node is None or fact.node in (None, bar.node)]
     facts = [fact for fact in on_node if (fact.time_us or 0) < end_us] or on_node
     if bar.state == "down" and all(fact.kind is FactKind.UNSEEN for fact in facts):

@@ -53,7 +53,7 @@ def node_bars(periods: Iterable[NodePeriod], spans: Sequence[Span], lines: Lines
         if period.state not in (Membership.ONLINE, Membership.CUT_OFF):
             yield Bar(instant(begin_us), instant(until_us), state, evidence=lines.get(period.source))
             continue
-        overlapping = index.touching(begin_us + 1, until_us - 1)
+        overlapping = index.overlapping(begin_us + 1, until_us - 1)
         cuts = sorted({time_us for span in overlapping for time_us in span[:2] if begin_us < time_us < until_us})
         for begin, end in pairwise([begin_us, *cuts, until_us]):
             current = [span for span in overlapping if span.covers(begin, end)]

@@ -11,4 +11,4 @@ def test_the_index_finds_what_a_look_at_every_row_finds():
         for begin in range(-1, 60, 3):
             end = begin + chance.randrange(4)
             expected = [row for row in rows if row[0] <= end and row[1] >= begin]
-            assert (index.touching(begin, end), index.touches(begin, end)) == (expected, bool(expected))
+            assert (index.overlapping(begin, end), index.touches(begin, end)) == (expected, bool(expected))

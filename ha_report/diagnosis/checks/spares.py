@@ -26,7 +26,7 @@ from ha_report.diagnosis.checks.verdicts import (
 from ha_report.diagnosis.investigation.faults import inquiry
 from ha_report.diagnosis.investigation.faults.can_start import start_faults, start_proof
 from ha_report.incident.cluster_config.constraint_graph import is_linked
-from ha_report.incident.cluster_config.ip_addresses import addresses, interfaces_in_segment, needs_route
+from ha_report.incident.cluster_config.ip_addresses import address_resources, interfaces_in_segment, needs_route
 from ha_report.incident.cluster_config.lookups import agent_type
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ListeningPort
@@ -118,7 +118,7 @@ def _address_interface(incident: Incident, service: CheckedService) -> Verdicts:
 
 @check("interface-names", needs_configuration)
 def _interface_names(incident: Incident) -> Verdicts:
-    for resource, address in addresses(incident):
+    for resource, address in address_resources(incident):
         if resource.parameters.get("nic") or "nic" in resource.by_rule:
             continue
         found = interfaces_in_segment(incident, address)
@@ -232,7 +232,7 @@ def _may_be_connected(incident: Incident, node: str, resource: str, port: int) -
 def _order_of_clients(incident: Incident, service: CheckedService) -> Verdicts:
     name, node = service.configured.id, next(iter(service.runs_on), "")
     wanted = [(host, port, source) for host, port, source in hosts_named(incident, node, name) if port]
-    local = {"localhost", "127.0.0.1", *(address for _, address in addresses(incident))} if wanted else set()
+    local = {"localhost", "127.0.0.1", *(address for _, address in address_resources(incident))} if wanted else set()
     for host, port, source in {row[1]: row for row in wanted}.values():
         servers, entry = _servers(incident).get(port, {}), host_entry(incident, node, host)
         if name in servers or local.isdisjoint((host, entry.address if entry else host)):

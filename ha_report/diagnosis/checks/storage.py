@@ -33,7 +33,7 @@ from ha_report.diagnosis.checks.verdicts import (
     failing_if,
 )
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost
+from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost_resource
 from ha_report.incident.cluster_config.lookups import machine_facts, properties_of, property_source
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of as status_line
@@ -184,7 +184,7 @@ def _lock_manager(incident: Incident) -> Verdicts:
 
 
 def _after_lock_manager(incident: Incident, resource: ConfiguredResource, manager: ConfiguredResource) -> Verdict:
-    first, then = outermost(incident, manager.id), outermost(incident, resource.id)
+    first, then = outermost_resource(incident, manager.id), outermost_resource(incident, resource.id)
     if clone_of(incident, manager.id) is None:
         return Violation("no-clone", [manager.source], resource=manager.id)
     steps = () if is_linked(incident, "order", then, first) else add_order(incident, first, then)

@@ -22,7 +22,7 @@ from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import LogLevel, clause_of, is_general, is_mentioned
+from ha_report.incident.lines.message_form import LogLevel, clause_of, is_generic_error, is_mentioned
 from ha_report.incident.model.core import has_name
 from ha_report.incident.operations.failure_wording import exited_with, reported_reason
 from ha_report.incident.results.finding import Aspect, Part
@@ -227,7 +227,7 @@ def _headline(
         and found.symptom.error_class
         and any(value in baseline.clause for value in values_of(words or "").values())
     )
-    is_new = words and not is_in_title and not is_general(words) and not is_mentioned(words, baseline.clause)
+    is_new = words and not is_in_title and not is_generic_error(words) and not is_mentioned(words, baseline.clause)
     return ProgramMessage(None, words, LogLevel.NONE, MessageOrigin.PASTE) if words and is_new else None
 
 

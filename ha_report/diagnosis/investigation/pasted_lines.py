@@ -19,7 +19,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import clarity
 from ha_report.incident.lines.message_form import is_complaint, without_varying_numbers
 from ha_report.incident.lines.pasted_text import pasted_text
-from ha_report.incident.lines.shell_prompt import command_in
+from ha_report.incident.lines.shell_prompt import parse_any_prompt
 from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_of, stamps_of
 from ha_report.incident.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
 from ha_report.incident.nodes.ended_units import is_about_other_unit
@@ -185,7 +185,7 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
     command = None
     for line, event, stamp, latest_us in _dated(incident, entry):
         text = line.text
-        if (prompt := command_in(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
+        if (prompt := parse_any_prompt(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
             command = _writer_below(typed["command"], typed["program"])
             continue
         kernel = "kernel" if _DMESG_PREFIX.match(text) else None

@@ -28,7 +28,7 @@ from ha_report.incident.lines.message_form import (
     clarity_at_level,
     clause_of,
     is_complaint,
-    is_general,
+    is_generic_error,
     is_mentioned,
     level_of,
     without_varying_numbers,
@@ -36,7 +36,7 @@ from ha_report.incident.lines.message_form import (
 from ha_report.incident.lines.service_logs import errors_in_service_log, service_log_between
 from ha_report.incident.lines.system_log import hosts_near, lines_between
 from ha_report.incident.lines.timestamps import stamp_of, stamps_of
-from ha_report.incident.lines.whole_messages import is_frame, whole_messages
+from ha_report.incident.lines.whole_messages import is_stack_frame, whole_messages
 from ha_report.incident.model.core import Event, Evidence, Source, base_name
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.incident.operations.folded_failures import agent_message, failures, is_logged, result_lines
@@ -95,7 +95,7 @@ class ProgramMessage(NamedTuple):
         if (
             self.origin is MessageOrigin.SERVICE
             and self.level > LogLevel.LOW
-            and not is_general(self.words)
+            and not is_generic_error(self.words)
             and class_row(self.words)
         ):
             return Clarity.REASON
@@ -208,7 +208,9 @@ def _merge_multiline(lines: Iterable[tuple[ProgramMessage, str]]) -> list[Progra
             level = statements[merged.places[0]].level
             level = LogLevel.ERROR if merged.is_exception and level is LogLevel.NONE else level
             found.append(statements[merged.deciding]._replace(words=merged.words, level=level, hint=merged.hint))
-            others = (index for index in merged.places if index != merged.deciding and not is_frame(messages[index]))
+            others = (
+                index for index in merged.places if index != merged.deciding and not is_stack_frame(messages[index])
+            )
             found += [statements[index]._replace(level=LogLevel.LOW) for index in others]
     return found
 
@@ -247,7 +249,7 @@ def _agent_messages(events: Iterable[Event]) -> list[ProgramMessage]:
         words = bare_message(clause_of(text)) if len(clause_of(text)) < _SHORT else clause_of(text)
         if found and file == event.file and _continues(found[-1].words, words):
             gap = " " if found[-1].words.endswith((":", ",")) else ": "
-            level = max(found[-1].level, LogLevel.NONE) if is_general(words) else found[-1].level
+            level = max(found[-1].level, LogLevel.NONE) if is_generic_error(words) else found[-1].level
             found[-1] = found[-1]._replace(words=f"{found[-1].words}{gap}{words}", level=level)
             continue
         # Agents log as errors that something failed, and as warnings why: only the level of what they quote counts.
@@ -267,7 +269,7 @@ def _agent_messages(events: Iterable[Event]) -> list[ProgramMessage]:
 def _continues(before: str, words: str) -> bool:
     """Say whether a line continues the previous one: that is unfinished or a banner, or this is a bare error text."""
     is_banner = before.startswith(("***", "===")) and len(before) < _SHORT
-    return before.endswith((":", ",")) or is_banner or is_general(words)
+    return before.endswith((":", ",")) or is_banner or is_generic_error(words)
 
 
 def _lines_above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:

@@ -28,7 +28,7 @@ from ha_report.incident.changes.model import (
     describe_change,
 )
 from ha_report.incident.changes.net_changes import net_changes
-from ha_report.incident.changes.revisions import unchanged_configuration
+from ha_report.incident.changes.revisions import unchanged_cib_proof
 from ha_report.incident.cluster_config.lookups import agent_of, members_in, parameters_of, parents_of
 from ha_report.incident.cluster_config.service_names import programs_of
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
@@ -390,7 +390,7 @@ def _unchanged(incident: Incident, finding: Finding, time_us: int) -> list[Part]
     if finding.claim.topic is not Topic.FAULT or resource not in _failures_by_resource(incident):
         return []
     start_us = last_good_start(incident, resource, None, time_us)
-    source = unchanged_configuration(incident, start_us, time_us) if start_us else None
+    source = unchanged_cib_proof(incident, start_us, time_us) if start_us else None
     if source is None:
         return []
     sentence = Phrase("The cluster's configuration had not changed since {resource} last started.", resource=resource)

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.service_names import SERVICE_CLASSES
-from ha_report.incident.lines.message_form import is_general
+from ha_report.incident.lines.message_form import is_generic_error
 from ha_report.incident.wording.phrases import join_escaped_lines, strip_trailing_punctuation
 from ha_report.knowledge.base import cached_by_site, symptoms
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
@@ -125,7 +125,7 @@ def _may_apply(row: Symptom, match: re.Match[str], resource: str | None) -> bool
 
 def is_generic_match(match: re.Match[str]) -> bool:
     """Say whether a symptom matched only generic text, such as "Permission denied"."""
-    return is_general(match[0]) and not any(match.groupdict().values())
+    return is_generic_error(match[0]) and not any(match.groupdict().values())
 
 
 @cached_by_site()

@@ -17,7 +17,7 @@ from ha_report.incident.changes.model import (
     TICKET,
     Change,
 )
-from ha_report.incident.changes.tickets_and_dates import passed_dates, ticket_changes
+from ha_report.incident.changes.tickets_and_dates import rule_date_changes, ticket_changes
 from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.history.later_recovery import end_of_set_up
 from ha_report.incident.history.mode_switches import configuration_changes
@@ -35,22 +35,26 @@ _MAX_RECENT_COMMANDS = 20  # searched for the cause of a change
 @per_incident
 def changes_of(incident: Incident) -> tuple[Change, ...]:
     """Return what changed, in order of time, without the set-up of a new cluster and the cluster's own updates."""
-    configured, first_resources_us = configuration_changes(incident)
-    edited = {change.subject: change.time_us for change in configured if change.kind == CONSTRAINT}
-    dates = [change for change in passed_dates(incident) if change.time_us > edited.get(change.subject, 0)]
-    changes = [*configured, *ticket_changes(incident), *dates, *node_changes(incident)]
+    cib_changes, first_resources_us = configuration_changes(incident)
+    constraint_edit_times = {change.subject: change.time_us for change in cib_changes if change.kind == CONSTRAINT}
+    dates = [
+        change
+        for change in rule_date_changes(incident)
+        if change.time_us > constraint_edit_times.get(change.subject, 0)
+    ]
+    changes = [*cib_changes, *ticket_changes(incident), *dates, *node_changes(incident)]
     if not changes:
         return ()
-    begin_us, set_up_us = _begin_us(incident), _end_of_set_up_us(incident, first_resources_us)
+    begin_us, set_up_us = _input_begin_us(incident), _end_of_set_up_us(incident, first_resources_us)
     relevant = (
         change
         for change in changes
         if change.time_us > set_up_us and (change.kind != FILE or change.time_us >= begin_us)
     )
-    return tuple(_with_commands(sorted(relevant, key=lambda change: change.time_us)))
+    return tuple(_merge_with_commands(sorted(relevant, key=lambda change: change.time_us)))
 
 
-def _begin_us(incident: Incident) -> int:
+def _input_begin_us(incident: Incident) -> int:
     """Return the earliest time that the input covers; older modification times of files are not reported."""
     times = (incident.window_us[0], *(interval.begin_us for interval in all_run_intervals(incident)[:1]))
     return min((time_us for time_us in times if time_us is not None), default=1 << 62)
@@ -68,11 +72,11 @@ def _end_of_set_up_us(incident: Incident, first_resources_us: int | None) -> int
     return first.begin_us if first.begin_us >= first_resources_us - SECOND else 0
 
 
-def _with_commands(changes: Sequence[Change]) -> Iterator[Change]:
-    """Yield the changes with the command that made each, and the other commands by themselves."""
+def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
+    """Add to each change the sudo command that made it.  Commands without a known effect stay as changes."""
     commands: dict[str | None, list[Change]] = defaultdict(list)
     merged: list[Change] = []
-    used: set[Change] = set()
+    linked_commands: set[Change] = set()
     # Some logs have no fractions of a second, so that an effect can seem older than its command.
     for change in sorted(changes, key=lambda change: change.time_us - (SECOND if change.kind == COMMAND else 0)):
         if change.kind == COMMAND:
@@ -87,34 +91,34 @@ def _with_commands(changes: Sequence[Change]) -> Iterator[Change]:
         if command is None:
             merged.append(change)
         else:
-            used.add(command)
+            linked_commands.add(command)
             sources = (*change.sources, *command.sources)
             since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
             merged.append(
                 change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources)
             )
-    return (change for change in sorted(merged, key=lambda change: change.time_us) if change not in used)
+    return (change for change in sorted(merged, key=lambda change: change.time_us) if change not in linked_commands)
 
 
 def _could_have_made(command: Change, change: Change) -> bool:
-    """Say whether a command, which ran on the same node before a change, is one that makes such a change."""
+    """Say whether an earlier command on the same node could have made the change."""
     delay_us, words = change.time_us - command.time_us, (command.command or "").split()
     if change.since_us is not None or change.kind == RULE or delay_us > LONGEST_COMMAND:
         return False
     if change.kind in CONFIGURATION_KINDS or change.kind == TICKET:
-        is_named = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
+        names_subject = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
         return command.subject in _CIB_TOOLS and delay_us <= (
-            NAMED_COMMAND_CHANGES_CIB if is_named else COMMAND_CHANGES_CIB
+            NAMED_COMMAND_CHANGES_CIB if names_subject else COMMAND_CHANGES_CIB
         )
     if change.kind == PACKAGE:
-        return _installs(command.subject, words, change)
+        return _affects_package(command.subject, words, change)
     if change.kind in (BOOT, KERNEL):
         return command.subject in _BOOT_TOOLS or words == ["systemctl", "reboot"]
     return change.subject in words
 
 
-def _installs(program: str, words: Sequence[str], change: Change) -> bool:
-    """Say whether a command changes packages, and this one: it names it, or it is about the whole system."""
+def _affects_package(program: str, words: Sequence[str], change: Change) -> bool:
+    """Say whether a command runs a package manager that names the changed package or upgrades the whole system."""
     is_upgrade = any(word.endswith("upgrade") or word in ("up", "dup", "patch", "autoremove") for word in words)
     is_upgrade |= "update" in words and not program.startswith("apt")
     return program in _PACKAGE_TOOLS and (is_upgrade or any(change.subject in word for word in words))

@@ -7,22 +7,22 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
-MOST_CIBS = 200  # that are compared; beyond this, half are the latest ones and half are evenly spaced
-MOST_DIFFS = 5000  # agents that keep their state in the CIB make one a minute
+MAX_COMPARED_CIBS = 200  # if there are more, half are the latest ones and half are evenly spaced
+MAX_DIFFS = 5000  # agents that keep their state in the CIB make one a minute
 
 
 def notes_on_limits(incident: Incident) -> Iterator[str]:
     """Yield a sentence for each limit that leaves older changes out."""
     diffs = sum(event.time_us is not None for event in events_of(incident, "cib-diff"))
-    if diffs > MOST_DIFFS:
+    if diffs > MAX_DIFFS:
         yield Phrase(
             "Of {count} CIB diffs in the logs, only the latest {most} were read. Use --to to see earlier changes.",
             count=f"{diffs:,}",
-            most=f"{MOST_DIFFS:,}",
+            most=f"{MAX_DIFFS:,}",
         )
-    if (versions := len(saved_configurations(incident))) > MOST_CIBS:
+    if (versions := len(saved_configurations(incident))) > MAX_COMPARED_CIBS:
         yield Phrase(
             "Of {count} saved versions of the configuration, only the latest {most} were compared one by one. Earlier changes may be missing or have only approximate times.",
             count=f"{versions:,}",
-            most=f"{MOST_CIBS // 2:,}",
+            most=f"{MAX_COMPARED_CIBS // 2:,}",
         )

@@ -15,7 +15,7 @@ from ha_report.times import SECOND
 _RUNTIME_DATA = lazy_compile(
     r"/(?:var/(?!www/)|run/|dev/|proc/|sys/|tmp/)|.*(?:\.(?:pid|log|lock|state|sock)$|/logs?/)"
 )
-_VOLATILE = lazy_compile(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
+_VOLATILE_PATH = lazy_compile(r"/(?:(?:var/)?run|dev|proc|sys)/|.*\.(?:pid|lock|state|sock)$")
 # Directories of the system; with their usual owner and mode, a new ctime means nothing.
 _SYSTEM_DIRECTORY = lazy_compile(
     r"(?:/(?:etc|usr|var|opt|srv|lib|lib64|s?bin|libexec|local|share|log|spool|cache|systemd|system))+"
@@ -25,7 +25,7 @@ _WRAPPERS = lazy_compile(
     r"^(?:(?:\S*/)?(?:(?:timeout|nice|ionice|nohup|setsid|env)(?: -\S+| [\d.]+[smhd]?| \w+=\S*){0,8} (?=[/a-z])|(?:ba|da)?sh (?=/))){1,4}"
 )
 # Commands that only read, and shells, as sudo does not log what is typed into them.
-_READ_ONLY = lazy_compile(
+_READ_ONLY_COMMAND = lazy_compile(
     r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"
     r"|crm_mon|crm_verify|crm_simulate|crm_report|hb_report|ha-report|sos|sosreport|supportconfig|su|(?:ba|da|z)?sh)(?: |$)"
     r"|(?:systemctl|service|crm|pcs|drbdadm|booth)(?: \S+){0,2}? (?:status|show|list\S*|is-\w+|cat|config$)(?: |$)"
@@ -40,51 +40,60 @@ def node_changes(incident: Incident) -> Iterator[Change]:
         file.node for file in incident.facts if file.node and isinstance(file.facts, SystemFacts)
     ):
         facts = system_of(incident, node)
-        changes = (*_packages(facts), *_files(facts), *_commands(facts))
+        changes = (*_package_changes(facts), *_file_changes(facts), *_sudo_changes(facts))
         # Several logs can have one entry, with and without fractions of a second.
         distinct = {change._replace(time_us=change.time_us // SECOND, sources=()): change for change in changes}
         yield from (change._replace(node=node) for change in distinct.values())
-    yield from _boots(incident)
+    yield from _boot_changes(incident)
 
 
-def _packages(facts: SystemFacts) -> Iterator[Change]:
+def _package_changes(facts: SystemFacts) -> Iterator[Change]:
     for time_us, action, package, before, after, source, user in facts.package_changes:
         if time_us is not None:
             yield Change(time_us, PACKAGE, action, package, before=before, after=after, user=user, sources=(source,))
 
 
-def _files(facts: SystemFacts) -> Iterator[Change]:
-    """Yield the last change of each path; a directory's content and a service's own files change all the time."""
+def _file_changes(facts: SystemFacts) -> Iterator[Change]:
+    """Yield the last change of each path.
+
+    The modification times of directories and of runtime data are ignored, as they change all the time.
+    """
     for status in facts.paths:
         modified_us, changed_us = status.modified_us, status.changed_us
-        if modified_us is None or status.kind not in ("file", "directory") or _VOLATILE.match(status.path):
+        if modified_us is None or status.kind not in ("file", "directory") or _VOLATILE_PATH.match(status.path):
             continue
         if status.kind == "file" and not _RUNTIME_DATA.match(status.path):
             yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
-        is_as_shipped = _access(status) == "root:root 0755" and _SYSTEM_DIRECTORY.fullmatch(status.path)
+        is_as_shipped = _owner_and_mode(status) == "root:root 0755" and _SYSTEM_DIRECTORY.fullmatch(status.path)
         if changed_us is not None and changed_us > modified_us + FILE_INSTALLED and not is_as_shipped:
-            yield Change(changed_us, FILE, CHANGED, status.path, after=_access(status), sources=(status.source,))
+            yield Change(
+                changed_us, FILE, CHANGED, status.path, after=_owner_and_mode(status), sources=(status.source,)
+            )
 
 
-def _access(status: PathStatus) -> str:
+def _owner_and_mode(status: PathStatus) -> str:
     mode = "" if status.mode is None else f" {status.mode:04o}"
     return f"{status.owner or '?'}:{status.group or '?'}{mode}"
 
 
-def _commands(facts: SystemFacts) -> Iterator[Change]:
+def _sudo_changes(facts: SystemFacts) -> Iterator[Change]:
     for entry in facts.sudo_commands:
         path, blank, arguments = _WRAPPERS.sub("", entry.command).partition(" ")
         program = path.rpartition("/")[2]
         command = f"{program}{blank}{arguments}"
-        if entry.time_us is not None and not _READ_ONLY.match(command):
+        if entry.time_us is not None and not _READ_ONLY_COMMAND.match(command):
             yield Change(
                 entry.time_us, COMMAND, "ran", program, user=entry.user, command=command, sources=(entry.source,)
             )
 
 
-def _boots(incident: Incident) -> Iterator[Change]:
+def _boot_changes(incident: Incident) -> Iterator[Change]:
     for node, boots in boots_by_node(incident).items():
         for before, boot in zip([None, *boots], boots, strict=False):
             change = Change(boot.time_us, BOOT, "booted", node, after=boot.kernel, node=node, sources=(boot.source,))
-            is_new = before and before.kernel and boot.kernel and before.kernel != boot.kernel
-            yield change._replace(kind=KERNEL, effect=CHANGED, before=before.kernel) if before and is_new else change
+            is_new_kernel = before and before.kernel and boot.kernel and before.kernel != boot.kernel
+            yield (
+                change._replace(kind=KERNEL, effect=CHANGED, before=before.kernel)
+                if before and is_new_kernel
+                else change
+            )

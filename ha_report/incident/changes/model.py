@@ -15,7 +15,9 @@ NODE_KINDS = frozenset({PACKAGE, FILE, COMMAND, BOOT, KERNEL})
 ADDED, CHANGED, DELETED = "added", "changed", "deleted"
 
 _MASK = lazy_compile(r"\*{4,}")  # as collectors write it in place of a secret
-_LONGEST = 300  # characters of a value in a sentence; a longer one is left out, as a cut could hide that it is a secret
+_MAX_VALUE_LENGTH = (
+    300  # characters of a value in a sentence; a longer one is left out, as a cut could hide that it is a secret
+)
 _BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
 _TIMEOUT = lazy_compile(r"(?P<head>(?:\S+ )*)timeout=(?P<seconds>\d{1,9})s?(?P<tail>(?: .*)?)")
 _MOVE = lazy_compile(r"location cli-prefer-\S+ (?P<resource>\S+) (?:role=Started )?inf: (?P<node>\S+)")
@@ -59,15 +61,15 @@ class Change(NamedTuple):
     kind: str  # one of the names above
     effect: str  # ADDED, CHANGED or DELETED for the configuration; else as in SENTENCES
     subject: str  # a resource, constraint, node, ticket, package, path or program; "": the cluster
-    name: str | None = None  # of a setting as in the crm shell, "params ip"; of an object its keyword, "location"
+    name: str | None = None  # in the crm shell's syntax: "params ip" for a setting, "location" for an object
     before: str | None = None  # None: there was none, or it is not known
-    after: str | None = None  # of an object its statement in the crm shell's syntax
-    node: str | None = None  # on which it was done
+    after: str | None = None  # for an object, its statement in the crm shell's syntax
+    node: str | None = None  # where the change was made
     user: str | None = None
-    command: str | None = None  # that sudo ran, else the program that wrote the CIB
-    # If `time_us` is not exact: it happened between the two.  Of a reboot, when it was asked for.
+    command: str | None = None  # the command that sudo ran, else the program that wrote the CIB
+    # The earliest possible time, if `time_us` is only the latest.  For a reboot, the time of its command.
     since_us: int | None = None
-    resources: tuple[str, ...] = ()  # that it names
+    resources: tuple[str, ...] = ()  # the resources that the change names
     sources: tuple[Source, ...] = ()
 
     @property
@@ -77,12 +79,12 @@ class Change(NamedTuple):
             return _mode_sentence(self) or _timeout_sentence(self) or _setting_sentence(self)
         if self.kind in CONFIGURATION_KINDS:
             return _ban_or_move_sentence(self) or _object_sentence(self)
-        if (self.kind, self.effect) == (FILE, CHANGED) and (known := _owner_or_mode(self)):
-            return known
-        words = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
+        if (self.kind, self.effect) == (FILE, CHANGED) and (sentence := _chown_or_chmod_sentence(self)):
+            return sentence
+        arguments = {"before": self.before, "after": self.after, "user": self.user, "command": self.command}
         key = self.kind, self.effect
         template = (self.user and SENTENCES_WITH_USER.get(key)) or SENTENCES.get(key, FALLBACK_SENTENCE)
-        return Phrase(template, subject=self.subject, **{name: word for name, word in words.items() if word})
+        return Phrase(template, subject=self.subject, **{name: word for name, word in arguments.items() if word})
 
     @property
     def sentence(self) -> Phrase:
@@ -98,35 +100,35 @@ def describe_change(change: Change, nodes: str | None, when: str | None = None) 
     return Phrase("{change} {when}", change=what, when=when) if when else what
 
 
-def _owner_or_mode(change: Change) -> Phrase | None:
+def _chown_or_chmod_sentence(change: Change) -> Phrase | None:
     """Return what was done to a file, if the command shows it."""
     program = (change.command or "").partition(" ")[0].rpartition("/")[2]
-    words = {"user": change.user, "subject": change.subject, "after": change.after}
+    arguments = {"user": change.user, "subject": change.subject, "after": change.after}
     if program == "chown":
-        return Phrase("{user|Someone} changed the owner of {subject} (now {after})", **words)
+        return Phrase("{user|Someone} changed the owner of {subject} (now {after})", **arguments)
     if program == "chmod":
-        return Phrase("{user|Someone} changed the mode of {subject} (now {after})", **words)
+        return Phrase("{user|Someone} changed the mode of {subject} (now {after})", **arguments)
     return None
 
 
 def _mode_sentence(change: Change) -> Phrase | None:
     """Describe a change of standby, maintenance or target-role as an action; None for other settings."""
-    words = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
+    arguments = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
     value = (change.after or "").lower()
     if change.name == "attributes standby":
         if value in TRUE:
-            return Phrase("{user|Someone} put {subject} in standby", **words)
-        return Phrase("{user|Someone} took {subject} out of standby", **words)
+            return Phrase("{user|Someone} put {subject} in standby", **arguments)
+        return Phrase("{user|Someone} took {subject} out of standby", **arguments)
     if change.name in ("attributes maintenance", "meta maintenance", "property maintenance-mode"):
         if value in TRUE:
-            return Phrase("{user|Someone} put {subject} in maintenance mode", **words)
-        return Phrase("{user|Someone} took {subject} out of maintenance mode", **words)
+            return Phrase("{user|Someone} put {subject} in maintenance mode", **arguments)
+        return Phrase("{user|Someone} took {subject} out of maintenance mode", **arguments)
     if change.name == "meta target-role" and value == "stopped":
-        return Phrase("{user|Someone} stopped {subject}", **words)
+        return Phrase("{user|Someone} stopped {subject}", **arguments)
     if change.name == "meta target-role" and (
         value == "started" or ((change.before or "").lower() == "stopped" and not value)
     ):
-        return Phrase("{user|Someone} told the cluster to start {subject}", **words)
+        return Phrase("{user|Someone} told the cluster to start {subject}", **arguments)
     return None
 
 
@@ -136,31 +138,33 @@ def _timeout_sentence(change: Change) -> Phrase | None:
     before, after = (_TIMEOUT.fullmatch(value or "") for value in (change.before, change.after))
     if keyword != "op" or not before or not after or before.group("head", "tail") != after.group("head", "tail"):
         return None
-    words = {"user": change.user, "subject": change.subject, "operation": operation.partition(" ")[0]}
-    words |= {"before": before["seconds"], "after": after["seconds"]}
+    arguments = {"user": change.user, "subject": change.subject, "operation": operation.partition(" ")[0]}
+    arguments |= {"before": before["seconds"], "after": after["seconds"]}
     if int(after["seconds"]) < int(before["seconds"]):
-        return Phrase("{user|Someone} cut {subject}'s {operation} timeout from {before} s to {after} s", **words)
-    return Phrase("{user|Someone} raised {subject}'s {operation} timeout from {before} s to {after} s", **words)
+        return Phrase("{user|Someone} cut {subject}'s {operation} timeout from {before} s to {after} s", **arguments)
+    return Phrase("{user|Someone} raised {subject}'s {operation} timeout from {before} s to {after} s", **arguments)
 
 
 def _setting_sentence(change: Change) -> Phrase:
-    words = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
-    before, after = (_pair(change.name or "", value) for value in (change.before, change.after))
+    arguments = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
+    before, after = (_name_and_value(change.name or "", value) for value in (change.before, change.after))
     if change.effect == DELETED:
-        return Phrase("{user|Someone} removed {setting} from {subject}", setting=before, **words)
+        return Phrase("{user|Someone} removed {setting} from {subject}", setting=before, **arguments)
     if change.before is None:
-        return Phrase("{user|Someone} set {setting} for {subject}", setting=after, **words)
-    before = _short(change.before) if (change.name or "").startswith("op ") else before
-    return Phrase("{user|Someone} set {setting} for {subject} (it was {before})", before=before, setting=after, **words)
+        return Phrase("{user|Someone} set {setting} for {subject}", setting=after, **arguments)
+    before = _elide_if_long(change.before) if (change.name or "").startswith("op ") else before
+    return Phrase(
+        "{user|Someone} set {setting} for {subject} (it was {before})", before=before, setting=after, **arguments
+    )
 
 
-def _pair(name: str, value: str | None) -> str:
+def _name_and_value(name: str, value: str | None) -> str:
     """Return "name=value".  The two stay together, as secrets are recognised and masked by their names."""
     keyword, _, bare_name = name.partition(" ")
     if keyword == "op":
-        return Phrase("the operation {name}", name=f"{bare_name} {_short(value or '')}".rstrip())
+        return Phrase("the operation {name}", name=f"{bare_name} {_elide_if_long(value or '')}".rstrip())
     name = name if keyword.endswith("_defaults") else bare_name or name
-    return name if value is None else f"{name}={quoted(_short(value))}"
+    return name if value is None else f"{name}={quoted(_elide_if_long(value))}"
 
 
 def quoted(value: str) -> str:
@@ -168,31 +172,31 @@ def quoted(value: str) -> str:
     return value if value.split() == [value] and '"' not in value else '"' + value.replace('"', r"\"") + '"'
 
 
-def _short(text: str) -> str:
-    return text if len(text) <= _LONGEST else "…"
+def _elide_if_long(text: str) -> str:
+    return text if len(text) <= _MAX_VALUE_LENGTH else "…"
 
 
 def _ban_or_move_sentence(change: Change) -> Phrase | None:
     """Describe a location constraint as a ban or a move; None for any other change."""
-    words = {"user": change.user, "constraint": change.subject}
+    arguments = {"user": change.user, "constraint": change.subject}
     if change.effect == ADDED and (move := _MOVE.fullmatch(change.after or "")):
-        return Phrase("{user|Someone} told the cluster to move {resource} to {node}", **words, **move.groupdict())
+        return Phrase("{user|Someone} told the cluster to move {resource} to {node}", **arguments, **move.groupdict())
     if change.effect == CHANGED or not (ban := _BAN.fullmatch(change.after or change.before or "")):
         return None
-    words |= ban.groupdict()
+    arguments |= ban.groupdict()
     if change.effect == ADDED:
-        return Phrase("{user|Someone} banned {resource} from {node} (constraint {constraint})", **words)
-    return Phrase("{user|Someone} allowed {resource} on {node} again (constraint {constraint})", **words)
+        return Phrase("{user|Someone} banned {resource} from {node} (constraint {constraint})", **arguments)
+    return Phrase("{user|Someone} allowed {resource} on {node} again (constraint {constraint})", **arguments)
 
 
 def _object_sentence(change: Change) -> Phrase:
-    words = {"kind": change.name, "name": change.subject, "resources": listed(change.resources)}
+    arguments = {"kind": change.name, "name": change.subject, "resources": listed(change.resources)}
     if change.kind == CONSTRAINT and change.resources:
-        thing = Phrase("the {kind} constraint {name} for {resources}", **words)
+        thing = Phrase("the {kind} constraint {name} for {resources}", **arguments)
     elif change.name == "primitive":
-        thing = Phrase("the resource {name}", **words)
+        thing = Phrase("the resource {name}", **arguments)
     else:
-        thing = Phrase("the {kind} {name}", **words)
+        thing = Phrase("the {kind} {name}", **arguments)
     if change.effect == ADDED:
         return Phrase("{user|Someone} added {thing}", user=change.user, thing=thing)
     if change.effect == DELETED:
@@ -204,10 +208,10 @@ def differ(before: str | None, after: str | None) -> bool:
     """Return whether two values are known to differ; where only one file has a secret masked, it may be the same."""
     if before is None or after is None or before == after:
         return before != after
-    return not (_may_stand_for(before, after) or _may_stand_for(after, before))
+    return not (_matches_masked(before, after) or _matches_masked(after, before))
 
 
-def _may_stand_for(masked: str, value: str) -> bool:
+def _matches_masked(masked: str, value: str) -> bool:
     """Return whether `value` equals `masked` before its first mask and after its last one."""
     parts = _MASK.split(masked)
     return len(parts) > 1 and value.startswith(parts[0]) and value.endswith(parts[-1])

@@ -7,16 +7,16 @@ from ha_report.incident.changes.model import ADDED, CONFIGURATION_KINDS, DELETED
 
 def net_changes(changes: Iterable[Change]) -> list[Change]:
     """Return one change for each setting or object, leaving out those that were reverted."""
-    found: dict[object, Change] = {}
+    net_by_key: dict[object, Change] = {}
     for number, change in enumerate(changes):
         if change.kind not in CONFIGURATION_KINDS and change.kind != TICKET:
-            found[number] = change
+            net_by_key[number] = change
             continue
-        first = found.pop(key := (change.kind, change.subject, change.name), None)
+        first = net_by_key.pop(key := (change.kind, change.subject, change.name), None)
         net = change if first is None else change._replace(before=first.before)
-        is_gone = first is not None and first.effect == ADDED and change.effect == DELETED
-        is_restored = first is not None and net.before is not None and not differ(net.before, net.after)
+        was_added_and_deleted = first is not None and first.effect == ADDED and change.effect == DELETED
+        was_reverted = first is not None and net.before is not None and not differ(net.before, net.after)
         is_restarted = change.name == "meta target-role" and (change.after or "Started").lower() == "started"
-        if not (is_gone or is_restored or is_restarted):
-            found[key] = net
-    return list(found.values())
+        if not (was_added_and_deleted or was_reverted or is_restarted):
+            net_by_key[key] = net
+    return list(net_by_key.values())

@@ -20,38 +20,46 @@ class SavedCib(NamedTuple):
     seen_us: int  # when the scheduler saved it, or when it was gathered
     last_seen_us: int  # likewise, for the last file with this epoch
     written_us: int | None  # of its last change, if the node's zone is that of the logs
-    is_input: bool  # of the scheduler
+    is_input: bool  # the file is a scheduler input
 
 
 @per_incident
 def saved_configurations(incident: Incident) -> list[SavedCib]:
     """Return one whole CIB for each epoch, in order of time."""
-    gathered = {file.file: file.time_us for file in incident.facts}
-    stopped = {file.node for file in incident.inputs if file.marks_stopped_cluster}
-    whole = {file.path: file.node for file in incident.inputs if file.is_whole and file.path in incident.cibs}
-    found: dict[int, SavedCib] = {}
+    collection_times = {file.file: file.time_us for file in incident.facts}
+    stopped_nodes = {file.node for file in incident.inputs if file.marks_stopped_cluster}
+    node_by_complete_cib = {
+        file.path: file.node for file in incident.inputs if file.is_whole and file.path in incident.cibs
+    }
+    by_epoch: dict[int, SavedCib] = {}
     for snapshot in incident.snapshots:
         revision, is_input = snapshot.revision, snapshot.time_us is not None
-        if revision is None or snapshot.file not in whole:
+        if revision is None or snapshot.file not in node_by_complete_cib:
             continue
-        is_current = snapshot.shows_state and snapshot.input_name is None and whole[snapshot.file] not in stopped
+        is_current = (
+            snapshot.shows_state
+            and snapshot.input_name is None
+            and node_by_complete_cib[snapshot.file] not in stopped_nodes
+        )
         written_us = _written_us(incident, revision)
-        seen_us = snapshot.time_us or (gathered.get(snapshot.file) if is_current else None) or written_us
+        seen_us = snapshot.time_us or (collection_times.get(snapshot.file) if is_current else None) or written_us
         if seen_us is not None:
             new = SavedCib(snapshot.file, revision, seen_us, seen_us, written_us, is_input)
-            old = found.get(revision.epoch, new)
+            old = by_epoch.get(revision.epoch, new)
             first = old if old.seen_us <= seen_us else new
-            found[revision.epoch] = first._replace(last_seen_us=max(old.last_seen_us, seen_us))
-    return sorted(found.values(), key=lambda cib: (cib.seen_us, cib.revision.epoch))
+            by_epoch[revision.epoch] = first._replace(last_seen_us=max(old.last_seen_us, seen_us))
+    return sorted(by_epoch.values(), key=lambda cib: (cib.seen_us, cib.revision.epoch))
 
 
-def unchanged_configuration(incident: Incident, begin_us: int, end_us: int) -> Source | None:
+def unchanged_cib_proof(incident: Incident, begin_us: int, end_us: int) -> Source | None:
     """Return the line of a CIB whose epoch was in force throughout a period; None if no file proves that."""
     saved = saved_configurations(incident)
-    place = bisect_right(saved, begin_us, key=lambda cib: cib.seen_us)
-    for cib in saved[max(place - 1, 0) : place + 1]:
-        is_older = cib.seen_us <= begin_us or (cib.written_us is not None and cib.written_us + ZONES_APART < begin_us)
-        if is_older and end_us // SECOND <= cib.last_seen_us // SECOND:
+    index = bisect_right(saved, begin_us, key=lambda cib: cib.seen_us)
+    for cib in saved[max(index - 1, 0) : index + 1]:
+        predates_period = cib.seen_us <= begin_us or (
+            cib.written_us is not None and cib.written_us + ZONES_APART < begin_us
+        )
+        if predates_period and end_us // SECOND <= cib.last_seen_us // SECOND:
             return cib.revision.source
     return None
 

@@ -24,28 +24,30 @@ _DATE = lazy_compile(
 def ticket_changes(incident: Incident) -> Iterator[Change]:
     """Yield how tickets were granted and revoked, by the logs and by the scheduler's inputs."""
     states: dict[tuple[str, str | None], Change] = {}
-    needs = _resources_by_ticket(incident)
-    seen = [(change.time_us, change) for change in _logged_tickets(incident)]
-    logged = {change.subject for _, change in seen}
-    seen += [(change.time_us + STATUS_AGE, change) for change in _saved_tickets(incident)]
-    for _, change in sorted(seen, key=lambda entry: entry[0]):
+    resources_by_ticket = _resources_by_ticket(incident)
+    observations = [(change.time_us, change) for change in _logged_ticket_changes(incident)]
+    logged_tickets = {change.subject for _, change in observations}
+    observations += [(change.time_us + STATUS_AGE, change) for change in _saved_ticket_states(incident)]
+    for _, change in sorted(observations, key=lambda entry: entry[0]):
         key, is_logged = (change.subject, change.name), change.since_us is None
         last = states.get(key)
-        if last and not is_logged and change.subject in logged and change.time_us < last.time_us + STATUS_AGE:
+        if last and not is_logged and change.subject in logged_tickets and change.time_us < last.time_us + STATUS_AGE:
             continue
         states[key] = change
         if last.after != change.after if last else is_logged:
             since_us = None if is_logged or last is None else last.time_us
             before = last.after if last else None
-            yield change._replace(before=before, since_us=since_us, resources=tuple(needs[change.subject]))
+            yield change._replace(
+                before=before, since_us=since_us, resources=tuple(resources_by_ticket[change.subject])
+            )
 
 
-def _ticket(time_us: int, ticket: str, flag: str, source: Source, *, is_set: bool) -> Change:
+def _ticket_change(time_us: int, ticket: str, flag: str, source: Source, *, is_set: bool) -> Change:
     after = "true" if is_set else "false"
     return Change(time_us, TICKET, _EFFECTS[flag, is_set], ticket, flag, after=after, sources=(source,))
 
 
-def _logged_tickets(incident: Incident) -> Iterator[Change]:
+def _logged_ticket_changes(incident: Incident) -> Iterator[Change]:
     events = [event for event in events_of(incident, "ticket-changed") if event.time_us is not None]
     if not events:
         return
@@ -56,48 +58,50 @@ def _logged_tickets(incident: Incident) -> Iterator[Change]:
         origin = diff_at(incident, event)[1]
         for flag, value in _FLAG.findall(event.text) if origin.operation != "cib_replace" else ():
             source = Source(event.file, event.line)
-            change = _ticket(event.time_us or 0, event.value or "", flag, source, is_set=value == "true")
+            change = _ticket_change(event.time_us or 0, event.value or "", flag, source, is_set=value == "true")
             yield change._replace(node=origin.node, command=origin.client)
 
 
-def _saved_tickets(incident: Incident) -> Iterator[Change]:
+def _saved_ticket_states(incident: Incident) -> Iterator[Change]:
     """Yield the state of each ticket in each input of the scheduler."""
     for snapshot in incident.snapshots:
         for ticket in snapshot.tickets if snapshot.time_us is not None else ():
             for flag, is_set in (("granted", ticket.is_granted), ("standby", ticket.is_standby)):
-                yield _ticket(snapshot.time_us or 0, ticket.name, flag, ticket.source, is_set=is_set)._replace(
+                yield _ticket_change(snapshot.time_us or 0, ticket.name, flag, ticket.source, is_set=is_set)._replace(
                     since_us=0
                 )
 
 
-def _constraints(incident: Incident) -> tuple[Constraint, ...]:
-    return next((found.constraints for found in configurations(incident) if found.constraints or found.is_whole), ())
+def _latest_constraints(incident: Incident) -> tuple[Constraint, ...]:
+    return next(
+        (config.constraints for config in configurations(incident) if config.constraints or config.is_whole), ()
+    )
 
 
 def _resources_by_ticket(incident: Incident) -> dict[str, list[str]]:
-    found: dict[str, list[str]] = defaultdict(list)
-    for constraint in _constraints(incident):
+    resources: dict[str, list[str]] = defaultdict(list)
+    for constraint in _latest_constraints(incident):
         words = constraint.text.split() if constraint.kind == "ticket" else ()
         for word in words:
-            found[word.removeprefix("ticket=").removesuffix(":")] += constraint.resources
-    return found
+            resources[word.removeprefix("ticket=").removesuffix(":")] += constraint.resources
+    return resources
 
 
-def passed_dates(incident: Incident) -> Iterator[Change]:
+def rule_date_changes(incident: Incident) -> Iterator[Change]:
     """Yield the dates in the rules of constraints that passed while the files were written."""
     begin_us, end_us = incident.window_us
-    for constraint in _constraints(incident) if begin_us and end_us else ():
-        for found in _DATE.finditer(constraint.text):
+    for constraint in _latest_constraints(incident) if begin_us and end_us else ():
+        for match in _DATE.finditer(constraint.text):
             from dateutil.parser import isoparse  # noqa: PLC0415 - few configurations have dates
 
             try:
-                date = isoparse(f"{found['day']}T{found['clock'] or '00:00'}{found['zone'] or ''}")
+                date = isoparse(f"{match['day']}T{match['clock'] or '00:00'}{match['zone'] or ''}")
                 time_us = microseconds(date if date.tzinfo else date.replace(tzinfo=incident.zone))
             except (ValueError, OverflowError):
                 continue
             if (begin_us or 0) <= time_us <= (end_us or 0):
-                effect = "ended" if found["order"] == "lt" or found["bound"] == "end" else "began"
+                effect = "ended" if match["order"] == "lt" or match["bound"] == "end" else "began"
                 name, sources = constraint.id or constraint.text, (constraint.source,)
                 yield Change(
-                    time_us, RULE, effect, name, after=found[0], resources=constraint.resources, sources=sources
+                    time_us, RULE, effect, name, after=match[0], resources=constraint.resources, sources=sources
                 )

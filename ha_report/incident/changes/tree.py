@@ -21,18 +21,20 @@ from ha_report.incident.changes.model import (
     quoted,
 )
 from ha_report.incident.cluster_config.cib_tree import Element as CibElement
-from ha_report.incident.crm_shell.syntax import SECTIONS, SETTINGS, in_one_line
+from ha_report.incident.crm_shell.syntax import OBJECT_SECTIONS, SETTING_KEYWORDS, one_line_statement
 from ha_report.incident.crm_shell.words import RESOURCES
 from ha_report.incident.model.core import Source
 
 _Key = tuple[str, str | None]  # tag and id
-_RESOURCES = frozenset({*RESOURCES, "template"})
-_CONSTRAINTS = {"rsc_location": "location", "rsc_colocation": "colocation", "rsc_order": "order", "rsc_ticket": "rsc_ticket"}  # fmt: skip
-_SETS = {"instance_attributes": "params", "meta_attributes": "meta", "utilization": "utilization"}
-_OBJECT_SECTIONS = frozenset({*SECTIONS, "fencing-topology"})
-_IDENTIFYING = ("name", "uname", "role", "rsc", "with-rsc", "first", "then")  # attributes that never change
+_RESOURCE_TAGS = frozenset({*RESOURCES, "template"})
+_CONSTRAINT_KEYWORDS = {"rsc_location": "location", "rsc_colocation": "colocation", "rsc_order": "order", "rsc_ticket": "rsc_ticket"}  # fmt: skip
+_SET_KEYWORDS = {"instance_attributes": "params", "meta_attributes": "meta", "utilization": "utilization"}
+_OBJECT_SECTIONS = frozenset({*OBJECT_SECTIONS, "fencing-topology"})
+_IDENTIFYING_ATTRIBUTES = ("name", "uname", "role", "rsc", "with-rsc", "first", "then")  # attributes that never change
 # How crmsh, pcs and Pacemaker's tools name a setting after its set.
-_USUAL_ID = lazy_compile(r"(?P<set>cib-bootstrap-options|(?P<owner>.+?)-(?P<tag>(?:meta|instance)_attributes))-.+")
+_CONVENTIONAL_ID = lazy_compile(
+    r"(?P<set>cib-bootstrap-options|(?P<owner>.+?)-(?P<tag>(?:meta|instance)_attributes))-.+"
+)
 _MAX_DEPTH = 30  # elements; real ones are nested less than ten deep
 
 
@@ -41,8 +43,8 @@ class _Value(NamedTuple):
     element: Element
 
 
-class _View(NamedTuple):
-    """An object at one moment."""
+class _ObjectView(NamedTuple):
+    """The values of a resource, node, constraint or property set at one moment."""
 
     element: Element
     kind: str
@@ -56,7 +58,7 @@ class Tree:
     def __init__(self, later: Tree | None = None) -> None:
         """Start empty.  `later` supplies the names and paths of elements for which a diff has only the id."""
         self.is_whole = False
-        self._later = later
+        self._later_tree = later
         self._root = Element("configuration")
         self._elements: dict[_Key, Element] = {}
         self._parents: dict[Element, Element] = {}
@@ -91,10 +93,10 @@ class Tree:
 
     def apply(self, edits: Iterable[Edit]) -> Iterator[Change]:
         """Make the edits of one diff, and yield what they change, without times."""
-        old: dict[_Key, _View | None] = {}
+        old: dict[_Key, _ObjectView | None] = {}
         lines: dict[_Key, Source] = {}
         for edit in edits:
-            for key, view in self._edit(edit).items():
+            for key, view in self._apply_edit(edit).items():
                 old.setdefault(key, view)
                 lines.setdefault(key, edit.source)
         for key, view in old.items():
@@ -102,16 +104,18 @@ class Tree:
             if view and view.element in self._partial and now not in (None, view.element):
                 continue  # it has moved into a group or clone, and what it was before is not known
             for change, element in _differences(view, None if now is None else self._view(now)):
-                is_gone = change.effect == DELETED or change.kind != SETTING
-                yield change._replace(sources=(lines[key] if is_gone else self._sources.get(element, lines[key]),))
+                cites_first_line = change.effect == DELETED or change.kind != SETTING
+                yield change._replace(
+                    sources=(lines[key] if cites_first_line else self._sources.get(element, lines[key]),)
+                )
 
-    def _edit(self, edit: Edit) -> dict[_Key, _View | None]:
+    def _apply_edit(self, edit: Edit) -> dict[_Key, _ObjectView | None]:
         """Make an edit, and return the objects that it touches as they were before."""
-        known = self._elements.get(_key(edit.element))
+        existing = self._elements.get(_key(edit.element))
         path = edit.path if edit.path is not None else self._path_of(edit.element)
         if path is None or len(path) > _MAX_DEPTH:
             return {}
-        is_new = edit.action == CREATE and (edit.path is not None or known is None)
+        is_new = edit.action == CREATE and (edit.path is not None or existing is None)
         target = self._get_or_create(path[:-1] if is_new and edit.path is None else path)
         if is_new:
             return self._create(target, edit)
@@ -126,17 +130,17 @@ class Tree:
         self._sources[target] = edit.source
         return before
 
-    def _create(self, parent: Element, edit: Edit) -> dict[_Key, _View | None]:
+    def _create(self, parent: Element, edit: Edit) -> dict[_Key, _ObjectView | None]:
         before = self._owner_view(parent)
-        if (known := self._elements.get(_key(edit.element))) is not None:
-            if known in self._ancestors(parent):  # only a damaged log puts an element into itself
+        if (existing := self._elements.get(_key(edit.element))) is not None:
+            if existing in self._ancestors(parent):  # only a damaged log puts an element into itself
                 return {}
-            before = self._views(known) | self._owner_view(known) | before
-            self._detach(known)
+            before = self._views(existing) | self._owner_view(existing) | before
+            self._detach(existing)
         self._attach(parent, edit.element, edit.source)
         return dict.fromkeys(self._views(edit.element)) | before
 
-    def _delete(self, target: Element, edit: Edit) -> dict[_Key, _View | None]:
+    def _delete(self, target: Element, edit: Edit) -> dict[_Key, _ObjectView | None]:
         if target in self._partial and edit.element.tag:  # the log has what was deleted
             parent = self._parents[target]
             self._detach(target)
@@ -178,48 +182,60 @@ class Tree:
         """Return the attributes that name an element of which a diff has only the id."""
         if name is None:
             return {}
-        later = self._later._elements.get((tag, name)) if self._later else None  # noqa: SLF001 - the same class
+        later = self._later_tree._elements.get((tag, name)) if self._later_tree else None  # noqa: SLF001 - the same class
         if later is not None:
-            return {"id": name} | {key: value for key, value in later.attrib.items() if key in _IDENTIFYING}
+            return {"id": name} | {key: value for key, value in later.attrib.items() if key in _IDENTIFYING_ATTRIBUTES}
         return {"id": name, "name": name.removeprefix(f"{parent.get('id')}-")} if tag == "nvpair" else {"id": name}
 
     def _path_of(self, element: Element) -> Path | None:
         """Return the place of an element that was logged without its parents."""
-        for tree in (self, self._later):
-            if tree is not None and (known := tree._elements.get(_key(element))) is not None:  # noqa: SLF001 - as above
-                return tuple(map(_key, reversed([*tree._ancestors(known)])))  # noqa: SLF001 - as above
-        return _usual_path(element)
+        for tree in (self, self._later_tree):
+            if tree is not None and (existing := tree._elements.get(_key(element))) is not None:  # noqa: SLF001 - as above
+                return tuple(map(_key, reversed([*tree._ancestors(existing)])))  # noqa: SLF001 - as above
+        return _guess_path(element)
 
     def _ancestors(self, element: Element) -> Iterator[Element]:
         while element in self._parents:
             yield element
             element = self._parents[element]
 
-    def _owner_view(self, element: Element) -> dict[_Key, _View | None]:
+    def _owner_view(self, element: Element) -> dict[_Key, _ObjectView | None]:
         """Return the object that an element is or belongs to."""
         owner = next(filter(self._is_object, self._ancestors(element)), None)
         return {} if owner is None else {_key(owner): self._view(owner)}
 
-    def _views(self, top: Element) -> dict[_Key, _View | None]:
+    def _views(self, top: Element) -> dict[_Key, _ObjectView | None]:
         return {_key(element): self._view(element) for element in top.iter() if self._is_object(element)}
 
     def _is_object(self, element: Element) -> bool:
         section = self._parents.get(element, self._root).tag
-        return element.tag in _RESOURCES or section in _OBJECT_SECTIONS or (section, element.tag) in SETTINGS
+        return (
+            element.tag in _RESOURCE_TAGS or section in _OBJECT_SECTIONS or (section, element.tag) in SETTING_KEYWORDS
+        )
 
-    def _view(self, element: Element) -> _View:
+    def _view(self, element: Element) -> _ObjectView:
         name = element.get("id", "")
-        if keyword := SETTINGS.get((self._parents[element].tag, element.tag)):
-            return _View(element, SETTING, "", dict(_pairs(element, keyword)))
-        if element.tag in _RESOURCES:
-            return _View(element, RESOURCE, name, dict(_resource_values(element, is_partial=element in self._partial)))
+        if keyword := SETTING_KEYWORDS.get((self._parents[element].tag, element.tag)):
+            return _ObjectView(element, SETTING, "", dict(_set_values(element, keyword)))
+        if element.tag in _RESOURCE_TAGS:
+            return _ObjectView(
+                element, RESOURCE, name, dict(_resource_values(element, is_partial=element in self._partial))
+            )
         if element.tag == "node":
-            pairs = (_pairs(part, "utilization" if part.tag == "utilization" else "attributes") for part in element)
-            return _View(element, OBJECT, element.get("uname") or name, dict(pair for part in pairs for pair in part))
-        is_known = element not in self._partial
-        is_named_only = not is_known and all(inner.attrib.keys() <= {"id", *_IDENTIFYING} for inner in element.iter())
-        text = None if is_named_only else _statement(element, is_known=is_known)
-        return _View(element, CONSTRAINT if element.tag in _CONSTRAINTS else OBJECT, name, {"": _Value(text, element)})
+            pairs = (
+                _set_values(part, "utilization" if part.tag == "utilization" else "attributes") for part in element
+            )
+            return _ObjectView(
+                element, OBJECT, element.get("uname") or name, dict(pair for part in pairs for pair in part)
+            )
+        is_complete = element not in self._partial
+        is_named_only = not is_complete and all(
+            inner.attrib.keys() <= {"id", *_IDENTIFYING_ATTRIBUTES} for inner in element.iter()
+        )
+        text = None if is_named_only else _statement(element, is_complete=is_complete)
+        return _ObjectView(
+            element, CONSTRAINT if element.tag in _CONSTRAINT_KEYWORDS else OBJECT, name, {"": _Value(text, element)}
+        )
 
 
 def _key(element: Element) -> _Key:
@@ -231,16 +247,16 @@ def _is_unique(key: _Key) -> bool:
     return key[1] is not None and key[0] not in ("resource_ref", "obj_ref", "role")
 
 
-def _usual_path(element: Element) -> Path | None:
-    if element.tag in _RESOURCES or element.tag in _CONSTRAINTS:
-        return ("resources" if element.tag in _RESOURCES else "constraints", None), _key(element)
-    found = _USUAL_ID.fullmatch(element.get("id", "")) if element.tag == "nvpair" else None
-    if found and found["owner"]:
-        return ("resources", None), ("primitive", found["owner"]), (found["tag"], found["set"]), _key(element)
-    return (("crm_config", None), ("cluster_property_set", found["set"]), _key(element)) if found else None
+def _guess_path(element: Element) -> Path | None:
+    if element.tag in _RESOURCE_TAGS or element.tag in _CONSTRAINT_KEYWORDS:
+        return ("resources" if element.tag in _RESOURCE_TAGS else "constraints", None), _key(element)
+    match = _CONVENTIONAL_ID.fullmatch(element.get("id", "")) if element.tag == "nvpair" else None
+    if match and match["owner"]:
+        return ("resources", None), ("primitive", match["owner"]), (match["tag"], match["set"]), _key(element)
+    return (("crm_config", None), ("cluster_property_set", match["set"]), _key(element)) if match else None
 
 
-def _pairs(attribute_set: Element, keyword: str) -> Iterator[tuple[str, _Value]]:
+def _set_values(attribute_set: Element, keyword: str) -> Iterator[tuple[str, _Value]]:
     """Yield the settings of a set; of two with one name, the first counts."""
     for pair in reversed([*attribute_set.iter("nvpair")]):
         yield f"{keyword} {pair.get('name') or pair.get('id-ref') or pair.get('id')}", _Value(pair.get("value"), pair)
@@ -252,18 +268,18 @@ def _resource_values(resource: Element, *, is_partial: bool) -> Iterator[tuple[s
     if resource.tag == "group" and not is_partial:
         yield "members", _Value(" ".join(inner.get("id", "") for inner in resource.iterfind("primitive")), resource)
     for part in reversed(resource):
-        if part.tag in _SETS:
-            yield from _pairs(part, _SETS[part.tag])
+        if part.tag in _SET_KEYWORDS:
+            yield from _set_values(part, _SET_KEYWORDS[part.tag])
     names: set[str] = set()
     for operation in resource.iterfind("operations/op"):
         name = f"op {operation.get('name') or operation.get('id')}"
         name += f" role={operation.get('role')}" if operation.get("role") else ""
         name += f" id={operation.get('id')}" if name in names else ""
         names.add(name)
-        yield name, _Value(_attributes(operation, "name", "role") or None, operation)
+        yield name, _Value(_format_attributes(operation, "name", "role") or None, operation)
 
 
-def _attributes(element: Element, *excluded: str) -> str:
+def _format_attributes(element: Element, *excluded: str) -> str:
     """Return the attributes of an element and of those in it, in the order of their names."""
     values = {name: value for name, value in element.attrib.items() if name not in excluded}
     for inner in element.iterfind(".//*"):
@@ -271,21 +287,29 @@ def _attributes(element: Element, *excluded: str) -> str:
     return " ".join(f"{name}={quoted(value)}" for name, value in sorted(values.items()) if name != "id")
 
 
-def _statement(element: Element, *, is_known: bool = True) -> str:
-    keyword = _CONSTRAINTS.get(element.tag, element.tag)
-    return (is_known and in_one_line(element)) or f"{keyword} {element.get('id')} {_attributes(element)}".strip()
+def _statement(element: Element, *, is_complete: bool = True) -> str:
+    keyword = _CONSTRAINT_KEYWORDS.get(element.tag, element.tag)
+    return (
+        is_complete and one_line_statement(element)
+    ) or f"{keyword} {element.get('id')} {_format_attributes(element)}".strip()
 
 
-def _differences(old: _View | None, new: _View | None) -> Iterator[tuple[Change, Element]]:
+def _differences(old: _ObjectView | None, new: _ObjectView | None) -> Iterator[tuple[Change, Element]]:
     """Yield what changed in an object, each with the element that shows it."""
     view = new or old
     if view is None:
         return
     resources = _resources_in(view)
-    whole = Change(0, view.kind, CHANGED, view.subject, _CONSTRAINTS.get(view.element.tag, view.element.tag))
+    object_change = Change(
+        0, view.kind, CHANGED, view.subject, _CONSTRAINT_KEYWORDS.get(view.element.tag, view.element.tag)
+    )
     if view.kind != SETTING and not (old and new):
-        text = view.values[""].text if "" in view.values else in_one_line(view.element)
-        change = whole._replace(effect=ADDED, after=text) if new else whole._replace(effect=DELETED, before=text)
+        text = view.values[""].text if "" in view.values else one_line_statement(view.element)
+        change = (
+            object_change._replace(effect=ADDED, after=text)
+            if new
+            else object_change._replace(effect=DELETED, before=text)
+        )
         yield change._replace(resources=resources), view.element
         return
     before, after = old.values if old else {}, new.values if new else {}
@@ -295,11 +319,11 @@ def _differences(old: _View | None, new: _View | None) -> Iterator[tuple[Change,
             effect = CHANGED if name in before else ADDED
             if name not in after:
                 effect = DELETED
-            change = whole._replace(kind=SETTING, effect=effect, name=name) if name else whole
+            change = object_change._replace(kind=SETTING, effect=effect, name=name) if name else object_change
             yield change._replace(before=was, after=now, resources=resources), (after.get(name) or before[name]).element
 
 
-def _resources_in(view: _View) -> tuple[str, ...]:
+def _resources_in(view: _ObjectView) -> tuple[str, ...]:
     if view.kind != CONSTRAINT:
         return (view.subject,) if view.kind == RESOURCE else ()
     named = [view.element.get(name) for name in ("rsc", "with-rsc", "first", "then")]

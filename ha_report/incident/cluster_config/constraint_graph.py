@@ -17,7 +17,7 @@ from ha_report.incident.model.core import base_name
 MOVE_CONSTRAINT_PREFIXES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # of the ids that crm_resource creates
 DRBD_CONSTRAINT_PREFIX = "drbd-fence-by-handler"  # of the ids that crm-fence-peer.sh of drbd-utils creates
 MINUS_INFINITY = ("-INFINITY", "-1000000")
-_OPTIONAL = ("Optional", "Serialize", "0")
+_OPTIONAL_SCORES = ("Optional", "Serialize", "0")
 _STOPS_OR_UNORDERED = lazy_compile(r":(?:stop|demote)\b|\b(?:stop|demote) |(?:^| )[\[(] ")
 _ROLE = lazy_compile(r"(?i)(?:Master|Promoted|Slave)\b")
 _PROMOTED_ROLE = lazy_compile(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
@@ -37,8 +37,8 @@ class ConstraintEdge(NamedTuple):
 
 def constraints(incident: Incident, kind: str | None = None) -> list[Constraint]:
     """Return the constraints, or those of one kind."""
-    configured = next(configurations(incident), None)
-    return [row for row in configured.constraints if kind in (None, row.kind)] if configured else []
+    configuration = next(configurations(incident), None)
+    return [row for row in configuration.constraints if kind in (None, row.kind)] if configuration else []
 
 
 def constraints_on(incident: Incident, name: str, kind: str | None = None) -> list[Constraint]:
@@ -54,11 +54,11 @@ def is_for_promoted_role(constraint: Constraint) -> bool:
 
 def name_and_parent_names(incident: Incident, name: str) -> set[str]:
     """Return the names by which constraints can refer to a resource: its own, and those of its groups and clones."""
-    shown = (base_name(state.parent) for state in states_of(incident, name) if state.parent)
-    return {name, base_name(name), *shown, *(parent.id for parent in parents_of(incident, name))}
+    parents_in_status = (base_name(state.parent) for state in states_of(incident, name) if state.parent)
+    return {name, base_name(name), *parents_in_status, *(parent.id for parent in parents_of(incident, name))}
 
 
-def outermost(incident: Incident, name: str) -> str:
+def outermost_resource(incident: Incident, name: str) -> str:
     """Return the outermost group or clone that holds a resource, else the resource."""
     parents = parents_of(incident, name)
     return parents[-1].id if parents else name
@@ -67,26 +67,26 @@ def outermost(incident: Incident, name: str) -> str:
 @per_incident
 def constraint_edges(incident: Incident) -> list[ConstraintEdge]:
     """Return all edges, those of groups first."""
-    configured = next(configurations(incident), None)
-    groups = [resource for resource in configured.resources if resource.kind == "group"] if configured else []
+    configuration = next(configurations(incident), None)
+    groups = [resource for resource in configuration.resources if resource.kind == "group"] if configuration else []
     neighbours = [pair for group in groups for pair in pairwise(group.children)]
-    found = [ConstraintEdge(kind, then, first) for first, then in neighbours for kind in ("order", "colocation")]
-    return found + [edge for constraint in constraints(incident) for edge in _edges_of(constraint)]
+    group_edges = [ConstraintEdge(kind, then, first) for first, then in neighbours for kind in ("order", "colocation")]
+    return group_edges + [edge for constraint in constraints(incident) for edge in _edges_of(constraint)]
 
 
 def _edges_of(constraint: Constraint) -> Iterator[ConstraintEdge]:
     names, score, text = constraint.resources, constraint.score or "", constraint.text
-    is_set = bool(names[2:])
+    is_resource_set = bool(names[2:])
     for first, second in pairwise(names):
         if constraint.kind == "colocation":
             kind = "anti-colocation" if score.startswith("-") else "colocation"
             yield ConstraintEdge(
-                kind, first, second, constraint, score == "INFINITY" and not is_set, bool(_ROLE.search(text))
+                kind, first, second, constraint, score == "INFINITY" and not is_resource_set, bool(_ROLE.search(text))
             )
         elif constraint.kind == "order" and not score.startswith("-"):
-            is_mandatory = score not in _OPTIONAL and not _STOPS_OR_UNORDERED.search(text)
+            is_mandatory = score not in _OPTIONAL_SCORES and not _STOPS_OR_UNORDERED.search(text)
             yield ConstraintEdge("order", second, first, constraint, is_mandatory, bool(_PROMOTES.search(text)))
-            if is_set:  # its members need not be in sequence
+            if is_resource_set:  # its members need not be in sequence
                 yield ConstraintEdge("order", first, second, constraint, is_mandatory=False)
 
 

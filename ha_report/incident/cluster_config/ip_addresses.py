@@ -57,13 +57,13 @@ def monitor_found_stopped(failure: Failure) -> bool:
 
 
 @per_incident
-def addresses(incident: Incident) -> list[tuple[ConfiguredResource, str]]:
+def address_resources(incident: Incident) -> list[tuple[ConfiguredResource, str]]:
     """Return each IP address resource of the latest configuration, with its address."""
     for configuration in configurations(incident):
-        found = [(resource, resource.parameters["ip"]) for resource in configuration.resources
+        pairs = [(resource, resource.parameters["ip"]) for resource in configuration.resources
                  if agent_type(resource.agent) in ADDRESS_AGENTS and ip_of(resource.parameters.get("ip"))]  # fmt: skip
-        if found:
-            return found
+        if pairs:
+            return pairs
     return []
 
 
@@ -72,16 +72,16 @@ def duplicate_addresses(incident: Incident) -> dict[str, list[ConfiguredResource
 
     Clones do not count: LVS has the same address on the loopback interface of each real server.
     """
-    found: dict[str, list[ConfiguredResource]] = {}
+    duplicates: dict[str, list[ConfiguredResource]] = {}
     for configuration in configurations(incident):
-        single = (resource for resource in configuration.resources if _is_single_address(incident, resource))
-        for shared, resources in grouped(single, lambda resource: str(ip_of(resource.parameters["ip"]))).items():
+        uncloned = (resource for resource in configuration.resources if _is_uncloned_address(incident, resource))
+        for address, resources in grouped(uncloned, lambda resource: str(ip_of(resource.parameters["ip"]))).items():
             if len(resources) > 1 and all(_address_is_current(incident, resource) for resource in resources):
-                found.setdefault(shared, resources)
-    return found
+                duplicates.setdefault(address, resources)
+    return duplicates
 
 
-def _is_single_address(incident: Incident, resource: ConfiguredResource) -> bool:
+def _is_uncloned_address(incident: Incident, resource: ConfiguredResource) -> bool:
     return (
         resource.kind == "primitive"
         and agent_type(resource.agent) in ADDRESS_AGENTS
@@ -133,9 +133,9 @@ def interfaces_in_segment(incident: Incident, address: str) -> dict[str, tuple[s
     """Return for each node of the cluster its first interface in the network of an address, if one is up."""
     nodes = known_nodes(incident)
     return {
-        network.node: (bare_name(found[0][0]), found[0][1])
+        network.node: (bare_name(interfaces[0][0]), interfaces[0][1])
         for network in last_networks(incident)
         if network.node in (nodes or [network.node])
-        and (found := network.in_segment(address))
+        and (interfaces := network.in_segment(address))
         and not network.down_in_segment(address)
     }

@@ -54,20 +54,20 @@ def configurations(incident: Incident) -> Iterator[Configuration]:
 @per_incident
 def _dated_configurations(incident: Incident) -> list[tuple[int | None, Configuration]]:
     """Return the configurations with their times, the latest first.  Stopped nodes miss changes, so they come last."""
-    stopped = {file.node for file in incident.inputs if file.node and file.marks_stopped_cluster}
-    files = sorted(incident.facts, key=lambda file: file.node not in stopped)
-    found = [(file, file.facts) for file in reversed(files) if isinstance(file.facts, Configuration)]
+    stopped_nodes = {file.node for file in incident.inputs if file.node and file.marks_stopped_cluster}
+    files = sorted(incident.facts, key=lambda file: file.node not in stopped_nodes)
+    config_files = [(file, file.facts) for file in reversed(files) if isinstance(file.facts, Configuration)]
     # A text of pcs or crm may be incomplete, so a whole CIB comes before it.  A scheduler input may be months old.
     unreliable = {snapshot.file for snapshot in incident.snapshots if snapshot.input_name}
-    unreliable |= {file.path for file in incident.inputs if file.skipped or file.node in stopped}
+    unreliable |= {file.path for file in incident.inputs if file.skipped or file.node in stopped_nodes}
     cibs = (
         index
-        for index, (file, facts) in enumerate(found)
+        for index, (file, facts) in enumerate(config_files)
         if facts.source_format == "cib" and file.file not in unreliable
     )
-    if found and found[0][1].source_format != "cib":
-        found.insert(0, found.pop(next(cibs, 0)))
-    return [(file.time_us, facts) for file, facts in found]
+    if config_files and config_files[0][1].source_format != "cib":
+        config_files.insert(0, config_files.pop(next(cibs, 0)))
+    return [(file.time_us, facts) for file, facts in config_files]
 
 
 def _current_configurations(incident: Incident) -> Iterator[Configuration]:
@@ -93,18 +93,20 @@ def resource_of(incident: Incident, name: str) -> ConfiguredResource | None:
     if not versions:
         return None
     latest = versions[0][0]
-    together = [resource for time_us, resource in versions if time_us == latest or _within_a_second(time_us, latest)]
-    best = together[0]
-    for other in together[1:]:
-        best = replace(
-            best,
-            agent=best.agent or other.agent,
-            parameters={**other.parameters, **best.parameters},
-            parameter_sources={**other.parameter_sources, **best.parameter_sources},
-            meta={**other.meta, **best.meta},
-            operations=best.operations or other.operations,
+    simultaneous = [
+        resource for time_us, resource in versions if time_us == latest or _within_a_second(time_us, latest)
+    ]
+    merged = simultaneous[0]
+    for other in simultaneous[1:]:
+        merged = replace(
+            merged,
+            agent=merged.agent or other.agent,
+            parameters={**other.parameters, **merged.parameters},
+            parameter_sources={**other.parameter_sources, **merged.parameter_sources},
+            meta={**other.meta, **merged.meta},
+            operations=merged.operations or other.operations,
         )
-    return best
+    return merged
 
 
 @per_incident
@@ -124,26 +126,26 @@ def _within_a_second(first_us: int | None, second_us: int | None) -> bool:
 def parents_of(incident: Incident, name: str) -> tuple[ConfiguredResource, ...]:
     """Return the groups and clones that hold the resource `name`, the nearest first."""
     for parents, names in _parents_by_child(incident):
-        found: list[ConfiguredResource] = []
-        inner = base_name(name)
+        ancestors: list[ConfiguredResource] = []
+        member = base_name(name)
         # A damaged file may have a group that contains itself.
-        while (outer := parents.get(inner)) is not None and outer not in found:
-            found.append(outer)
-            inner = outer.id
-        if found or inner in names:
-            return tuple(found)
+        while (parent := parents.get(member)) is not None and parent not in ancestors:
+            ancestors.append(parent)
+            member = parent.id
+        if ancestors or member in names:
+            return tuple(ancestors)
     return ()
 
 
 @per_incident
 def _parents_by_child(incident: Incident) -> list[tuple[dict[str, ConfiguredResource], frozenset[str]]]:
     """Return for each configuration the parent of each resource and the names of all resources, the latest first."""
-    found = []
+    parent_maps = []
     for configuration in configurations(incident):
         # The first group that names a resource is its parent: in a dict the last entry stays.
         parents = {child: resource for resource in reversed(configuration.resources) for child in resource.children}
-        found.append((parents, frozenset(resource.id for resource in configuration.resources)))
-    return found
+        parent_maps.append((parents, frozenset(resource.id for resource in configuration.resources)))
+    return parent_maps
 
 
 def group_of(incident: Incident, name: str) -> ConfiguredResource | None:
@@ -158,20 +160,22 @@ def clone_of(incident: Incident, name: str) -> str:
 
 def members_in(incident: Incident, name: str) -> list[str]:
     """Return a resource and all its descendants, in order."""
-    found: dict[str, None] = {}
+    members: dict[str, None] = {}
     pending = [name]
     while pending:
         resource = resource_of(incident, current := pending.pop())
-        if current not in found:  # a damaged file may have a group that contains itself
-            found[current] = None
+        if current not in members:  # a damaged file may have a group that contains itself
+            members[current] = None
             pending += reversed(resource.children) if resource else ()
-    return list(found)
+    return list(members)
 
 
 def primitives_in(incident: Incident, name: str) -> list[str]:
     """Return the primitives in a group, clone or bundle; for any other resource, its own name."""
     return [
-        inner for inner in members_in(incident, name) if not ((held := resource_of(incident, inner)) and held.children)
+        member
+        for member in members_in(incident, name)
+        if not ((resource := resource_of(incident, member)) and resource.children)
     ]
 
 
@@ -181,7 +185,7 @@ def resource_and_parents(incident: Incident, name: str) -> list[ConfiguredResour
 
 
 def _meta_of(incident: Incident, name: str, attribute: str) -> str:
-    """Return a meta attribute of a resource; a group or clone sets it for members without one."""
+    """Return a meta attribute of a resource, which may be inherited from its group or clone."""
     return next(
         (level.meta[attribute] for level in resource_and_parents(incident, name) if attribute in level.meta), ""
     )
@@ -212,11 +216,11 @@ def is_user_service(incident: Incident, resource: str) -> bool:
 
 def states_of(incident: Incident, name: str) -> list[ResourceState]:
     """Return the instances of a resource in the last known state; `name` has no instance number."""
-    return _states(incident).get(name, [])
+    return _states_by_resource(incident).get(name, [])
 
 
 @per_incident
-def _states(incident: Incident) -> dict[str, list[ResourceState]]:
+def _states_by_resource(incident: Incident) -> dict[str, list[ResourceState]]:
     return grouped(incident.resources, lambda instance: base_name(instance.id))
 
 
@@ -260,8 +264,10 @@ def agent_of(incident: Incident, name: str, reported: str | None = None) -> str 
     resource = resource_of(incident, name)
     if resource is not None and resource.agent:
         return resource.agent
-    shown = next((instance.agent for instance in states_of(incident, base_name(name)) if instance.agent), None)
-    return shown or _agents_in_logs(incident).get(base_name(name))
+    agent_in_status = next(
+        (instance.agent for instance in states_of(incident, base_name(name)) if instance.agent), None
+    )
+    return agent_in_status or _agents_in_logs(incident).get(base_name(name))
 
 
 @per_incident

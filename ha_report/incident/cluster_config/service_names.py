@@ -10,7 +10,7 @@ from ha_report.incident.nodes.unit_setup import programs_of_unit
 
 SERVICE_CLASSES = ("systemd", "service", "lsb")
 # Programs that log under another name than their unit, in the packages of Debian, Red Hat and SUSE.
-_PROGRAMS = {
+_PROGRAMS_OF_UNITS = {
     "apache2": ("httpd", "apachectl", "start_apache2"),
     "bind9": ("named",),
     "mariadb": ("mysqld",),
@@ -49,7 +49,7 @@ def programs_of(agent: str | None) -> list[str]:
     if kind not in SERVICE_CLASSES:
         return list(_PROGRAMS_OF_AGENTS.get(agent_type(agent) or "", ()))
     name = unit.removesuffix(".service").partition("@")[0]
-    return [name, *_PROGRAMS.get(name, ())]
+    return [name, *_PROGRAMS_OF_UNITS.get(name, ())]
 
 
 def service_names(incident: Incident, resource: str, agent: str | None) -> frozenset[str]:
@@ -58,8 +58,8 @@ def service_names(incident: Incident, resource: str, agent: str | None) -> froze
     programs = [PurePosixPath(value.split()[0]).name for value in values if re.match(r"/\S*bin/\S", value)]
     programs += programs_of_unit(incident, agent)
     words = re.findall(r"[A-Za-z]{3,}", f"{resource} {agent_type(agent) or ''}")
-    known = [name for word in words for name in programs_of(word)] if agent is None else programs_of(agent)
-    return frozenset(name.lower() for name in (*known, *programs, *words)) - _COMMON_WORDS
+    known_programs = [name for word in words for name in programs_of(word)] if agent is None else programs_of(agent)
+    return frozenset(name.lower() for name in (*known_programs, *programs, *words)) - _COMMON_WORDS
 
 
 @lru_cache(maxsize=1024)

@@ -4,18 +4,18 @@ from collections.abc import Collection
 from itertools import takewhile
 from operator import eq
 
-_SHORTEST = 3  # letters; shorter names are all close to each other
+_MIN_NAME_LENGTH = 3  # letters; shorter names are all close to each other
 
 
-def similar_names(name: str, real: Collection[str]) -> list[str]:
-    """Return the `real` names that are one letter off `name`, or differ only in case; none if `name` is real."""
-    if name in real or len(name) < _SHORTEST:
+def similar_names(name: str, existing: Collection[str]) -> list[str]:
+    """Return the `existing` names that are one letter off `name`, or differ only in case; none if `name` exists."""
+    if name in existing or len(name) < _MIN_NAME_LENGTH:
         return []
-    return [other for other in real if _is_one_off(name.lower(), other.lower())]
+    return [other for other in existing if _is_within_one_edit(name.lower(), other.lower())]
 
 
-def _is_one_off(first: str, second: str) -> bool:
+def _is_within_one_edit(first: str, second: str) -> bool:
     """Say whether at most one letter was added, left out, replaced, or swapped with the next."""
-    same = sum(1 for _ in takewhile(bool, map(eq, first, second)))
-    left, right = first[same:], second[same:]
+    prefix_length = sum(1 for _ in takewhile(bool, map(eq, first, second)))
+    left, right = first[prefix_length:], second[prefix_length:]
     return left[1:] in (right, right[1:]) or left == right[1:] or left[1::-1] + left[2:] == right

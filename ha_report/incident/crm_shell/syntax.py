@@ -10,18 +10,24 @@ from xml.etree.ElementTree import Element
 
 from ha_report.incident.crm_shell import cluster, constraints, resources
 from ha_report.incident.crm_shell.resources import CibReferences
-from ha_report.incident.crm_shell.words import COLLECTIVE_RESOURCES, LINE_CONTINUATION, RESOURCES, NotExpressible, xml
+from ha_report.incident.crm_shell.words import (
+    COLLECTIVE_RESOURCES,
+    LINE_CONTINUATION,
+    RESOURCES,
+    NotExpressible,
+    xml_statement,
+)
 
-SECTIONS = ("nodes", "constraints", "tags", "acls", "alerts")
+OBJECT_SECTIONS = ("nodes", "constraints", "tags", "acls", "alerts")
 # The keyword of a set, which depends on its section.
-SETTINGS = {
+SETTING_KEYWORDS = {
     ("crm_config", "cluster_property_set"): "property",
     ("rsc_defaults", "meta_attributes"): "rsc_defaults",
     ("op_defaults", "meta_attributes"): "op_defaults",
 }
-SECTIONS_OF_SETTINGS = frozenset(section for section, _ in SETTINGS)
+SECTIONS_OF_SETTINGS = frozenset(section for section, _ in SETTING_KEYWORDS)
 # Kinds in one row are sorted together, by their ids.
-ORDER = (
+STATEMENT_ORDER = (
     ("node",),
     ("template",),
     ("primitive",),
@@ -39,7 +45,7 @@ ORDER = (
     ("acl_target", "acl_group", "acl_user"),
     ("alert",),
 )
-_RANKS = {kind: rank for rank, kinds in enumerate(ORDER) for kind in kinds}
+_RANKS = {kind: rank for rank, kinds in enumerate(STATEMENT_ORDER) for kind in kinds}
 RENDERERS = resources.RENDERERS | constraints.RENDERERS | cluster.RENDERERS
 
 
@@ -48,12 +54,12 @@ def crm_syntax(cib: Element) -> str:
     configuration = cib if cib.tag == "configuration" else cib.find("configuration")
     if configuration is None:
         return ""
-    known = _references(configuration)
+    references = _references(configuration)
     objects = sorted(_objects(configuration), key=_sort_key)
-    return "".join(f"{_statement(kind, element, known)}\n" for kind, element in objects)
+    return "".join(f"{_statement(kind, element, references)}\n" for kind, element in objects)
 
 
-def in_one_line(element: Element) -> str | None:
+def one_line_statement(element: Element) -> str | None:
     """Return the statement of one resource, constraint or the like; None if the syntax cannot express it."""
     renderer = RENDERERS.get(element.tag)
     try:
@@ -74,9 +80,9 @@ def _references(configuration: Element) -> CibReferences:
     return CibReferences(frozenset(ids), frozenset(referenced), unames)
 
 
-def _sort_key(found: tuple[str, Element]) -> tuple[int, str]:
-    kind, element = found
-    return _RANKS.get(kind, len(ORDER)), element.get("id", kind if kind == "fencing-topology" else "")
+def _sort_key(kind_and_element: tuple[str, Element]) -> tuple[int, str]:
+    kind, element = kind_and_element
+    return _RANKS.get(kind, len(STATEMENT_ORDER)), element.get("id", kind if kind == "fencing-topology" else "")
 
 
 def _objects(configuration: Element) -> Iterator[tuple[str, Element]]:
@@ -84,8 +90,8 @@ def _objects(configuration: Element) -> Iterator[tuple[str, Element]]:
     for section in configuration:
         if section.tag == "resources":
             yield from _resources(section)
-        elif section.tag in SECTIONS or section.tag in SECTIONS_OF_SETTINGS:
-            yield from ((SETTINGS.get((section.tag, child.tag), child.tag), child) for child in section)
+        elif section.tag in OBJECT_SECTIONS or section.tag in SECTIONS_OF_SETTINGS:
+            yield from ((SETTING_KEYWORDS.get((section.tag, child.tag), child.tag), child) for child in section)
         else:
             yield section.tag, section
 
@@ -100,9 +106,13 @@ def _resources(section: Element) -> Iterator[tuple[str, Element]]:
             pending.extend(child for child in element if child.tag in RESOURCES)
 
 
-def _statement(kind: str, element: Element, known: CibReferences) -> str:
+def _statement(kind: str, element: Element, references: CibReferences) -> str:
     renderer = RENDERERS.get(kind)
     try:
-        return xml(element) if renderer is None else (LINE_CONTINUATION + "\t").join(renderer(element, known))
+        return (
+            xml_statement(element)
+            if renderer is None
+            else (LINE_CONTINUATION + "\t").join(renderer(element, references))
+        )
     except NotExpressible:
-        return xml(element)
+        return xml_statement(element)

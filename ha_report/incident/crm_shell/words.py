@@ -25,14 +25,14 @@ DEFAULTS = {
     "resource_set": {"sequential": "true", "require-all": "true"},
 }
 
-_PLAIN = lazy_compile(r"[A-Za-z0-9_.-]+")
-_MISREAD = lazy_compile(r"\\\\|\\\"|\\$|[^\x20-\x7e]")  # by crmsh, even between quotes
+_UNQUOTED_VALUE = lazy_compile(r"[A-Za-z0-9_.-]+")
+_UNREADABLE_TEXT = lazy_compile(r"\\\\|\\\"|\\$|[^\x20-\x7e]")  # crmsh misreads it, even between quotes
 _WORD = lazy_compile(r"[^\s\"'\\]+", re.ASCII)
 _NAME = lazy_compile(r"[^\s\"'\\=$@][^\s\"'\\=]*", re.ASCII)
 _IDENTIFIER = lazy_compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
 _SCORE = lazy_compile(r"[+-]?(?:INFINITY|[0-9]+)")
 _CONTROLS = {code: f"\\{code:03o}" for code in (*range(0x20), 0x7F)}
-_AS_CIBADMIN = str.maketrans(_CONTROLS | {ord("\t"): "    ", ord("\n"): r"\n", ord("\r"): r"\r"})
+_CIBADMIN_ESCAPES = str.maketrans(_CONTROLS | {ord("\t"): "    ", ord("\n"): r"\n", ord("\r"): r"\r"})
 _ENTITIES = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;"})
 
 
@@ -45,15 +45,15 @@ def printable(text: str) -> str:
 
     cibadmin 2.1.5 stops at the first letter outside ASCII, which can break its XML; this function does not.
     """
-    return text if text.isprintable() else text.translate(_AS_CIBADMIN)
+    return text if text.isprintable() else text.translate(_CIBADMIN_ESCAPES)
 
 
-def word(text: str | None) -> str:
-    """Return a text that needs no quotes, such as an id."""
-    shown = printable(text or "")
-    if not (shown.isascii() and _WORD.fullmatch(shown)):
+def bare_word(text: str | None) -> str:
+    """Return a text that needs no quotes, such as an id.  Raise NotExpressible for any other text."""
+    escaped = printable(text or "")
+    if not (escaped.isascii() and _WORD.fullmatch(escaped)):
         raise NotExpressible(text)
-    return shown
+    return escaped
 
 
 def identifier(text: str | None) -> str:
@@ -63,46 +63,46 @@ def identifier(text: str | None) -> str:
     return text
 
 
-def before_colon(text: str | None) -> str:
+def word_without_colon(text: str | None) -> str:
     """Return a word before a colon, which must not contain another."""
-    shown = word(text)
-    if ":" in shown:
+    escaped = bare_word(text)
+    if ":" in escaped:
         raise NotExpressible(text)
-    return shown
+    return escaped
 
 
-def value(text: str) -> str:
+def quoted_value(text: str) -> str:
     """Return a text, in quotes if it needs them."""
-    if _PLAIN.fullmatch(text):
+    if _UNQUOTED_VALUE.fullmatch(text):
         return text
-    shown = printable(text)
-    if _MISREAD.search(shown):
+    escaped = printable(text)
+    if _UNREADABLE_TEXT.search(escaped):
         raise NotExpressible(text)
-    return '"' + shown.replace('"', r"\"") + '"'
+    return '"' + escaped.replace('"', r"\"") + '"'
 
 
-def pair(name: str, text: str) -> str:
+def render_pair(name: str, text: str) -> str:
     """Return `name=value`."""
     if not (name.isascii() and _NAME.fullmatch(name)):
         raise NotExpressible(name)
-    return f"{name}={value(text)}"
+    return f"{name}={quoted_value(text)}"
 
 
-def pairs(element: Element, *excluded: str) -> list[str]:
+def render_attributes(element: Element, *excluded: str) -> list[str]:
     """Return the attributes in their order, without those named in `excluded`."""
-    return [pair(name, text) for name, text in element.attrib.items() if name not in excluded]
+    return [render_pair(name, text) for name, text in element.attrib.items() if name not in excluded]
 
 
-def score(text: str | None) -> str:
+def render_score(text: str | None) -> str:
     """Return a score with its colon."""
     if text is None or not _SCORE.fullmatch(text):
         raise NotExpressible(text)
     return f"{SCORES.get(text, text)}:"
 
 
-def require_only(element: Element, *known: str) -> None:
-    """Raise NotExpressible if an element has other attributes than `known`."""
-    if not element.attrib.keys() <= set(known):
+def require_only(element: Element, *allowed: str) -> None:
+    """Raise NotExpressible if an element has other attributes than `allowed`."""
+    if not element.attrib.keys() <= set(allowed):
         raise NotExpressible(element.tag)
 
 
@@ -112,7 +112,7 @@ def require_no_children(element: Element) -> None:
         raise NotExpressible(element.tag)
 
 
-def children(element: Element) -> list[Element]:
+def ordered_children(element: Element) -> list[Element]:
     """Return an element's children, the members of a group or clone last, as crmsh prints them."""
     if element.tag in COLLECTIVE_RESOURCES:
         return sorted(element, key=lambda child: child.tag in RESOURCES)
@@ -122,10 +122,10 @@ def children(element: Element) -> list[Element]:
 def description_lines(element: Element) -> list[str]:
     """Return the line of the description, if there is one."""
     text = element.get("description")
-    return [] if text is None else [pair("description", text)]
+    return [] if text is None else [render_pair("description", text)]
 
 
-def xml(element: Element) -> str:
+def xml_statement(element: Element) -> str:
     """Return the statement that contains an element as XML."""
     return "xml " + LINE_CONTINUATION.join(_xml_lines(element))
 
@@ -140,14 +140,14 @@ def _xml_lines(element: Element) -> Iterator[str]:
         elif len(part):
             yield f"{indent}<{_start_tag(part, depth)}>"
             pending.append((depth, part.tag))
-            pending.extend((depth + 1, child) for child in reversed(children(part)))
+            pending.extend((depth + 1, child) for child in reversed(ordered_children(part)))
         else:
             yield f"{indent}<{_start_tag(part, depth)}/>"
 
 
 def _start_tag(element: Element, depth: int) -> str:
-    left_out = DEFAULTS.get(element.tag, {})
-    kept = ((name, text) for name, text in element.attrib.items() if left_out.get(name) != text)
+    defaults = DEFAULTS.get(element.tag, {})
+    kept = ((name, text) for name, text in element.attrib.items() if defaults.get(name) != text)
     return " ".join([element.tag, *(f'{name}="{_escaped(text, depth)}"' for name, text in kept)])
 
 

@@ -91,7 +91,7 @@ def facts_following(incident: Incident, fact: Fact, *kinds: FactKind) -> list[Fa
 
 def facts_during(incident: Incident, span: tuple[int, int], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` that may overlap `span`, in order of time."""
-    return _by_time(incident, kinds).touching(*span)
+    return _by_time(incident, kinds).overlapping(*span)
 
 
 @per_incident

@@ -54,7 +54,7 @@ def _effects_of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
     yield from facts_following(
         incident, failure, *OUTAGES, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.FENCING_REQUESTED
     )
-    for outage in _outages_of(incident, failure.resource or "").touching(*failure.span):
+    for outage in _outages_of(incident, failure.resource or "").overlapping(*failure.span):
         if outage.how not in ON_PURPOSE and (failure.time_us is not None or outage.lasts):
             yield outage
     if failure.time_us and (_is_unblocked_stop(incident, failure) or failure.id in _blamed_for_fencing(incident)):
@@ -72,7 +72,7 @@ def _effects_of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
         return
     needed = outage.resource if constraint_edges(incident) else None
     if dependents := _dependent_outages(incident).get(needed):
-        yield from dependents.touching(*outage.span)
+        yield from dependents.overlapping(*outage.span)
 
 
 def _outages_of_dependents(incident: Incident, fact: Fact) -> Iterator[Fact]:
@@ -150,7 +150,7 @@ def _begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> Iterator
 
 def _begun_within(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
     """Return the outages that began between two times."""
-    return _outages_by_begin(incident).touching(first_us, last_us)
+    return _outages_by_begin(incident).overlapping(first_us, last_us)
 
 
 def _is_unblocked_stop(incident: Incident, failure: Fact) -> bool:

@@ -10,7 +10,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.time_bounds import Bounds, last_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import MEMBER
+from ha_report.incident.model.core import ACTIVE_NODE_STATES
 
 _CHANGED_BY_OTHERS = (
     FactKind.RAN, FactKind.PROMOTED, FactKind.BANNED, FactKind.HELD, FactKind.MEMBER, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.DC, FactKind.TICKET,
@@ -42,5 +42,7 @@ def _evidence_end_us(incident: Incident) -> int | None:
     noticed_us = last_of(*(absence.noticed_us for absence in gone)) or 0
     later = (status for status in statuses(incident) if status.order_us > noticed_us)
     return (
-        None if any(state.startswith(MEMBER) for status in later for state in status.node_states.values()) else left_us
+        None
+        if any(state.startswith(ACTIVE_NODE_STATES) for status in later for state in status.node_states.values())
+        else left_us
     )

@@ -97,7 +97,7 @@ def _unlisted_fact(incident: Incident, departure: Departure) -> Fact:
 
 def episodes_during(incident: Incident, span: tuple[int, int]) -> list[Episode]:
     """Return the episodes that may overlap `span`; a loss precedes its report by at most the token timeout."""
-    return _by_time(incident).touching(*span)
+    return _by_time(incident).overlapping(*span)
 
 
 @per_incident

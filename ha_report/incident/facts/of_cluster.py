@@ -13,7 +13,7 @@ from ha_report.incident.history.final_status import last_status, members_of
 from ha_report.incident.history.mode_switches import SwitchObservation, switch_in_change, switch_in_status, times_on
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import MEMBER, Event, Source
+from ha_report.incident.model.core import ACTIVE_NODE_STATES, Event, Source
 from ha_report.incident.nodes.membership_changes import label_of, node_names, times_as_member
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
@@ -174,7 +174,11 @@ def _shown_together(incident: Incident, partition: Partition) -> Bounds | None:
     if status is None or status.is_cib or (status.time_us or 0) <= partition.begin_us + LOSS_REPORTED:
         return None
     states = (status.node_states.get(node, "") for side in partition.sides for node in side)
-    return Bounds(partition.begin_us, status.order_us) if all(state.startswith(MEMBER) for state in states) else None
+    return (
+        Bounds(partition.begin_us, status.order_us)
+        if all(state.startswith(ACTIVE_NODE_STATES) for state in states)
+        else None
+    )
 
 
 def _side_down_time(incident: Incident, side: tuple[str, ...], since_us: int) -> Bounds | None:
@@ -213,7 +217,7 @@ def without_quorum(incident: Incident) -> list[Fact]:
     status = last_status(incident)
     is_covered = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in found)
     if status and status.snapshot.cluster.quorum is False and not is_covered:
-        nodes = tuple(node for node, state in status.node_states.items() if state.startswith(MEMBER))
+        nodes = tuple(node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES))
         found.append(
             Fact(
                 FactKind.NO_QUORUM,
@@ -236,7 +240,11 @@ def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event])
         for event in events
     ]
     status = last_status(incident)
-    if status and status.snapshot.cluster.quorum and status.node_states.get(node or "", "").startswith(MEMBER):
+    if (
+        status
+        and status.snapshot.cluster.quorum
+        and status.node_states.get(node or "", "").startswith(ACTIVE_NODE_STATES)
+    ):
         readings.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=False))
     for period in times_on(readings):
         if period.end and node and _is_starting(incident, node, period.begin.time_us or 0):

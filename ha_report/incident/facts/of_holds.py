@@ -160,7 +160,7 @@ def _without_quorum(incident: Incident) -> Iterator[Fact]:
     for name, blocked_starts in by_resource.items():
         times = TimeIndex(blocked_starts, lambda plan: (plan.time_us or 0, plan.time_us or 0))
         for outage in down.get(name, ()):
-            if during := times.touching(outage.time_us or 0, outage.span[1]):
+            if during := times.overlapping(outage.time_us or 0, outage.span[1]):
                 end = (
                     within(during[-1].time_us, outage.end.latest_us)
                     if outage.end

@@ -21,7 +21,7 @@ from ha_report.incident.history.reboot_causes import boot_ends
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.time_bounds import Bounds, at, last_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import MEMBER, Source
+from ha_report.incident.model.core import ACTIVE_NODE_STATES, Source
 from ha_report.incident.nodes.membership_changes import label_of, node_names
 from ha_report.incident.tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
 
@@ -213,11 +213,11 @@ def _shown_modes(incident: Incident) -> dict[str, list[tuple[int | None, str, So
     """Return the mode of each member in the scheduler's lines and in the statuses."""
     found: dict[str, list[tuple[int | None, str, Source]]] = {}
     for event in events_of(incident, "online-status"):
-        if event.node and event.value in MEMBER and event.time_us is not None:
+        if event.node and event.value in ACTIVE_NODE_STATES and event.time_us is not None:
             found.setdefault(event.node, []).append((event.time_us, event.value, Source(event.file, event.line)))
     for status in statuses(incident):
         for node, state in status.node_states.items():
-            if state.startswith(MEMBER) and "on-fail" not in state:
+            if state.startswith(ACTIVE_NODE_STATES) and "on-fail" not in state:
                 time_us = None if status.time_us is None else status.order_us
                 found.setdefault(node, []).append((time_us, state.partition(" ")[0], status.source))
     return found

@@ -123,7 +123,7 @@ def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
 def _split_at_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:
     """Yield an outage in parts if the service ran in between, but was killed before the cluster saw it run."""
     starts = killed_starts(incident, fact.resource or "")
-    for start, time in starts.touching(fact.time_us or 0, fact.span[1]) if fact.kind is FactKind.DOWN else ():
+    for start, time in starts.overlapping(fact.time_us or 0, fact.span[1]) if fact.kind is FactKind.DOWN else ():
         yield fact._replace(end=time)
         failure = last_failure(incident, start.resource, start.node, start.begin_us)
         fact = fact._replace(begin=at(time.latest_us), node=start.node, sources=distinct_sources(start.source))
@@ -226,12 +226,12 @@ def _with_cause(incident: Incident, fact: Fact, run: BoundedRun) -> Fact:
     time_us = ended_by.begin_us or 0
     quorum_losses = [
         loss
-        for loss in _quorum_losses(incident).touching((fact.span[0] or time_us) - ROUNDING, time_us)
+        for loss in _quorum_losses(incident).overlapping((fact.span[0] or time_us) - ROUNDING, time_us)
         if node in loss.others
     ]
     if quorum_losses and ended_by.cause != PeriodCause.REQUEST:
         return fact._replace(how="no quorum", follows=quorum_losses[0].id)
-    unplanned = _unplanned_absences(incident).touching(time_us, fact.span[1])
+    unplanned = _unplanned_absences(incident).overlapping(time_us, fact.span[1])
     return fact._replace(follows=unplanned[0].id if unplanned else None)
 
 

@@ -99,7 +99,7 @@ def _by_report_time(incident: Incident) -> TimeIndex[Fact]:
 
 
 def _longest_by_node(incident: Incident, first_us: int, last_us: int) -> dict[str | None, Fact]:
-    reported = _by_report_time(incident).touching(first_us, last_us)
+    reported = _by_report_time(incident).overlapping(first_us, last_us)
     return {stall.node: stall for stall in sorted(reported, key=stall_seconds)}
 
 

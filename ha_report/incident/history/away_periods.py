@@ -39,7 +39,7 @@ def _is_member(incident: Incident, period: NodePeriod) -> bool:
     """Say whether a node was a member; of two equal sides of a split, neither is the one that is away."""
     if period.state != Membership.CUT_OFF:
         return period.state == Membership.ONLINE
-    during = _splits(incident).touching(period.begin_us or 0, period.end_us or END_OF_TIME)
+    during = _splits(incident).overlapping(period.begin_us or 0, period.end_us or END_OF_TIME)
     return not any(period.node in partition.cut_off for partition in during)
 
 

@@ -12,7 +12,7 @@ from ha_report.incident.grouping import in_runs
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import MEMBER, Event, Source
+from ha_report.incident.model.core import ACTIVE_NODE_STATES, Event, Source
 from ha_report.incident.tolerances import (
     DC_GAP,
     ROUNDING,
@@ -32,7 +32,7 @@ def modes(incident: Incident) -> dict[str, list[Span]]:
         (min(status.time_us or END_OF_TIME, END_OF_TIME - 1), node, text.partition(" ")[0], status.source)
         for status in statuses(incident)
         for node, text in status.node_states.items()
-        if text.startswith(MEMBER)
+        if text.startswith(ACTIVE_NODE_STATES)
     ]
     found: dict[str, list[Span]] = defaultdict(list)
     for time_us, node, mode, source in sorted(changes, key=lambda change: change[0]):

@@ -60,12 +60,12 @@ def downtime(incident: Incident) -> tuple[Downtime, ...]:
 
 def downtime_from(incident: Incident, begin_us: int, end_us: int) -> list[Downtime]:
     """Return the downtime that began between two times."""
-    return _ends_and_begins(incident)[1].touching(begin_us, end_us)
+    return _ends_and_begins(incident)[1].overlapping(begin_us, end_us)
 
 
 def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us: int = 0) -> list[Downtime]:
     """Return the downtime of the resources that ran on a node until it left, give or take `slack_us`."""
-    intervals = _ends_and_begins(incident)[0].touching(time_us - slack_us, time_us + slack_us)
+    intervals = _ends_and_begins(incident)[0].overlapping(time_us - slack_us, time_us + slack_us)
     names = {interval.resource for interval in intervals if interval.node == node and interval.begin_us < time_us}
     return [gap for gap in downtime_from(incident, time_us - slack_us, time_us + slack_us) if gap.resource in names]
 

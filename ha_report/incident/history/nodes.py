@@ -23,7 +23,7 @@ from ha_report.incident.history.log_times import CONTROLLER_EVENTS, LogTimes
 from ha_report.incident.history.model import AWAY, Membership, NodePeriod
 from ha_report.incident.history.statuses import ClusterStatus, statuses
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import MEMBER, SCHEDULER_INPUT, Event, Source
+from ha_report.incident.model.core import ACTIVE_NODE_STATES, SCHEDULER_INPUT, Event, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.incident.nodes.daemon_deaths import corosync_deaths
 from ha_report.incident.nodes.fencing import fencings, fencings_while_away
@@ -293,7 +293,7 @@ def _has_not_met(incident: Incident, event: Event) -> bool:
 
 def _from_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
     for status in statuses(incident):
-        members = {node for node, text in status.node_states.items() if text.startswith(MEMBER)}
+        members = {node for node, text in status.node_states.items() if text.startswith(ACTIVE_NODE_STATES)}
         cut_off = _cut_off_among(incident, members, status.order_us)
         for node, text in status.node_states.items():
             if node in members and node in remote_nodes(incident) and _is_connecting(status, node):
@@ -327,7 +327,7 @@ def _cut_off_among(incident: Incident, members: set[str], time_us: int) -> set[s
 
 def _membership_of(text: str) -> Membership | None:
     """Return the state for what a status prints, in lower case."""
-    if text.startswith(MEMBER):
+    if text.startswith(ACTIVE_NODE_STATES):
         return Membership.ONLINE
     return next(
         (state for state in (Membership.UNCLEAN, Membership.OFFLINE, Membership.PENDING) if state.value in text), None

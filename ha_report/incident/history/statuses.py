@@ -11,7 +11,7 @@ from ha_report.incident.history.results import AFTER_SUCCESS
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import (
-    MEMBER,
+    ACTIVE_NODE_STATES,
     PROMOTED,
     RUNNING,
     SCHEDULER_INPUT,
@@ -67,7 +67,7 @@ class ClusterStatus(NamedTuple):
         """Say whether it may be older than a result on a member: a CIB that has no time is dated by its collection."""
         is_undated = self.is_cib and self.snapshot.time_us is None and self.snapshot.input_name is None
         lacks_result = (self.snapshot.last_operation_us or 0) + ROUNDING <= result_us
-        is_member = self.node_states.get(node, "").startswith(MEMBER)
+        is_member = self.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
         return is_undated and lacks_result and is_member and self.order_us - result_us <= ONE_GATHERING
 
 
@@ -150,7 +150,9 @@ def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *,
     other_side = {
         view.node
         for view in views
-        if not states.get(view.node, MEMBER[0]).startswith(MEMBER) and status_view and _overrules(view, status_view)
+        if not states.get(view.node, ACTIVE_NODE_STATES[0]).startswith(ACTIVE_NODE_STATES)
+        and status_view
+        and _overrules(view, status_view)
     }
     unsure = {
         name for name, state in states.items() if "unclean" in state or ("offline" in state and not is_fencing_on)
@@ -202,7 +204,7 @@ def status_observations(status: ClusterStatus, name: str, instances: list[Resour
 
 def _awaits_probe(status: ClusterStatus, name: str, node: str) -> bool:
     """Say whether a scheduler input has no history of a resource on an active node, as after a clean-up or a restart."""
-    is_member = status.node_states.get(node, "").startswith((*MEMBER, "pending"))
+    is_member = status.node_states.get(node, "").startswith((*ACTIVE_NODE_STATES, "pending"))
     return is_member and (name, node) not in status.snapshot.last_actions and status.snapshot.input_name is not None
 
 

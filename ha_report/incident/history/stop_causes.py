@@ -36,7 +36,7 @@ class StopCauses:
         """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
         begin_us = max(running_since_us, time_us - LONGEST_STOP)
         indexes = filter(None, (self._unwanted.get(resource), self._modes.get(node)))
-        if any(span.what != "maintenance" for index in indexes for span in index.touching(time_us, time_us)):
+        if any(span.what != "maintenance" for index in indexes for span in index.overlapping(time_us, time_us)):
             return PeriodCause.REQUEST
         if any(_is_about(event, node) for event in between(events_of(self._incident, *_SHUTDOWNS), begin_us, time_us)):
             return PeriodCause.REQUEST

@@ -55,7 +55,7 @@ def unobserved_until(incident: Incident, resource: str, begin_us: int, end_us: i
     ends = []
     for node in _nodes_with_log_gaps(incident):
         limit_us = min(end_us, _idle_since(incident, resource, node, begin_us))
-        for first_us, last_us in _log_gaps(incident, node).touching(begin_us, limit_us):
+        for first_us, last_us in _log_gaps(incident, node).overlapping(begin_us, limit_us):
             is_lost = last_us < limit_us and _absence_spans(incident, node).touches(
                 last_us, last_us
             )  # so no time was needed to move back
@@ -67,7 +67,7 @@ def unobserved_until(incident: Incident, resource: str, begin_us: int, end_us: i
 
 def unobserved_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[Time]:
     """Return the parts of a period in which a resource on a node may have been restarted unobserved."""
-    splits = _cut_off_without_log(incident, node).touching(begin_us, end_us)
+    splits = _cut_off_without_log(incident, node).overlapping(begin_us, end_us)
     cut_off = [(first_us, last_us + NEW_MEMBERSHIP) for first_us, last_us in splits]  # both DCs act until one resigns
     if not cut_off and node not in _nodes_with_log_gaps(incident):
         return []
@@ -75,7 +75,7 @@ def unobserved_times(incident: Incident, resource: str, node: str, begin_us: int
     action = cib.snapshot.last_actions.get((resource, node)) if cib else None
     if action and action.operation != "stop":
         end_us = min(end_us, recorded_operation_times(incident)[action.source].latest_us or end_us)
-    gaps = merge_spans([*_log_gaps(incident, node).touching(begin_us, end_us), *cut_off])
+    gaps = merge_spans([*_log_gaps(incident, node).overlapping(begin_us, end_us), *cut_off])
     times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
     return [time for time in times if time[1] - time[0] > ROUND_TRIP]
 
@@ -87,8 +87,8 @@ def may_have_run_until(incident: Incident, resource: str, begin_us: int, end_us:
     """
     ends = [unobserved_until(incident, resource, begin_us, end_us)]
     if ends[0] is not None:  # what was started unseen runs until it is stopped
-        ends += (stop.begin_us for stop in _stops_of_unseen(incident, resource).touching(ends[0], end_us))
-    ends += (period.end_us or end_us for period in _unanswered(incident, resource).touching(begin_us, end_us))
+        ends += (stop.begin_us for stop in _stops_of_unseen(incident, resource).overlapping(ends[0], end_us))
+    ends += (period.end_us or end_us for period in _unanswered(incident, resource).overlapping(begin_us, end_us))
     if resource in multi_node_resources(incident):
         ends += (_unknown_until(incident, resource, node, begin_us, end_us) for node in cluster_nodes(incident))
     return max((min(limit_us, end_us) for limit_us in ends if limit_us is not None), default=None)
@@ -166,7 +166,7 @@ def _last_cib(incident: Incident) -> ClusterStatus | None:
 
 def _is_one_recovery(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
     """Say whether a node ran one operation after the other throughout a time, up to the start of the resource."""
-    busy = _busy_times(incident, resource).touching(begin_us, end_us)
+    busy = _busy_times(incident, resource).overlapping(begin_us, end_us)
     return any(first_us - ROUND_TRIP <= begin_us and end_us <= last_us for first_us, last_us in busy)
 
 
@@ -178,7 +178,7 @@ def _busy_times(incident: Incident, resource: str) -> TimeIndex[Time]:
         if result.operation in ("start", "promote") and result.writer and (time_us := result.time_us):
             found += (
                 (first_us, time_us)
-                for first_us, _ in _operation_spans(incident, result.writer).touching(time_us, time_us)
+                for first_us, _ in _operation_spans(incident, result.writer).overlapping(time_us, time_us)
             )
     return TimeIndex(found, lambda time: time)
 
@@ -219,9 +219,11 @@ def _full_nodes(incident: Incident) -> list[str]:
 def _log_gaps(incident: Incident, node: str) -> TimeIndex[Time]:
     """Return the times in which no log would show a start on a node."""
     if node in remote_nodes(incident):  # any node can hold its connection
-        hosts = (time for host in _full_nodes(incident) for time in _log_gaps(incident, host).touching(0, END_OF_TIME))
+        hosts = (
+            time for host in _full_nodes(incident) for time in _log_gaps(incident, host).overlapping(0, END_OF_TIME)
+        )
         return TimeIndex(merge_spans(hosts), lambda time: time)
-    away = _absence_spans(incident, node).touching(0, END_OF_TIME)
+    away = _absence_spans(incident, node).overlapping(0, END_OF_TIME)
     observed = merge_spans(
         [(0, 0), *_logged_spans(incident, node), *_with_logged_dc(incident), *away, (END_OF_TIME, END_OF_TIME)]
     )
@@ -231,7 +233,7 @@ def _log_gaps(incident: Incident, node: str) -> TimeIndex[Time]:
         if is_view_of_minority(incident, absence)
     )
     gaps = [*((before[1], after[0]) for before, after in pairwise(observed)), *cut_off]
-    splits = _cut_off_without_log(incident, node).touching(0, END_OF_TIME)
+    splits = _cut_off_without_log(incident, node).overlapping(0, END_OF_TIME)
     gaps += (
         time for time in splits if not _absence_spans(incident, node).touches(time[0], time[0])
     )  # one of two equal sides
@@ -278,7 +280,7 @@ def _with_logged_dc(incident: Incident) -> list[Time]:
     for node in _full_nodes(incident):
         logged = TimeIndex(_logged_spans(incident, node), lambda time: time)
         for begin_us, end_us in _dc_or_election_times(incident, node):
-            found += ((max(begin_us, first), min(end_us, last)) for first, last in logged.touching(begin_us, end_us))
+            found += ((max(begin_us, first), min(end_us, last)) for first, last in logged.overlapping(begin_us, end_us))
     return merge_spans(found, ROUND_TRIP)
 
 

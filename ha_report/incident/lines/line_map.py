@@ -18,13 +18,13 @@ class LineMap:
     def __init__(self) -> None:
         self._lines = array("q", [0])
         self._originals = array("q", [0])
-        self._size = 0
+        self._line_count = 0
 
     def add(self, original: int) -> None:
         """Note the original line of the next line."""
-        self._size += 1
-        if original - self._originals[-1] != self._size - self._lines[-1]:
-            self._lines.append(self._size)
+        self._line_count += 1
+        if original - self._originals[-1] != self._line_count - self._lines[-1]:
+            self._lines.append(self._line_count)
             self._originals.append(original)
 
     @property

@@ -4,17 +4,23 @@ from enum import IntEnum
 from functools import lru_cache
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.message_clarity import Clarity, clarity, is_restating, names_something, without_traceback
+from ha_report.incident.lines.message_clarity import (
+    Clarity,
+    clarity,
+    has_path_or_quoted_name,
+    reports_result_or_reaction,
+    without_traceback,
+)
 from ha_report.incident.wording.phrases import join_escaped_lines
 
-_LONGEST, _LONGEST_BARE = 300, 200  # characters of a quotation, and of one in a title
-_SEARCHED = 2048  # characters of a message
+_MAX_CLAUSE_LENGTH, _MAX_BARE_LENGTH = 300, 200  # characters of a quotation, and of one in a title
+_MAX_SEARCHED_LENGTH = 2048  # characters of a message
 # What programs put before a message: a date and a time in any order, then process, level and module.
-_STAMP = lazy_compile(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
+_TIMESTAMP = lazy_compile(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
 _TAGS = lazy_compile(r"^(?:\[[^\]]{0,40}\]:?\s+|LOG\d\[\w+\]: |\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
 # Agents log several lines of a program as one; a date or a level shows where the next began.
 _NEXT_LINE = lazy_compile(r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[[A-Z]{4,8}\])")
-_WRITER = lazy_compile(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
+_SYSLOG_HEADER = lazy_compile(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
 _LEVEL = lazy_compile(
     r"(?=[\[:=<]|\b[ACDEFHINPSWdefinpw])(?:"  # a look-ahead for the first character makes the search three times as fast
     r"(?P<fatal>\b(?:FATAL|PANIC|EMERG|ALERT|CRIT(?:ICAL)?|SEVERE)\b|[\[:=<](?:emerg|alert|crit|fatal)\b|\b(?:[Ff]atal(?: error)?|panic):)"
@@ -26,16 +32,16 @@ _LEVEL = lazy_compile(
 _ACTION_AND_REASON = lazy_compile(
     r"(?i)(?:\b(?:could ?n[o']t|can(?:no|')t|unable to|failed to|error \w+ing) .{3,200}?|\w.{0,200}? failed)(?:: | \(\d+: )[^\W\d_]{2,}\S* \S"
 )
-_AT_LINE = lazy_compile(r"/[\w.-]+\W{1,3}line \d")  # of a file that the program read
+_FILE_AND_LINE = lazy_compile(r"/[\w.-]+\W{1,3}line \d")  # of a file that the program read
 # Errors of the C library (strerror(3)) and the like: they do not say what failed.
-_GENERAL = lazy_compile(
+_GENERIC_ERROR = lazy_compile(
     r"(?i)\W*(?:permission denied|no such (?:file or directory|device(?: or address)?|process)|invalid argument"
     r"|connection (?:refused|timed out|reset by peer|aborted)|operation not (?:permitted|supported)|host is down|input/output error"
     r"|no route to host|network is unreachable|broken pipe|file exists|not found|access denied"
     r"|(?:operation )?timed? ?out|(?:operation|authentication) failed"
     r"|no space left on device|read-only file system|name or service not known|temporary failure in name resolution)\W*"
 )
-_ONLY_FAILED = lazy_compile(
+_FAILURE_WITHOUT_REASON = lazy_compile(
     r"(?i)^command failed\b|Failed with result|Failed to start [^:]*$|(?:process|Process) exited|repeated too quickly|See [\"']?(?:systemctl|journalctl)"
     r"|(?:is ?n[o']t|not) running|entered failed state|^(?:\S+ ){0,3}(?:failed|aborting|exiting)\W*$"
 )
@@ -46,21 +52,23 @@ _COMPLAINT = lazy_compile(
     r"|(?<!\b0 )(?:error|exception)\b(?![:=] ?0\b)"
 )
 _SUCCESS = lazy_compile(r"(?i)\b(?:ready|listening on|started|done|successfully|resuming normal)\b")
-_ENDING = lazy_compile(r"(?i)shut|stop|exit")
+_SHUTDOWN_WORD = lazy_compile(r"(?i)shut|stop|exit")
 # What a service tells its clients while it starts or stops.
 _STARTING_OR_STOPPING = lazy_compile(
     r"(?i)is (?:starting up|shutting down)|not yet accepting|due to administrator command"
 )
 _NUMBER = lazy_compile(r"\b0x[0-9a-f]+|\d+")
 # Before a message: corosync's subsystem, a time, a level, the function that logs it, the kernel and its clock.
-_HEAD = lazy_compile(
+_MESSAGE_PREFIX = lazy_compile(
     r"^(?:\[[A-Z ]{2,6}\]\s+|(?i:error|crit|warn(?:ing)?|notice|emerg):\s+|\(?[a-z]+_\w+[:)]\s+|ocf-exit-reason:"
     r"|RA output: \(\S+\) |\++ (?:ocf_exit_reason |ocf_log \w+ )"
     r"|\d{4}-\d\d-\d\d [\d:,.]+ (?:[A-Z]{3,4} \[\d+\] )?|\d{4}/\d\d/\d\d[_ ][\d:]+ (?:\[(?:emerg|alert|crit|error)\] )?|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d +|(?:[\w.-]+ )?kernel: |\[ *\d+\.\d+\] )+"
 )
-_OUTPUT = lazy_compile(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")  # as Pacemaker logs what an agent prints
-# syslog's tab and line break, and carets below a place
-_POINTERS = lazy_compile(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
+_AGENT_OUTPUT = lazy_compile(
+    r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$"
+)  # as Pacemaker logs what an agent prints
+# syslog's tab and line break, and the carets that mark an error's position
+_ESCAPES_AND_CARETS = lazy_compile(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
 _WORD = lazy_compile(r"[^\W\d_]{3,}")
 _DEBUG_SEPARATOR = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
 
@@ -76,8 +84,8 @@ class LogLevel(IntEnum):
 
 def level_of(text: str) -> LogLevel:
     """Return the first level that a message names."""
-    found = _LEVEL.search(text[:_SEARCHED])
-    return LogLevel[found.lastgroup.upper()] if found and found.lastgroup else LogLevel.NONE
+    match = _LEVEL.search(text[:_MAX_SEARCHED_LENGTH])
+    return LogLevel[match.lastgroup.upper()] if match and match.lastgroup else LogLevel.NONE
 
 
 def severe_lines(text: str) -> list[str]:
@@ -89,79 +97,88 @@ def severe_lines(text: str) -> list[str]:
 def clause_of(text: str) -> str:
     """Return a message without its time and tags; if it has several lines, the first severe one."""
     lines = _NEXT_LINE.split(
-        _WRITER.sub("", join_escaped_lines(_POINTERS.sub(" ", without_traceback(text))))[:_SEARCHED]
+        _SYSLOG_HEADER.sub("", join_escaped_lines(_ESCAPES_AND_CARETS.sub(" ", without_traceback(text))))[
+            :_MAX_SEARCHED_LENGTH
+        ]
     )
     severe = (line for line in lines if level_of(line) >= LogLevel.ERROR or clarity(line) >= Clarity.REASON)
-    words = _TAGS.sub("", _STAMP.sub("", next(severe, " ".join(lines)) if len(lines) > 1 else lines[0]))
-    words = "; ".join(dict.fromkeys(words.split("; ")))  # an agent's output can repeat a line many times
-    return _without_middle(words.rstrip(".! "), _LONGEST)
+    message = _TAGS.sub("", _TIMESTAMP.sub("", next(severe, " ".join(lines)) if len(lines) > 1 else lines[0]))
+    message = "; ".join(dict.fromkeys(message.split("; ")))  # an agent's output can repeat a line many times
+    return _elide_middle(message.rstrip(".! "), _MAX_CLAUSE_LENGTH)
 
 
-def _without_middle(words: str, longest: int) -> str:
+def _elide_middle(message: str, max_length: int) -> str:
     """Return a long message with its beginning, which says what failed, and its end, which says why."""
-    if len(words) <= longest:
-        return words
-    half = longest // 2 - 2
-    return f"{words[:half].rsplit(' ', 1)[0]} … {words[-half:].split(' ', 1)[-1]}"
+    if len(message) <= max_length:
+        return message
+    half = max_length // 2 - 2
+    return f"{message[:half].rsplit(' ', 1)[0]} … {message[-half:].split(' ', 1)[-1]}"
 
 
-def clarity_at_level(words: str, level: LogLevel) -> Clarity:
-    """Return how much the clause `words` tells.  The words of an unknown program count by their level and form."""
-    if level is LogLevel.LOW or _STARTING_OR_STOPPING.search(words):
+def clarity_at_level(message: str, level: LogLevel) -> Clarity:
+    """Return how clearly the message of an unknown program names a cause, judged by its log level and its form."""
+    if level is LogLevel.LOW or _STARTING_OR_STOPPING.search(message):
         return Clarity.NOTHING
-    if is_general(words):
+    if is_generic_error(message):
         return Clarity.TROUBLE
-    if clarity(words) >= Clarity.REASON:
+    if clarity(message) >= Clarity.REASON:
         return Clarity.REASON
-    if is_restating(words) or _ONLY_FAILED.search(words):
+    if reports_result_or_reaction(message) or _FAILURE_WITHOUT_REASON.search(message):
         return Clarity.NOTHING
-    if level is LogLevel.FATAL or _ACTION_AND_REASON.search(words) or (_AT_LINE.search(words) and is_complaint(words)):
+    if (
+        level is LogLevel.FATAL
+        or _ACTION_AND_REASON.search(message)
+        or (_FILE_AND_LINE.search(message) and is_complaint(message))
+    ):
         return Clarity.REASON
-    is_trouble = clarity(words) >= Clarity.EVENT or (clarity(words) >= Clarity.TROUBLE and names_something(words))
+    is_trouble = clarity(message) >= Clarity.EVENT or (
+        clarity(message) >= Clarity.TROUBLE and has_path_or_quoted_name(message)
+    )
     return Clarity.TROUBLE if is_trouble or level is LogLevel.ERROR else Clarity.NOTHING
 
 
-def is_complaint(words: str) -> bool:
+def is_complaint(message: str) -> bool:
     """Say whether the words of a message alone show that something is wrong."""
-    return _COMPLAINT.search(words.lower()) is not None
+    return _COMPLAINT.search(message.lower()) is not None
 
 
-def reports_success(words: str) -> bool:
+def reports_success(message: str) -> bool:
     """Say whether a message reports success, such as "ready" or "listening on"."""
-    return _SUCCESS.search(words) is not None and not _ENDING.search(words) and not is_complaint(words)
+    return _SUCCESS.search(message) is not None and not _SHUTDOWN_WORD.search(message) and not is_complaint(message)
 
 
 def are_informative(lines: list[str]) -> list[bool]:
     """Say for each line whether it reports a success or a problem, judged by its level or else its words."""
     return [
-        _is_informative(line[:_SEARCHED].encode("ascii", "replace").translate(None, b"0123456789")) for line in lines
+        _is_informative(line[:_MAX_SEARCHED_LENGTH].encode("ascii", "replace").translate(None, b"0123456789"))
+        for line in lines
     ]
 
 
 @lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
-def _is_informative(shape: bytes) -> bool:
-    text = shape.decode()
+def _is_informative(without_digits: bytes) -> bool:
+    text = without_digits.decode()
     level = level_of(text)
     is_trouble = is_complaint(text) if level is LogLevel.NONE else level is not LogLevel.LOW
     return is_trouble or _SUCCESS.search(text) is not None
 
 
-def is_general(words: str) -> bool:
+def is_generic_error(message: str) -> bool:
     """Say whether a text is one that any program writes, such as "No such file or directory"."""
-    return _GENERAL.fullmatch(words) is not None
+    return _GENERIC_ERROR.fullmatch(message) is not None
 
 
-def without_varying_numbers(words: str) -> str:
+def without_varying_numbers(message: str) -> str:
     """Replace each number with 0, so that repeats of a message compare equal."""
-    return _NUMBER.sub("0", words)
+    return _NUMBER.sub("0", message)
 
 
 def bare_message(text: str) -> str:
     """Return a message without what programs write around it."""
-    words = _HEAD.sub("", join_escaped_lines(without_traceback(_OUTPUT.sub(r"\1", text)))).partition(_DEBUG_SEPARATOR)[
-        0
-    ]
-    return _without_middle(words, _LONGEST_BARE)
+    message = _MESSAGE_PREFIX.sub("", join_escaped_lines(without_traceback(_AGENT_OUTPUT.sub(r"\1", text)))).partition(
+        _DEBUG_SEPARATOR
+    )[0]
+    return _elide_middle(message, _MAX_BARE_LENGTH)
 
 
 def is_mentioned(message: str, *known: str) -> bool:

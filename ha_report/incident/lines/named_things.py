@@ -8,9 +8,9 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.nodes.node_network import Ip, ip_of
 
 _HIGHEST_PORT = 65535
-_IN_PATH = r"[\w.+@%~/-]|&(?![a-z]+;)(?=\w)"  # R&D, but no entity of XML and no operator of the shell
-_PATH = lazy_compile(rf"(?<![\w.:/*~-])/[\w.+@%~-](?:{_IN_PATH})*(?!{_IN_PATH}|\()")
-_RELATIVE = lazy_compile(r"(?<![\w./])\./([\w.+-]*\w)")
+_PATH_CHARACTER = r"[\w.+@%~/-]|&(?![a-z]+;)(?=\w)"  # R&D, but no entity of XML and no operator of the shell
+_PATH = lazy_compile(rf"(?<![\w.:/*~-])/[\w.+@%~-](?:{_PATH_CHARACTER})*(?!{_PATH_CHARACTER}|\()")
+_RELATIVE_PATH = lazy_compile(r"(?<![\w./])\./([\w.+-]*\w)")
 _ADDRESS = lazy_compile(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)|(?<![\w:])(?:[0-9a-fA-F]{0,4}:){2,7}[0-9a-fA-F]{1,4}\b"
 )
@@ -19,7 +19,7 @@ _PORT = lazy_compile(
     r"|\([\w.*:'\"]{1,45}, (\d{2,5})\)"
 )
 _WORD = lazy_compile(r"(?<![\w./-])[A-Za-z][\w.-]*\w")
-_LINE = lazy_compile(
+_FILE_AND_LINE = lazy_compile(
     r"(?P<path>/[\w.+@/-]+)(?::|\W{1,3}(?:at )?line )(?P<line>\d{1,6})\b|\bline (?P<line_2>\d{1,6}),? (?:of|in) (?:file )?\W?(?P<path_2>/[\w.+@/-]*\w)"
 )
 _PROGRAM = lazy_compile(
@@ -66,20 +66,20 @@ class Message(NamedTuple):
     @property
     def lines(self) -> list[tuple[str, int]]:
         """The files in it that come with the number of a line."""
-        matches = _LINE.finditer(self.words)
+        matches = _FILE_AND_LINE.finditer(self.words)
         return [(match["path"] or match["path_2"], int(match["line"] or match["line_2"])) for match in matches]
 
     @property
     def file_names(self) -> list[str]:
         """The words in it that look like the name of a file without its folder."""
         unit = self.words.partition(".service: ")[0] + ".service"  # systemd begins each message with its unit
-        return [*_RELATIVE.findall(self.words), *(name for name in self.names if "." in name and name != unit)]
+        return [*_RELATIVE_PATH.findall(self.words), *(name for name in self.names if "." in name and name != unit)]
 
     @property
     def addresses(self) -> list[Ip]:
         """The addresses in it, except loopback and unspecified ones."""
-        found = filter(None, map(ip_of, _ADDRESS.findall(self.words)))
-        return [ip for ip in dict.fromkeys(found) if not (ip.is_loopback or ip.is_unspecified)]
+        addresses = filter(None, map(ip_of, _ADDRESS.findall(self.words)))
+        return [ip for ip in dict.fromkeys(addresses) if not (ip.is_loopback or ip.is_unspecified)]
 
     @property
     def ports(self) -> list[int]:

@@ -9,15 +9,15 @@ _MAX_COMPRESSED_LINES = 10_000  # a longer compressed file is not unpacked a sec
 
 @per_incident
 def pasted_text(incident: Incident) -> dict[str, list[Evidence]]:
-    """Return the last lines of each such file, without routine lines."""
-    chosen = (entry for entry in incident.inputs if entry.skipped is None and entry.path not in incident.gathered)
-    return {entry.path: _last_lines(incident, entry) for entry in chosen}
+    """Return the last lines of each file that no collector gathered, without routine lines of cron and logins."""
+    pasted_files = (entry for entry in incident.inputs if entry.skipped is None and entry.path not in incident.gathered)
+    return {entry.path: _last_lines(incident, entry) for entry in pasted_files}
 
 
 def _last_lines(incident: Incident, entry: InputFile) -> list[Evidence]:
     if entry.lines > _MAX_COMPRESSED_LINES and incident.quotes.is_compressed(entry.path):
         return []
     lines = incident.quotes.around(
-        Source(entry.path, incident.quotes.length(entry.path) or entry.lines), _TAIL_LINES, 0
+        Source(entry.path, incident.quotes.line_count(entry.path) or entry.lines), _TAIL_LINES, 0
     )
     return [line for line in lines if line.text]

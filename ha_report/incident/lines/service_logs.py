@@ -23,9 +23,9 @@ from ha_report.times import SECOND, instant
 COLLECTED = "service_logs.txt"
 _MAX_LINES = 5000  # read from the end of each file
 _BEFORE_S, _AFTER_S = 60, 10
-_ZONE_STEP_S, _WEST_S = 900, 10 * 3600  # zones are whole quarters of an hour; nearly all are from UTC-10 on
-_ANY_PATH = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" in row.regex))
-_ANY_NAME = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" not in row.regex))
+_ZONE_STEP_S, _MAX_WEST_OFFSET_S = 900, 10 * 3600  # zones are whole quarters of an hour; nearly all are from UTC-10 on
+_KNOWN_LOG_PATH = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" in row.regex))
+_KNOWN_LOG_NAME = lazy_compile("|".join(row.regex for row in SERVICE_LOG_PATHS if "/" not in row.regex))
 # "==> /var/log/nginx/error.log" (ha-report, tail), "# /var/log/mysqld.log - Last 500 Lines" (supportconfig), and a
 # configuration test, "$ haproxy -c -f /etc/haproxy/haproxy.cfg".
 _HEADING = lazy_compile(r"^(?:==> |# )(?P<path>/\S+)(?: <==| - Last \d+ Lines)?$|^\$ (?P<test>\S.*)$")
@@ -46,41 +46,52 @@ class _Section(NamedTuple):
 
 def errors_in_service_log(incident: Incident, trouble: Trouble, *, with_logs: bool = True) -> list[Evidence]:
     """Return the error lines near the failure, from the service's configuration tests and logs."""
-    if trouble.resource is None or not _sections(incident, trouble.node):
+    if trouble.resource is None or not _log_sections(incident, trouble.node):
         return []
     service = _service_name(trouble)
     failure_stamps, before_s = _failure_stamps(incident, trouble), _operation_duration_s(incident, trouble)
-    found: list[Evidence] = []
-    for section in _sections(incident, trouble.node):
+    errors: list[Evidence] = []
+    for section in _log_sections(incident, trouble.node):
         if section.path.startswith("systemctl "):  # of all units of the cluster
             service_tag = re.compile(rf"\s{re.escape(service)}[\w.-]*(?:\[\d+\])?: ")
-            found += [line for line in _near(section.lines, failure_stamps, before_s) if service_tag.search(line.text)]
+            errors += [
+                line
+                for line in _lines_near_failure(section.lines, failure_stamps, before_s)
+                if service_tag.search(line.text)
+            ]
         elif section.is_test:
-            found += section.lines if service and service in section.path else ()
+            errors += section.lines if service and service in section.path else ()
         elif with_logs and _is_log_of(incident, trouble, section.path):
-            found += [line for line in _near(section.lines, failure_stamps, before_s) if _ERROR_WORDS.search(line.text)]
-    return found
+            errors += [
+                line
+                for line in _lines_near_failure(section.lines, failure_stamps, before_s)
+                if _ERROR_WORDS.search(line.text)
+            ]
+    return errors
 
 
 def service_log_between(
     incident: Incident, trouble: Trouble, node: str | None, begin_us: int, end_us: int
 ) -> Iterator[tuple[int, str, Evidence]]:
     """Yield the lines of a period in the service's logs on `node`, each with its time in whole seconds and its log's path."""
-    if trouble.time_us is None or trouble.resource is None or not _sections(incident, node):
+    if trouble.time_us is None or trouble.resource is None or not _log_sections(incident, node):
         return
-    ahead = (second_of_day - trouble.time_us // SECOND for second_of_day, _ in _failure_stamps(incident, trouble))
-    zones_s = {(round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _WEST_S) % DAY_S - _WEST_S for seconds in ahead}
-    for section in _sections(incident, node):
+    offsets_s = (second_of_day - trouble.time_us // SECOND for second_of_day, _ in _failure_stamps(incident, trouble))
+    zones_s = {
+        (round(seconds / _ZONE_STEP_S) * _ZONE_STEP_S + _MAX_WEST_OFFSET_S) % DAY_S - _MAX_WEST_OFFSET_S
+        for seconds in offsets_s
+    }
+    for section in _log_sections(incident, node):
         if not section.is_test and _is_log_of(incident, trouble, section.path):
             second = None
             for line in section.lines:
                 if (stamp := stamp_of(line.text)) is not None:
-                    second = _second_in(stamp, zones_s, begin_us // SECOND, end_us // SECOND)
+                    second = _resolve_timestamp(stamp, zones_s, begin_us // SECOND, end_us // SECOND)
                 if second is not None:
                     yield second * SECOND, section.path, line
 
 
-def _second_in(stamp: PartialTimestamp, zones_s: set[int], first: int, last: int) -> int | None:
+def _resolve_timestamp(stamp: PartialTimestamp, zones_s: set[int], first: int, last: int) -> int | None:
     """Return the second from `first` to `last` that reads as `stamp` in one of the zones."""
     for zone_s in sorted(zones_s):
         second = first + (stamp.second - zone_s - first) % DAY_S
@@ -98,23 +109,23 @@ def _service_name(trouble: Trouble) -> str:
 def _is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
     """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters or output."""
     service = _service_name(trouble)
-    named = log_path_regex(service) or (service and rf"/log/{re.escape(service)}[/.]")
+    usual_path = log_path_regex(service) or (service and rf"/log/{re.escape(service)}[/.]")
     configured = (
         value for value in dict(parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"
     )
-    is_known = bool(named and re.search(named, path)) or any(map(path.endswith, configured))
+    is_expected_path = bool(usual_path and re.search(usual_path, path)) or any(map(path.endswith, configured))
     has_service_name = any(
         matches_program_name(part, trouble.speakers) for part in path.partition("/log/")[2].split("/") if part
     )
     return (
-        is_known
+        is_expected_path
         or has_service_name
         or (trouble.resource, path) in _logs_in_output(incident)
-        or _is_configured(incident, trouble, path)
+        or _is_named_in_config(incident, trouble, path)
     )
 
 
-def _is_configured(incident: Incident, trouble: Trouble, log: str) -> bool:
+def _is_named_in_config(incident: Incident, trouble: Trouble, log: str) -> bool:
     """Say whether one of the service's configuration files mentions the path `log`."""
     values = (parameters_of(incident, trouble.resource or "") or {}).values()
     return any(
@@ -134,7 +145,7 @@ def _logs_in_output(incident: Incident) -> frozenset[tuple[str | None, str]]:
 
 
 @per_incident
-def _sections(incident: Incident, node: str | None) -> tuple[_Section, ...]:
+def _log_sections(incident: Incident, node: str | None) -> tuple[_Section, ...]:
     """Return the logs of services that the files of a node hold."""
     return tuple(
         section
@@ -147,7 +158,7 @@ def _sections(incident: Incident, node: str | None) -> tuple[_Section, ...]:
 def _may_be_service_log(file: str) -> bool:
     """Say whether a file can be a service's log, by the end of its path: a bundle may be named after the service, too."""
     name = file.rpartition("/log/" if "/log/" in file else "/")[2]
-    return file.endswith(COLLECTED) or bool(_ANY_PATH.search(file) or _ANY_NAME.search(name))
+    return file.endswith(COLLECTED) or bool(_KNOWN_LOG_PATH.search(file) or _KNOWN_LOG_NAME.search(name))
 
 
 def _split_sections(incident: Incident, file: str, count: int) -> Iterator[_Section]:
@@ -165,7 +176,7 @@ def _split_sections(incident: Incident, file: str, count: int) -> Iterator[_Sect
 
 
 def _failure_stamps(incident: Incident, trouble: Trouble) -> list[PartialTimestamp]:
-    """Return when it failed as a service may write it: in the time of its node, and in UTC."""
+    """Return the time of the failure as a service may log it: in the node's time zone, and in UTC."""
     return [*stamps_of(incident, trouble), *(() if trouble.time_us is None else [stamp_at(trouble.time_us)])]
 
 
@@ -178,11 +189,13 @@ def _operation_duration_s(incident: Incident, trouble: Trouble) -> int:
     return _BEFORE_S if begin_us is None or end_us is None else (end_us - begin_us) // SECOND + 1
 
 
-def _near(lines: tuple[Evidence, ...], failure_stamps: list[PartialTimestamp], before_s: int) -> Iterator[Evidence]:
-    """Yield the lines written shortly before a time or at it; one without a time belongs to the line before it."""
-    near = False
+def _lines_near_failure(
+    lines: tuple[Evidence, ...], failure_stamps: list[PartialTimestamp], before_s: int
+) -> Iterator[Evidence]:
+    """Yield the lines written around the failure.  A line without a time takes that of the previous line."""
+    is_near = False
     for line in lines:
         if (stamp := stamp_of(line.text)) is not None:
-            near = any(stamp.is_near(failed, before_s, _AFTER_S) for failed in failure_stamps)
-        if near:
+            is_near = any(stamp.is_near(failed, before_s, _AFTER_S) for failed in failure_stamps)
+        if is_near:
             yield line

@@ -10,7 +10,7 @@ from ha_report.files.safe_regex import lazy_compile
 _PROMPT = lazy_compile(
     r"\[?(?:[\w.-]{1,64}@(?P<host>[\w.-]{1,255})|(?P<bare>[\w.-]{1,255}):)[^#$]{0,255}[#$](?:\s+(?P<command>.*))?"
 )
-_WITHOUT_HOST = lazy_compile(r"[#$] (?P<command>\S.*)")
+_PROMPT_WITHOUT_HOST = lazy_compile(r"[#$] (?P<command>\S.*)")
 _SSH = lazy_compile(r"\bssh\b")  # then the prompt names another node than the one that answers
 MAX_PROMPT_LENGTH = 4096  # characters of a line that can be a prompt
 
@@ -22,16 +22,16 @@ class Prompt(NamedTuple):
     command: str
 
 
-def prompt_in(text: str) -> Prompt | None:
+def parse_host_prompt(text: str) -> Prompt | None:
     """Parse a stripped line as a prompt that names a host; None for any other line."""
-    found = _PROMPT.fullmatch(text) if len(text) <= MAX_PROMPT_LENGTH else None
-    if found is None:
+    match = _PROMPT.fullmatch(text) if len(text) <= MAX_PROMPT_LENGTH else None
+    if match is None:
         return None
-    command = found["command"] or ""
-    return Prompt(None if _SSH.search(command) else found["host"] or found["bare"], command)
+    command = match["command"] or ""
+    return Prompt(None if _SSH.search(command) else match["host"] or match["bare"], command)
 
 
-def command_in(text: str) -> Prompt | None:
+def parse_any_prompt(text: str) -> Prompt | None:
     """Return the prompt in a line, with or without a host; None for any other line."""
-    found = _WITHOUT_HOST.fullmatch(text) if text[:1] in ("#", "$") and len(text) <= MAX_PROMPT_LENGTH else None
-    return prompt_in(text) if found is None else Prompt(None, found["command"])
+    match = _PROMPT_WITHOUT_HOST.fullmatch(text) if text[:1] in ("#", "$") and len(text) <= MAX_PROMPT_LENGTH else None
+    return parse_host_prompt(text) if match is None else Prompt(None, match["command"])

@@ -20,8 +20,8 @@ from ha_report.incident.operations.run_periods import good_periods, period_of
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import SECOND
 
-_MAX_PREFETCHED = 2000  # ranges of lines
-_LOOK_BACK_LINES = 3000  # lines
+_MAX_PREFETCHED_RANGES = 2000
+_LOOK_BACK_LINES = 3000
 _MAX_QUOTE_LENGTH = 160  # characters of a line that a sentence quotes
 _NEARBY_S = 30  # between lines that belong together
 _SYSTEM_LOG_FORMATS = ("syslog", "journal")
@@ -30,11 +30,11 @@ _SYSTEM_LOG_NAMES = ("syslog", "messages", "ha-log", "journal", "kern", "daemon.
 
 def system_lines(incident: Incident, node: str | None, time_us: int | None, pattern: re.Pattern[str]) -> list[Evidence]:
     """Return the matching lines near `time_us` in the system logs of `node`."""
-    found: dict[str, Evidence] = {}
-    for anchor in _anchors(incident, node, time_us):
-        for line in _near(incident, anchor, pattern):
-            found.setdefault(line.text, line)
-    return [*found.values(), *(line for line in denials_near(incident, node, time_us) if pattern.search(line.text))]
+    by_text: dict[str, Evidence] = {}
+    for anchor in _nearest_event_sources(incident, node, time_us):
+        for line in _matching_lines_near(incident, anchor, pattern):
+            by_text.setdefault(line.text, line)
+    return [*by_text.values(), *(line for line in denials_near(incident, node, time_us) if pattern.search(line.text))]
 
 
 def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: int) -> list[tuple[int, Evidence]]:
@@ -46,11 +46,13 @@ def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: i
         event for moment_us in _begin_middle_end(begin_us, end_us) for event in _events_near(incident, node, moment_us)
     )
     seconds = range(begin_us // SECOND, end_us // SECOND + 1)
-    found = {line: time_us for event in events for line, time_us in _lines_in(incident, event, seconds)}
-    return [(time_us, line) for line, time_us in sorted(found.items())]
+    time_by_line = {
+        line: time_us for event in events for line, time_us in _timed_lines_around(incident, event, seconds)
+    }
+    return [(time_us, line) for line, time_us in sorted(time_by_line.items())]
 
 
-def _lines_in(incident: Incident, event: Event, seconds: range) -> Iterator[tuple[Evidence, int]]:
+def _timed_lines_around(incident: Incident, event: Event, seconds: range) -> Iterator[tuple[Evidence, int]]:
     """Yield the lines around an event that were written within `seconds`, each with its time."""
     anchor = Source(event.file, event.line)
     text = _text_at(incident, anchor)
@@ -76,7 +78,11 @@ def _lines_in(incident: Incident, event: Event, seconds: range) -> Iterator[tupl
 
 def hosts_near(incident: Incident, node: str | None, period: TimeRange) -> set[str | None]:
     """Return the host names that a node uses in its system logs in a period; other hosts may log there, too."""
-    anchors = (anchor for moment_us in _begin_middle_end(*period) for anchor in _anchors(incident, node, moment_us))
+    anchors = (
+        anchor
+        for moment_us in _begin_middle_end(*period)
+        for anchor in _nearest_event_sources(incident, node, moment_us)
+    )
     return {None, node, *(incident.fields_of(incident.quotes.evidence(anchor).text).node for anchor in anchors)}
 
 
@@ -84,7 +90,7 @@ def _begin_middle_end(begin_us: int, end_us: int) -> tuple[int, ...]:
     return begin_us, (begin_us + end_us) // 2, end_us
 
 
-def _anchors(incident: Incident, node: str | None, time_us: int | None) -> Iterator[Source]:
+def _nearest_event_sources(incident: Incident, node: str | None, time_us: int | None) -> Iterator[Source]:
     return (Source(event.file, event.line) for event in _events_near(incident, node, time_us))
 
 
@@ -114,7 +120,7 @@ def _is_system_log(file: InputFile) -> bool:
     )
 
 
-def _near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Iterator[Evidence]:
+def _matching_lines_near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Iterator[Evidence]:
     """Yield the matching lines around `anchor` from nearly the same time."""
     text = _text_at(incident, anchor)
     begin = second_of_day_in(text)
@@ -146,7 +152,9 @@ def _read_ahead(incident: Incident) -> None:
     for failure in failures(incident):
         for node, period in ((failure.node, period_of(incident, failure)), *good_periods(incident, failure)):
             moments += [(node, time_us) for time_us in _begin_middle_end(*period)] if period else []
-    anchors = [*dict.fromkeys(anchor for moment in moments for anchor in _anchors(incident, *moment))][:_MAX_PREFETCHED]
+    anchors = [*dict.fromkeys(anchor for moment in moments for anchor in _nearest_event_sources(incident, *moment))][
+        :_MAX_PREFETCHED_RANGES
+    ]
     for file, sources in grouped(anchors, lambda anchor: anchor.file).items():
         incident.quotes.read_ahead(
             file, [part for source in sources for part in (_range_around(source), (source.line, source.line))]
@@ -160,7 +168,7 @@ def without_header(line: Evidence) -> str:
 
 def lines_up_to(incident: Incident, node: str | None, end_us: int) -> list[tuple[int, Evidence]]:
     """Return the last lines of the system logs of `node` up to a time, in order, each with its time in whole seconds."""
-    found = []
+    timed_lines = []
     for event in _events_near(incident, node, end_us):
         line_range = max(event.line - _LOOK_BACK_LINES, 1), event.line
         text = _text_at(incident, Source(event.file, event.line))
@@ -172,5 +180,5 @@ def lines_up_to(incident: Incident, node: str | None, end_us: int) -> list[tuple
         for line in incident.quotes.stretch(event.file, *line_range):
             time_of_day = second_of_day_in(line.text)
             if time_of_day is not None and not are_days_apart(text, line.text):
-                found.append(((event_s - (event_time_of_day - time_of_day) % DAY_S) * SECOND, line))
-    return sorted(timed_line for timed_line in found if end_us - DAY_S // 2 * SECOND < timed_line[0] <= end_us)
+                timed_lines.append(((event_s - (event_time_of_day - time_of_day) % DAY_S) * SECOND, line))
+    return sorted(timed_line for timed_line in timed_lines if end_us - DAY_S // 2 * SECOND < timed_line[0] <= end_us)

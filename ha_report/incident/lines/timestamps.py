@@ -10,8 +10,8 @@ from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND, instant
 
 DAY_S = 86400
-_HEAD = 80  # characters
-_DATE_AND_HOUR = len("Nov 23 02")  # at their shortest
+_HEADER_LENGTH = 80  # characters
+_DATE_AND_HOUR_LENGTH = len("Nov 23 02")  # at their shortest
 _CLOCK = lazy_compile(r"(?<![\d:])(\d{1,2}):(\d\d):(\d\d)(?![\d:])")
 _EPOCH = lazy_compile(r"\[?(1\d{9})(?:\.\d+)?[\]: ]")
 _TIME_OF_DAY = lazy_compile(r"(?<!\d)\d\d:\d\d:\d\d(?!\d)")
@@ -37,13 +37,13 @@ class PartialTimestamp(NamedTuple):
 @lru_cache(maxsize=2048)  # neighbouring troubles share their lines
 def stamp_of(text: str) -> PartialTimestamp | None:
     """Return the time at the head of a line."""
-    if (found := _CLOCK.search(text, 0, _HEAD)) is None:
+    if (match := _CLOCK.search(text, 0, _HEADER_LENGTH)) is None:
         return stamp_at(int(epoch[1]) * SECOND) if (epoch := _EPOCH.match(text)) else None
-    return PartialTimestamp(int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3]), _month_and_day(text))
+    return PartialTimestamp(int(match[1]) * 3600 + int(match[2]) * 60 + int(match[3]), _month_and_day(text))
 
 
 def _month_and_day(text: str) -> tuple[int, int] | None:
-    date = _DATE.search(text, 0, _HEAD)
+    date = _DATE.search(text, 0, _HEADER_LENGTH)
     if date is None:
         return None
     name = date["name"] or date["name_2"]
@@ -54,7 +54,7 @@ def _month_and_day(text: str) -> tuple[int, int] | None:
 def are_days_apart(line: str, other_line: str) -> bool:
     """Say whether two lines with nearly the same time of day have dates that differ, as those of a nightly job do."""
     up_to_hour = line.partition(":")[0]
-    if len(up_to_hour) >= _DATE_AND_HOUR and up_to_hour[-1].isdigit() and other_line.startswith(up_to_hour):
+    if len(up_to_hour) >= _DATE_AND_HOUR_LENGTH and up_to_hour[-1].isdigit() and other_line.startswith(up_to_hour):
         return False
     first, second = stamp_of(line), stamp_of(other_line)
     if not (first and first.day and second and second.day):
@@ -68,8 +68,8 @@ def are_days_apart(line: str, other_line: str) -> bool:
 def stamps_of(incident: Incident, trouble: Trouble) -> list[PartialTimestamp]:
     """Return the timestamps of the lines that report a trouble; without any, its time in the zone of the logs."""
     texts = (incident.quotes.evidence(source).text for source in sorted(trouble.sources)[:3])
-    written = [stamp for text in texts if (stamp := stamp_of(text))]
-    return written or ([] if trouble.time_us is None else [stamp_at(trouble.time_us, incident.zone)])
+    logged_stamps = [stamp for text in texts if (stamp := stamp_of(text))]
+    return logged_stamps or ([] if trouble.time_us is None else [stamp_at(trouble.time_us, incident.zone)])
 
 
 def stamp_at(time_us: int, zone: timezone = timezone.utc) -> PartialTimestamp:
@@ -81,10 +81,10 @@ def stamp_at(time_us: int, zone: timezone = timezone.utc) -> PartialTimestamp:
 @lru_cache(maxsize=2048)  # neighbouring troubles share their lines
 def second_of_day_in(text: str) -> int | None:
     """Return the second of the day in the header of a line."""
-    found = _TIME_OF_DAY.search(text, 0, 60)
-    return _second_of(found[0]) if found else None
+    match = _TIME_OF_DAY.search(text, 0, 60)
+    return _seconds_since_midnight(match[0]) if match else None
 
 
 @lru_cache(maxsize=2048)  # a busy log has many lines in each second
-def _second_of(clock: str) -> int:
+def _seconds_since_midnight(clock: str) -> int:
     return int(clock[:2]) * 3600 + int(clock[3:5]) * 60 + int(clock[6:])

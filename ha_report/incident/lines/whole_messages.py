@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import clause_of, is_complaint, is_general
+from ha_report.incident.lines.message_form import clause_of, is_complaint, is_generic_error
 
-_SEARCHED = 2048  # characters of a line
-_MAX_JOINED = 6  # lines of prose
+_MAX_SEARCHED_LENGTH = 2048  # characters of a line
+_MAX_JOINED_LINES = 6  # lines of prose
 _INDENTED = lazy_compile(r"(?:[^\[]{0,120}\[\d+\]: )?(?:[ \t]|#011)")  # also behind the header of a system log
 _TRACEBACK = "Traceback (most recent call last)"
 # Of Java and JavaScript, Python, Ruby and Go.
@@ -22,7 +22,7 @@ _EXCEPTION = lazy_compile(
 )
 _PROGRAMMING_ERROR = lazy_compile(r"(?:Import|Attribute|Syntax|Indentation|Name)Error: ")
 _PYTHON_FILE = lazy_compile(r'File "(/[^"]+)"')
-_ADDITION = lazy_compile(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
+_DETAIL_OR_HINT = lazy_compile(r"(?:^|[\] ])(?P<kind>DETAIL|HINT): +(?P<words>.*)")
 _SENTENCE_END = lazy_compile(r"(?<=[.!?;]) +(?=[A-Z])")
 _ADVICE = lazy_compile(
     r"(?i)(?:^|[:,;] (?:then )?|\bplease |\byou (?:must|should|need to|can|may|might)(?: need to| want to| have to)? )"
@@ -48,79 +48,87 @@ def whole_messages(lines: Sequence[tuple[str, str]]) -> Iterator[MultilineMessag
     """Yield the messages in consecutive lines of one program; each line is a pair of its full text and its message."""
     first = 0
     for index in range(1, len(lines) + 1):
-        if index == len(lines) or not _continues(lines[first], lines[index - 1], lines[index]):
-            yield _read(range(first, index), [message[:_SEARCHED] for _, message in lines[first:index]])
+        if index == len(lines) or not _continues_message(lines[first], lines[index - 1], lines[index]):
+            yield _join_message(
+                range(first, index), [message[:_MAX_SEARCHED_LENGTH] for _, message in lines[first:index]]
+            )
             first = index
 
 
-def is_frame(message: str) -> bool:
+def is_stack_frame(message: str) -> bool:
     """Say whether a line is a frame of a stack trace."""
-    return _FRAME.match(message[:_SEARCHED]) is not None
+    return _FRAME.match(message[:_MAX_SEARCHED_LENGTH]) is not None
 
 
-def _continues(head: tuple[str, str], before: tuple[str, str], line: tuple[str, str]) -> bool:
+def _continues_message(head: tuple[str, str], previous: tuple[str, str], line: tuple[str, str]) -> bool:
     text, message = line
     is_indented = _INDENTED.match(text) is not None
     if _TRACEBACK in head[1]:  # the exception is the first line that is not indented
-        return before is head or _INDENTED.match(before[0]) is not None
+        return previous is head or _INDENTED.match(previous[0]) is not None
     if _TRACEBACK in message:
         return False
-    if before is head and _is_split_error(head[1], message):
+    if previous is head and _is_split_error(head[1], message):
         return True
-    if is_frame(message) or _ADDITION.search(message[:_SEARCHED]) or message.lstrip().startswith("Caused by: "):
+    if (
+        is_stack_frame(message)
+        or _DETAIL_OR_HINT.search(message[:_MAX_SEARCHED_LENGTH])
+        or message.lstrip().startswith("Caused by: ")
+    ):
         return True
-    if (found := _EXCEPTION.match(message[:_SEARCHED])) and found["of_ruby"]:
-        return is_frame(before[1])
-    is_below_its_report = found is not None and before is head and not _EXCEPTION.match(head[1][:_SEARCHED])
-    return is_below_its_report or (is_indented and not _INDENTED.match(head[0]))
+    if (match := _EXCEPTION.match(message[:_MAX_SEARCHED_LENGTH])) and match["of_ruby"]:
+        return is_stack_frame(previous[1])
+    is_exception_of_head = (
+        match is not None and previous is head and not _EXCEPTION.match(head[1][:_MAX_SEARCHED_LENGTH])
+    )
+    return is_exception_of_head or (is_indented and not _INDENTED.match(head[0]))
 
 
-def _read(places: range, messages: Sequence[str]) -> MultilineMessage:
-    if _TRACEBACK in messages[0] and len(messages) > 1 and not is_frame(messages[-1]):
+def _join_message(indexes: range, messages: Sequence[str]) -> MultilineMessage:
+    if _TRACEBACK in messages[0] and len(messages) > 1 and not is_stack_frame(messages[-1]):
         return MultilineMessage(
-            places, places[-1], _faulty_module(messages) + clause_of(messages[-1]), is_exception=True
+            indexes, indexes[-1], _faulty_file_prefix(messages) + clause_of(messages[-1]), is_exception=True
         )
-    matches = zip(places, map(_EXCEPTION.match, messages), strict=True)
-    exceptions = [(index, found["words"] or found["of_ruby"]) for index, found in matches if found]
+    matches = zip(indexes, map(_EXCEPTION.match, messages), strict=True)
+    exceptions = [(index, match["words"] or match["of_ruby"]) for index, match in matches if match]
     if exceptions:  # the innermost one, unless only one further out has a reason in its text
         index, words = max(
             reversed(exceptions),
             key=lambda exception: clarity(exception[1].split(": ", 1)[-1].replace("Error: ", "")) >= Clarity.REASON,
         )
-        return MultilineMessage(places, index, clause_of(words), is_exception=True)
+        return MultilineMessage(indexes, index, clause_of(words), is_exception=True)
     words, hint = clause_of(messages[0]), ""
-    for message in [message for message in messages[1:] if not is_frame(message)][:_MAX_JOINED]:
-        addition = _ADDITION.search(message)
+    for message in [message for message in messages[1:] if not is_stack_frame(message)][:_MAX_JOINED_LINES]:
+        addition = _DETAIL_OR_HINT.search(message)
         if addition and addition["kind"] == "HINT":
             hint = " ".join(addition["words"].split())
         elif hint and not addition:
             hint += f" {message.strip()}"
         else:
             words += f": {addition['words']}" if addition else _continuation(words, message)
-    return MultilineMessage(places, places[0], clause_of(words) if len(messages) > 1 else words, hint.rstrip(". "))
+    return MultilineMessage(indexes, indexes[0], clause_of(words) if len(messages) > 1 else words, hint.rstrip(". "))
 
 
 def advice_in(message: str) -> str | None:
     """Return the sentence in which a program says what to do."""
-    for sentence in _SENTENCE_END.split(message[:_SEARCHED]):
-        if (found := _ADVICE.search(sentence)) and not _REFERS_ELSEWHERE.search(sentence):
-            return sentence[found.start() + 1 if found[0][0] in ":;" else 0 :].strip(" .")
+    for sentence in _SENTENCE_END.split(message[:_MAX_SEARCHED_LENGTH]):
+        if (match := _ADVICE.search(sentence)) and not _REFERS_ELSEWHERE.search(sentence):
+            return sentence[match.start() + 1 if match[0][0] in ":;" else 0 :].strip(" .")
     return None
 
 
 def _is_split_error(first: str, second: str) -> bool:
     """Say whether one error spans two lines: the first names the object, and the second says what is wrong with it."""
-    return is_complaint(first[:_SEARCHED]) and (first.endswith(":") or is_general(clause_of(second)))
+    return is_complaint(first[:_MAX_SEARCHED_LENGTH]) and (first.endswith(":") or is_generic_error(clause_of(second)))
 
 
 def _continuation(words: str, message: str) -> str:
     rest = clause_of(message)
     if words.endswith(":"):
         return f" {rest}"
-    return f": {rest}" if is_general(rest) else f" {message.strip()}"
+    return f": {rest}" if is_generic_error(rest) else f" {message.strip()}"
 
 
-def _faulty_module(traceback: Sequence[str]) -> str:
+def _faulty_file_prefix(traceback: Sequence[str]) -> str:
     """Return "FILE: " for a Python traceback whose exception is a mistake in the code of its last frame."""
-    files = [found[1] for line in traceback if (found := _PYTHON_FILE.search(line))]
+    files = [match[1] for line in traceback if (match := _PYTHON_FILE.search(line))]
     return f"{files[-1]}: " if files and _PROGRAMMING_ERROR.match(traceback[-1]) else ""

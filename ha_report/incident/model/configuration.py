@@ -69,9 +69,9 @@ class Ping(NamedTuple):
     target: str  # the address if it is known, else the name
     replies: tuple[Reply, ...]
     lost_sequence: tuple[int, ...]  # pings without an answer
-    late: tuple[Reply, ...]  # that took far longer than the others
-    sent: int | None  # by the summary
-    received: int | None  # by the summary
+    late: tuple[Reply, ...]  # replies that took far longer than the others
+    sent: int | None  # as in ping's summary
+    received: int | None  # as in ping's summary
     interval_s: float | None  # between two pings; None: not known
     source: Source
 
@@ -107,10 +107,10 @@ class ConfiguredResource:
     id: str
     agent: str | None  # "ocf:heartbeat:IPaddr2"; None for groups and clones
     kind: str  # "primitive", "group", "clone", "master", "bundle", "template"
-    parameters: dict[str, str]  # instance attributes; of a bundle those of its container and network
+    parameters: dict[str, str]  # instance attributes; for a bundle, those of its container and network
     meta: dict[str, str]
     operations: tuple[ConfiguredOperation, ...]
-    children: tuple[str, ...]  # ids, in order; of a primitive none
+    children: tuple[str, ...]  # ids, in order; empty for a primitive
     source: Source
     parameter_sources: dict[str, Source]
     by_rule: dict[str, tuple[str, ...]] = field(default_factory=dict)  # parameter -> values that a rule chooses from
@@ -121,7 +121,7 @@ class Constraint(NamedTuple):
 
     id: str | None  # pcs shows ids only with --full
     kind: str  # "location", "colocation", "order", "ticket"
-    score: str | None  # "INFINITY", "-INFINITY", "100"; of an order also its kind: "Mandatory", ...
+    score: str | None  # "INFINITY", "-INFINITY", "100"; for an order, also its kind: "Mandatory", ...
     text: str  # as configured, on one line
     resources: tuple[str, ...]  # ids, in order
     node: str | None  # of a location constraint; None if its rule names several
@@ -176,7 +176,7 @@ class Link(NamedTuple):
 class MembersSeen(NamedTuple):
     """The members that a node sees, itself among them, as corosync or Pacemaker printed them there."""
 
-    host: str | None  # in the shell's prompt; None: there is none
+    host: str | None  # as the shell's prompt names it; None without a prompt
     members: tuple[str, ...]  # node ids, or the names that Pacemaker has
     source: Source  # the first line that has a member
     local_name: str | None = None  # of the node itself, or its address
@@ -242,10 +242,10 @@ class ListeningPort(NamedTuple):
 class OpenFile(NamedTuple):
     """A file or directory that a process uses, so that its file system cannot be unmounted."""
 
-    path: str  # as the output names it; of a whole file system its mount point or device
+    path: str  # as the output names it; for a whole file system, its mount point or device
     process: str
     pid: int | None
-    host: str | None  # in the shell's prompt; None: there is none
+    host: str | None  # as the shell's prompt names it; None without a prompt
     source: Source
 
 
@@ -254,7 +254,7 @@ class RunningProcess(NamedTuple):
 
     name: str  # of its program, without path: "httpd"
     pid: int | None
-    host: str | None  # in the shell's prompt; None: there is none
+    host: str | None  # as the shell's prompt names it; None without a prompt
     source: Source
     is_stopped: bool | None = None  # by a signal or a debugger; None: the list has no states
 
@@ -270,7 +270,7 @@ class BlockingRule(NamedTuple):
 class ClosedFirewall(NamedTuple):
     """A firewall that drops or rejects the incoming packets that no rule accepts."""
 
-    open_udp_ports: tuple[range, ...]  # that some rule may accept
+    open_udp_ports: tuple[range, ...]  # the ports that some rule may accept
     source: Source
     is_firewalld: bool
 
@@ -350,7 +350,7 @@ class EndedUnit(NamedTuple):
 
     unit: str  # "pacemaker.service"
     code: str  # "exited", "killed", "dumped"
-    status: str  # "100", "1/FAILURE"; of a signal its name: "KILL"
+    status: str  # "100", "1/FAILURE"; for a signal, its name: "KILL"
     source: Source
 
 
@@ -370,7 +370,7 @@ class MachineFacts(NamedTuple):
     sbd_headers: tuple[SbdHeader, ...] = ()
     watchdogs: tuple[Setting, ...] = ()  # each device with the name of its driver
     drbd_resources: tuple[DrbdResource, ...] = ()
-    firewall_rules: tuple[Setting, ...] = ()  # each text with "accept", "block", or "policy": it blocks all the rest
+    firewall_rules: tuple[Setting, ...] = ()  # each rule's text with "accept", "block" or "policy" (default deny)
     outgoing_blocks: tuple[OutgoingBlock, ...] = ()
     closed_firewalls: tuple[ClosedFirewall, ...] = ()
     undecoded: tuple[Source, ...] = ()

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 
-_FENCE_DEVICE = lazy_compile(r"fence|fencing|stonith|(?:^|[_-])st[_-]", re.IGNORECASE)
+_FENCE_DEVICE_NAME = lazy_compile(r"fence|fencing|stonith|(?:^|[_-])st[_-]", re.IGNORECASE)
 
 
 class OcfRc(IntEnum):
@@ -49,7 +49,7 @@ PROMOTED = ("Promoted", "Master")
 UNPROMOTED = ("Unpromoted", "Slave")
 RUNNING = ("Started", *PROMOTED, *UNPROMOTED)
 # Prefixes of the states of an active member.
-MEMBER = ("online", "standby", "maintenance")
+ACTIVE_NODE_STATES = ("online", "standby", "maintenance")
 
 
 SCHEDULER_INPUT = lazy_compile(r"pe-(?:input|warn|error)-\d{1,9}")
@@ -281,7 +281,7 @@ SAME_FILE_AS, UNPACKED_AS = "the same file as", "an archive: its files follow as
 HARMLESS_SKIPS = (EMPTY_FILE, NO_CONTENT, OWN_REPORT, OUTSIDE_WINDOW, SAME_FILE_AS, UNPACKED_AS)
 GATHERED_BY = ": gathered by "  # in the note that names the collector of a bundle
 PARTLY_READ = "not read to its end"  # begins the reason why only part of a file was read
-_NOT_LOGS = (
+_NON_LOG_FORMATS = (
     "cib",
     "crm_mon",
     "crm-configure",
@@ -313,7 +313,7 @@ class InputFile:
     first_time_us: int | None = None
     last_time_us: int | None = None
     events: int = 0
-    undecoded: list[Evidence] = field(default_factory=list)  # looked like a cluster message, but no row knows it
+    undecoded: list[Evidence] = field(default_factory=list)  # looked like a cluster message, but no pattern matches
     undecoded_count: int = 0  # all of them; `undecoded` keeps the first few
     skipped: str | None = None  # why it was not read, or not to its end
     gaps_us: list[tuple[int, int]] = field(default_factory=list)  # long times without a line, from and to
@@ -321,21 +321,21 @@ class InputFile:
 
     @property
     def is_whole(self) -> bool:
-        """Say whether the file can prove that something is absent."""
+        """Whether the file is complete and was read to its end, so that it can prove that something is absent."""
         return self.skipped is None and not self.is_cut_off
 
     @property
     def is_log(self) -> bool:
         """Say whether the file is a log; a status can have events, too: its failed operations."""
-        return self.format is not None and not self.format.startswith(_NOT_LOGS)
+        return self.format is not None and not self.format.startswith(_NON_LOG_FORMATS)
 
     def logs(self, begin_us: int | None, end_us: int | None = None) -> bool:
         """Say whether the file has a cluster log that covers `begin_us`, or any time from then to `end_us`."""
         if self.first_time_us is None or self.last_time_us is None or begin_us is None:
             return False
         has_log = self.is_log or "," in (self.format or "")  # "crm_mon-text, pacemaker-2": a status and a log
-        is_reached = self.first_time_us <= (end_us or begin_us) and begin_us <= self.last_time_us
-        return has_log and is_reached and self.events + self.undecoded_count > 0
+        overlaps = self.first_time_us <= (end_us or begin_us) and begin_us <= self.last_time_us
+        return has_log and overlaps and self.events + self.undecoded_count > 0
 
     @property
     def marks_stopped_cluster(self) -> bool:
@@ -352,7 +352,7 @@ def base_name(resource: str) -> str:
 
 def looks_like_fence_device(resource: str) -> bool:
     """Say whether a name is one that people give to fence devices; it counts only where no file names the agent."""
-    return _FENCE_DEVICE.search(resource) is not None
+    return _FENCE_DEVICE_NAME.search(resource) is not None
 
 
 def has_name(text: str, name: str, *, of_node: bool = False) -> bool:

@@ -19,8 +19,8 @@ class PathStatus(NamedTuple):
     group: str | None = None
     mode: int | None = None  # permission bits: 0o644
     size: int | None = None  # bytes
-    modified_us: int | None = None  # of the content
-    changed_us: int | None = None  # of the content, the owner or the mode
+    modified_us: int | None = None  # mtime
+    changed_us: int | None = None  # ctime
     checksum: str | None = None  # comparable only within one bundle
 
 
@@ -100,7 +100,7 @@ class SudoCommand(NamedTuple):
 
     time_us: int | None
     user: str
-    command: str  # "/usr/bin/systemctl stop nginx"; of most programs only the paths: "/usr/bin/sed ... /etc/hosts"
+    command: str  # "/usr/bin/systemctl stop nginx"; mostly only paths are kept: "/usr/bin/sed ... /etc/hosts"
     source: Source
 
 
@@ -119,7 +119,7 @@ class ConfigLine(NamedTuple):
     number: int  # 0 in a copy from which the collector dropped comments and empty lines
     text: str
     source: Source
-    rank: int = 0  # its number in such a copy
+    rank: int = 0  # the line's position in a copy without comments and empty lines
 
 
 class ConfigFile(NamedTuple):

@@ -10,6 +10,7 @@ from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, i
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import needs_of
 
+# The letters in the result of `NeedTests.access`.
 EXISTS, DIRECTORY, SOCKET, NOT_EMPTY, REMOTE = "e", "d", "S", "s", "n"
 
 
@@ -30,13 +31,13 @@ class Ownership(NamedTuple):
 
 
 class NeedTests:
-    """The results of one node."""
+    """The results of the tests that the collector ran on one node."""
 
     def __init__(self, incident: Incident, node: str) -> None:
         rows = [row for row in system_of(incident, node).needs if row.resource == "-"]
         self._rows = {(row.kind, row.word(0)): row for row in rows}
         self._access = {(row.word(0), row.word(1)): row for row in rows if row.kind == "access"}
-        self._provided = (*cluster_mounts(incident), *cluster_links(incident))
+        self._cluster_paths = (*cluster_mounts(incident), *cluster_links(incident))
 
     def row(self, kind: str, subject: str) -> Need | None:
         """Return the result of the test `kind` for a path or name."""
@@ -72,12 +73,12 @@ class NeedTests:
 
     def is_provided(self, path: str) -> bool:
         """Say whether the cluster provides a path, by mounting its file system or by creating a symlink."""
-        return is_below(path, *self._provided) or is_below(self.real_path(path), *self._provided)
+        return is_below(path, *self._cluster_paths) or is_below(self.real_path(path), *self._cluster_paths)
 
 
 @per_incident
 def need_tests_on(incident: Incident, node: str) -> NeedTests:
-    """Return the results of a node."""
+    """Return the collector's test results for a node."""
     return NeedTests(incident, node)
 
 

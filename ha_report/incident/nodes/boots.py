@@ -19,7 +19,7 @@ from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.tolerances import BEFORE_KERNEL_BANNER_S, KERNEL_REPLAYED, ROUNDING, SAME_BOOT
 from ha_report.times import SECOND
 
-_TAIL = 120  # lines
+_TAIL_LINES = 120
 _HOUR_S = 3600
 
 
@@ -30,9 +30,9 @@ class Boot(NamedTuple):
     time_us: int
     source: Source
     kernel: str | None
-    previous_us: int = 0  # of the boot before it; 0: that is older than the files
-    last_us: int | None = None  # of the last line before it
-    tail: tuple[Evidence, ...] = ()  # the last lines before it, if one log has both
+    previous_us: int = 0  # time of the previous boot; 0 if the files do not show it
+    last_us: int | None = None  # time of the last line before the boot
+    tail: tuple[Evidence, ...] = ()  # the lines that precede the boot in the same log
     until_us: int = 0  # until when the machine is known to have stayed up
 
 
@@ -41,8 +41,8 @@ def boots_by_node(incident: Incident) -> dict[str, list[Boot]]:
     """Return the boots of each machine in the time of the logs, in order."""
     nodes = [event.writer for event in events_of(incident, "booted", "machine-stopping")]
     nodes += [file.node for file in incident.facts if isinstance(file.facts, SystemFacts) and file.facts.boots]
-    found = {node: _boots(incident, node) for node in dict.fromkeys(nodes) if node}
-    return {node: boots for node, boots in found.items() if boots}
+    by_node = {node: _node_boots(incident, node) for node in dict.fromkeys(nodes) if node}
+    return {node: boots for node, boots in by_node.items() if boots}
 
 
 def next_boot(incident: Incident, node: str, time_us: int) -> Boot | None:
@@ -63,9 +63,9 @@ def without_pacemaker_since(incident: Incident, node: str) -> float:
     return boot_us if programs == {"corosync"} and any(event.program != "corosync" for event in node_events) else inf
 
 
-def _boots(incident: Incident, node: str) -> list[Boot]:
-    listed = sorted(system_of(incident, node).boots, key=lambda row: row.first_us)
-    starts = sorted(_starts(incident, node, listed), key=lambda start: start.time_us)
+def _node_boots(incident: Incident, node: str) -> list[Boot]:
+    journal_boots = sorted(system_of(incident, node).boots, key=lambda row: row.first_us)
+    starts = sorted(_boot_reports(incident, node, journal_boots), key=lambda start: start.time_us)
     boots: list[Boot] = []
     for reports in in_runs(starts, _is_same_boot):
         previous_us = boots[-1].time_us if boots else 0
@@ -81,42 +81,48 @@ def _boots(incident: Incident, node: str) -> list[Boot]:
     return boots
 
 
-def _starts(incident: Incident, node: str, listed: list[ListedBoot]) -> Iterator[Boot]:
-    """Yield each line that shows a boot."""
-    kernels, journals = (written_by(incident, node, (kind,)) for kind in ("booted", "journal-started"))
-    marks = between(kernels, 0, END_OF_TIME - 1)
-    for stop in between(written_by(incident, node, ("machine-stopping",)), 0, END_OF_TIME - 1) if not marks else ():
-        marks += between(journals, stop.time_us or 0, END_OF_TIME - 1)[:1]
+def _boot_reports(incident: Incident, node: str, journal_boots: list[ListedBoot]) -> Iterator[Boot]:
+    """Yield a Boot for each line that shows one.  Several lines can show the same boot."""
+    kernel_starts, journal_starts = (written_by(incident, node, (kind,)) for kind in ("booted", "journal-started"))
+    boot_events = between(kernel_starts, 0, END_OF_TIME - 1)
+    for stop in (
+        between(written_by(incident, node, ("machine-stopping",)), 0, END_OF_TIME - 1) if not boot_events else ()
+    ):
+        boot_events += between(journal_starts, stop.time_us or 0, END_OF_TIME - 1)[:1]
     begin_us, end_us = incident.window_us
-    for before, row in zip([None, *listed], listed, strict=False):
-        if (before or kernels) and (begin_us or END_OF_TIME) <= row.first_us <= (end_us or 0) + SAME_BOOT:
+    for before, row in zip([None, *journal_boots], journal_boots, strict=False):
+        if (before or kernel_starts) and (begin_us or END_OF_TIME) <= row.first_us <= (end_us or 0) + SAME_BOOT:
             yield Boot(node, row.first_us, row.source, None, last_us=before.last_us if before else None)
-            marks += [] if kernels else between(journals, row.first_us, row.first_us + KERNEL_REPLAYED)[:1]
-    for mark in dict.fromkeys(marks):
-        if not _has_wrong_clock(incident, mark):
-            yield Boot(node, mark.time_us or 0, Source(mark.file, mark.line), mark.value)
+            boot_events += (
+                [] if kernel_starts else between(journal_starts, row.first_us, row.first_us + KERNEL_REPLAYED)[:1]
+            )
+    for boot_event in dict.fromkeys(boot_events):
+        if not _has_wrong_clock(incident, boot_event):
+            yield Boot(node, boot_event.time_us or 0, Source(boot_event.file, boot_event.line), boot_event.value)
 
 
-def _has_wrong_clock(incident: Incident, mark: Event) -> bool:
+def _has_wrong_clock(incident: Incident, boot_event: Event) -> bool:
     """Say whether a machine booted with a clock that was behind: its log has later times in earlier lines."""
-    events = written_by(incident, mark.writer or "")
-    index = bisect_left(events, (mark.time_us or 0) + ROUNDING, key=time_or_end)
-    return any(event.file == mark.file and event.line < mark.line for event in events[index : index + _TAIL])
+    events = written_by(incident, boot_event.writer or "")
+    index = bisect_left(events, (boot_event.time_us or 0) + ROUNDING, key=time_or_end)
+    return any(
+        event.file == boot_event.file and event.line < boot_event.line for event in events[index : index + _TAIL_LINES]
+    )
 
 
-def _is_same_boot(same: list[Boot], start: Boot) -> bool:
-    in_file = [boot for boot in same if boot.source.file == start.source.file]
+def _is_same_boot(reports: list[Boot], start: Boot) -> bool:
+    in_file = [boot for boot in reports if boot.source.file == start.source.file]
     if not in_file:
-        return start.time_us - same[0].time_us <= SAME_BOOT
+        return start.time_us - reports[0].time_us <= SAME_BOOT
     return start.time_us - in_file[0].time_us <= (KERNEL_REPLAYED if start.kernel else 0)
 
 
 def _with_tail(incident: Incident, boot: Boot) -> Boot:
     """Add to a boot the lines of its machine that precede it in the log."""
     file, line = boot.source
-    if not incident.quotes.length(file):
+    if not incident.quotes.line_count(file):
         return boot
-    *lines, first = incident.quotes.stretch(file, max(line - _TAIL, 1), line) or [Evidence(file, line, "")]
+    *lines, first = incident.quotes.stretch(file, max(line - _TAIL_LINES, 1), line) or [Evidence(file, line, "")]
     host, booted_s = incident.fields_of(first.text).node, second_of_day_in(first.text)
     lines = [
         row for row in lines if second_of_day_in(row.text) is not None and incident.fields_of(row.text).node == host
@@ -124,14 +130,14 @@ def _with_tail(incident: Incident, boot: Boot) -> Boot:
     while lines and booted_s is not None:
         silence_s = (booted_s - (second_of_day_in(lines[-1].text) or 0)) % DAY_S
         if not (boot.kernel and (silence_s <= BEFORE_KERNEL_BANNER_S or silence_s > DAY_S - BEFORE_KERNEL_BANNER_S)):
-            is_dated = _day(lines[-1]) == _day(first) or booted_s < silence_s < _HOUR_S
+            is_time_certain = _date_text(lines[-1]) == _date_text(first) or booted_s < silence_s < _HOUR_S
             last_us = (boot.time_us // SECOND - silence_s) * SECOND
-            return boot._replace(tail=tuple(lines), last_us=last_us if is_dated else None)
+            return boot._replace(tail=tuple(lines), last_us=last_us if is_time_certain else None)
         lines.pop()
     return boot
 
 
-def _day(line: Evidence) -> str:
+def _date_text(line: Evidence) -> str:
     return line.text.partition(":")[0][:-2]
 
 
@@ -141,4 +147,4 @@ def _last_seen_up_us(incident: Incident, node: str) -> int:
     node_files = [file for file in incident.inputs if file.node == node]
     if any(file.marks_stopped_cluster for file in node_files):
         return END_OF_TIME
-    return max((file.last_time_us or 0 for file in node_files if incident.quotes.length(file.path)), default=0)
+    return max((file.last_time_us or 0 for file in node_files if incident.quotes.line_count(file.path)), default=0)

@@ -35,23 +35,28 @@ class SeparatedNodes(NamedTuple):
 @per_incident
 def separated_nodes(incident: Incident) -> SeparatedNodes | None:
     """Return two nodes that do not see each other in their last outputs; None if the outputs agree."""
-    found = _by_statuses(incident) or _by_members(incident)
-    return found and found._replace(refused=_refused(incident), loopbacks=tuple(_loopbacks(incident)))
+    separated = _separated_by_status(incident) or _separated_by_member_lists(incident)
+    return separated and separated._replace(
+        refused=_refused_packets(incident), loopbacks=tuple(_loopback_events(incident))
+    )
 
 
-def _by_statuses(incident: Incident) -> SeparatedNodes | None:
-    """Return two nodes of which one shows the other offline; an earlier output may be from before it went offline."""
+def _separated_by_status(incident: Incident) -> SeparatedNodes | None:
+    """Return two nodes of which one shows the other offline, although the other printed a status just then.
+
+    An earlier status of the other node does not count, as it may have gone offline since.
+    """
     for view, other in permutations(last_views(incident), 2):
         mutual = view.contradicts(other) and other.contradicts(view)
         later_us = (other.snapshot.time_us or 0) - (view.snapshot.time_us or 0)
         if mutual or (view.contradicts(other) and 0 <= later_us <= NEW_MEMBERSHIP):
-            quorate = all(shown.snapshot.cluster.quorum is not False for shown in (view, other))
-            lines = tuple(_lines(incident, (view, other)))
+            quorate = all(side.snapshot.cluster.quorum is not False for side in (view, other))
+            lines = tuple(_node_state_lines(incident, (view, other)))
             return SeparatedNodes((view.node, other.node), quorate, lines, mutual, view.snapshot.time_us)
     return None
 
 
-def _by_members(incident: Incident) -> SeparatedNodes | None:
+def _separated_by_member_lists(incident: Incident) -> SeparatedNodes | None:
     """Return two nodes whose lists of members have no node in common."""
     views = separate_memberships(incident)
     if views is None:
@@ -61,14 +66,14 @@ def _by_members(incident: Incident) -> SeparatedNodes | None:
     return SeparatedNodes((views[0].node, views[1].node), quorate, quotes(incident, sources), by_members=sources)
 
 
-def _refused(incident: Incident) -> tuple[Event, ...]:
+def _refused_packets(incident: Incident) -> tuple[Event, ...]:
     """Return the first packet that each node could not decrypt."""
     return tuple(
         events[0] for events in grouped(events_of(incident, "packets-refused"), lambda event: event.writer).values()
     )
 
 
-def _loopbacks(incident: Incident) -> Iterator[Event]:
+def _loopback_events(incident: Incident) -> Iterator[Event]:
     """Yield for each node its last line about corosync's address, if that is a loopback address."""
     last = {event.writer: event for event in events_of(incident, "link-state", "setup-transport") if address_in(event)}
     return (event for event in last.values() if (address := address_in(event)) and address.is_loopback)
@@ -89,28 +94,28 @@ def lacks_quorum_by_split(incident: Incident) -> bool:
     return separated_nodes(incident) is not None and not partitions(incident) and is_blocked_by_lost_quorum(incident)
 
 
-def _lines(incident: Incident, views: tuple[View, View]) -> list[Evidence]:
+def _node_state_lines(incident: Incident, views: tuple[View, View]) -> list[Evidence]:
     """Return the lines of each output that list the online and the offline nodes."""
-    found: list[Evidence] = []
+    evidence: list[Evidence] = []
     for view in views:
         near = incident.quotes.around(Source(view.snapshot.file, 1), 0, 60)
-        lines = [line for line in near if line not in found]
-        found += [
+        lines = [line for line in near if line not in evidence]
+        evidence += [
             line
             for line in lines
             if ("Online:" in line.text and has_name(line.text, view.node, of_node=True))
             or f'name="{view.node}"' in line.text
         ][:1]
-        found += [line for line in lines if "OFFLINE:" in line.text or 'online="false"' in line.text][:1]
-    return found
+        evidence += [line for line in lines if "OFFLINE:" in line.text or 'online="false"' in line.text][:1]
+    return evidence
 
 
-def is_split(incident: Incident, partition: Partition) -> bool:
+def is_split_brain(incident: Incident, partition: Partition) -> bool:
     """Say whether both parts kept running resources: something ran twice, or neither quorum nor fencing stopped a part."""
     if concurrent_runs_during(incident, partition) or partition.active_twice_events:
         return not (partition.without_quorum and stops_without_quorum(incident))
-    during = fencings_while_away(incident, partition.begin_us, partition.end_us)
-    fenced = any(fencing.done and fencing.begin_us >= partition.begin_us for fencing in during)
+    fencings = fencings_while_away(incident, partition.begin_us, partition.end_us)
+    fenced = any(fencing.done and fencing.begin_us >= partition.begin_us for fencing in fencings)
     return (
         not partition.without_quorum
         and not fenced

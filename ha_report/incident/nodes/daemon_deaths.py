@@ -34,30 +34,30 @@ def daemon_deaths(incident: Incident) -> list[Event]:
 
     If the death itself is not logged, the line about the daemon's restart is used.
     """
-    died = distinct_events(events_of(incident, "daemon-died"))
+    deaths = distinct_events(events_of(incident, "daemon-died"))
     respawned = distinct_events(events_of(incident, "daemon-respawned"))
-    restarted = [event for event in respawned if not _has_death(event, died)]
+    restarted = [event for event in respawned if not _is_death_logged(event, deaths)]
     unexpected = [
         event
-        for event in (*died, *restarted, *corosync_deaths(incident))
-        if event.reason not in _TERMINATION_SIGNALS and not _after_split(incident, event)
+        for event in (*deaths, *restarted, *corosync_deaths(incident))
+        if event.reason not in _TERMINATION_SIGNALS and not _is_near_partition(incident, event)
     ]
     return sorted(unexpected, key=time_or_end)
 
 
 def corosync_deaths(incident: Incident) -> Iterator[Event]:
     """Yield the first report each time that Pacemaker on a node lost corosync without a stop of the cluster there."""
-    latest: dict[str | None, int] = {}
+    last_loss_times: dict[str | None, int] = {}
     stops = events_of(incident, "stack-stopping", "stack-stopped", "daemon-stopping")
     for event in events_of(incident, "connection-lost"):
         time_us = event.time_us
         if time_us is None or not _CLUSTER_LAYER.search(event.value or ""):
             continue
-        previous_us, latest[event.writer] = latest.get(event.writer), time_us
+        previous_us, last_loss_times[event.writer] = last_loss_times.get(event.writer), time_us
         starts = logged_by(incident, event.writer, time_us - ORDERLY_STOP, time_us - ROUNDING, "stack-started")
         since_us = max([time_us - ORDERLY_STOP, *(start.time_us or 0 for start in starts if start.program == COROSYNC)])
-        stopped = any(stop.writer == event.writer for stop in between(stops, since_us, time_us))
-        if not stopped and (previous_us is None or previous_us < since_us):
+        was_stopped = any(stop.writer == event.writer for stop in between(stops, since_us, time_us))
+        if not was_stopped and (previous_us is None or previous_us < since_us):
             yield event._replace(kind="daemon-died", value=COROSYNC, reason=None)
 
 
@@ -66,7 +66,7 @@ def corosync_stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event
     """Return each stop of corosync while Pacemaker was running, with Pacemaker's reports of the lost connection."""
     stops = events_of(incident, "stack-stopping", "daemon-stopping")
     losses = [event for event in events_of(incident, "connection-lost") if _CLUSTER_LAYER.search(event.value or "")]
-    found = {}
+    reports_by_stop = {}
     for stop in distinct_events(event for event in stops if event.program == COROSYNC and event.time_us is not None):
         time_us = stop.time_us or 0
         lost = [
@@ -79,24 +79,24 @@ def corosync_stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event
         )
         before = between(stops, max([time_us - ORDERLY_STOP, *(start.time_us or 0 for start in starts)]), time_us)
         if lost and all(event.program == COROSYNC for event in before if event.writer == stop.writer):
-            found[stop] = distinct_events(lost)
-    return found
+            reports_by_stop[stop] = distinct_events(lost)
+    return reports_by_stop
 
 
-def _has_death(event: Event, died: list[Event]) -> bool:
+def _is_death_logged(event: Event, deaths: list[Event]) -> bool:
     """Say whether the node logged a death around the time that it restarted a daemon."""
     time_us = event.time_us or 0
     return any(
-        death.writer == event.writer for death in between(died, time_us - DEATH_NOTICED, time_us + DEATH_NOTICED)
+        death.writer == event.writer for death in between(deaths, time_us - DEATH_NOTICED, time_us + DEATH_NOTICED)
     )
 
 
-def _after_split(incident: Incident, event: Event) -> bool:
-    return event.time_us is not None and _splits(incident).touches(event.time_us, event.time_us)
+def _is_near_partition(incident: Incident, event: Event) -> bool:
+    return event.time_us is not None and _partition_index(incident).touches(event.time_us, event.time_us)
 
 
 @per_incident
-def _splits(incident: Incident) -> TimeIndex[Departure]:
+def _partition_index(incident: Incident) -> TimeIndex[Departure]:
     cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
     return TimeIndex(cut_off, lambda split: (split.time_us, (split.back_us or split.time_us) + AFTER_SPLIT))
 
@@ -109,22 +109,22 @@ def outage_of_daemon(death: Event) -> tuple[int, int]:
 
 def causing_death(incident: Incident, departure: Departure) -> Event | None:
     """Return the death of a daemon that caused the other nodes to lose its node."""
-    return next(_causes(daemon_deaths(incident), departure), None)
+    return next(_deaths_causing(daemon_deaths(incident), departure), None)
 
 
-def departures_caused_by(incident: Incident, died: list[Event]) -> Iterator[Departure]:
-    """Yield the departures that followed from the deaths in `died`, which must be sorted by time."""
-    return (departure for departure in departures(incident) if any(_causes(died, departure)))
+def departures_caused_by(incident: Incident, deaths: list[Event]) -> Iterator[Departure]:
+    """Yield the departures that followed from the deaths in `deaths`, which must be sorted by time."""
+    return (departure for departure in departures(incident) if any(_deaths_causing(deaths, departure)))
 
 
-def _causes(died: list[Event], departure: Departure) -> Iterator[Event]:
+def _deaths_causing(deaths: list[Event], departure: Departure) -> Iterator[Event]:
     """Yield the deaths on a node just before it was lost."""
-    noticed = _noticed_us(departure)
-    near = between(died, noticed - DEATH_NOTICED, noticed + ROUNDING) if departure.kind in ("lost", "fenced") else ()
+    noticed = _loss_noticed_us(departure)
+    near = between(deaths, noticed - DEATH_NOTICED, noticed + ROUNDING) if departure.kind in ("lost", "fenced") else ()
     return (death for death in near if death.writer == departure.node)
 
 
-def _noticed_us(departure: Departure) -> int:
+def _loss_noticed_us(departure: Departure) -> int:
     """Return when the other nodes lost a node or requested its fencing."""
     requests = departure.proof if departure.kind == "fenced" else ()
     return min((event.time_us or departure.time_us for event in requests), default=departure.time_us)

@@ -47,7 +47,7 @@ class DepartureReports(NamedTuple):
 def departure_reports(incident: Incident) -> Iterator[DepartureReports]:
     """Yield the reports of each departure, with the times of the node's previous and next join."""
     by_node: dict[str, list[Event]] = defaultdict(list, {node: [] for node in sorted(remote_nodes(incident))})
-    reported = _reported_states(incident)
+    reported = _node_state_events(incident)
     for event in sorted([*reported, *changes_of_members(incident, reported)], key=lambda event: event.time_us or 0):
         if event.node and event.node != event.writer and event.time_us is not None and "remote_cache" not in event.text:
             by_node[event.node].append(event)
@@ -68,7 +68,7 @@ def _group_reports(incident: Incident, states: list[Event]) -> Iterator[Departur
                 yield DepartureReports(reports, since_us, None)
                 reports, since_us = [], (reports[-1].time_us or 0) + 1
             reports.append(event)
-        elif event.value in MEMBER_STATES and reports and _is_back(incident, reports, event):
+        elif event.value in MEMBER_STATES and reports and _has_rejoined(incident, reports, event):
             yield DepartureReports(reports, since_us, time_us)
             reports, since_us, is_away = [], time_us, False
         elif event.value in MEMBER_STATES and is_away and not reports:
@@ -77,7 +77,7 @@ def _group_reports(incident: Incident, states: list[Event]) -> Iterator[Departur
         yield DepartureReports(reports, since_us, None)
 
 
-def _is_back(incident: Incident, reports: list[Event], event: Event) -> bool:
+def _has_rejoined(incident: Incident, reports: list[Event], event: Event) -> bool:
     """Say whether a node joined after its loss.  One that restarted before it was missed leaves and joins at once."""
     time_us = event.time_us or 0
     has_peer_cache = event.program in _DAEMONS_WITH_PEER_CACHE  # it names a peer only when that has started
@@ -85,21 +85,21 @@ def _is_back(incident: Incident, reports: list[Event], event: Event) -> bool:
         return True
     ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
     changes = [
-        {state for node_id, state in changes_in(listed) if node_id in ids}
-        for listed in logged_by(incident, event.writer, time_us - CLOCK_SKEW, time_us, "membership")
+        {state for node_id, state in changes_in(other) if node_id in ids}
+        for other in logged_by(incident, event.writer, time_us - CLOCK_SKEW, time_us, "membership")
     ]
-    later = between(_reported_states(incident), time_us, time_us + ROUNDING)
-    is_last = not any(
-        listed.node == event.node
-        and listed.value in LOST_STATES
-        and all(listed.writer != known.writer for known in reports)
-        for listed in later
+    later = between(_node_state_events(incident), time_us, time_us + ROUNDING)
+    is_after_all_losses = not any(
+        other.node == event.node
+        and other.value in LOST_STATES
+        and all(other.writer != report.writer for report in reports)
+        for other in later
     )
-    return {"member", "lost"} in changes and is_last
+    return {"member", "lost"} in changes and is_after_all_losses
 
 
 @per_incident
-def _reported_states(incident: Incident) -> list[Event]:
+def _node_state_events(incident: Incident) -> list[Event]:
     events = events_of(incident, "node-state")
     return sorted(dict.fromkeys([*distinct_events(events), *distinct_events(second_losses(events))]), key=time_or_end)
 
@@ -112,9 +112,9 @@ def _is_single_daemon_restart(incident: Incident, report: Event, states: list[Ev
     if between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + ROUNDING):
         return False
     near = between(states, time_us - NEW_MEMBERSHIP, time_us + LOSS_REPORTED)
-    is_alone = all(event.program == report.program for event in near if event.value in LOST_STATES)
+    is_only_reporter = all(event.program == report.program for event in near if event.value in LOST_STATES)
     later = (event for event in between(near, time_us, END_OF_TIME) if event.value in MEMBER_STATES)
-    return is_alone and any((event.writer, event.program) == (report.writer, report.program) for event in later)
+    return is_only_reporter and any((event.writer, event.program) == (report.writer, report.program) for event in later)
 
 
 def _is_new_departure(incident: Incident, reports: list[Event], event: Event) -> bool:
@@ -128,9 +128,9 @@ def _is_new_departure(incident: Incident, reports: list[Event], event: Event) ->
     node, until_us = event.node or "", time_us - NEW_MEMBERSHIP
     starts = between(written_by(incident, node, ("stack-started",)), last_us, until_us)
     has_restarted = bool(starts) and time_us - last_us > LOSS_REPORTED
-    is_other_view = all(report.writer != event.writer for report in reports)
-    has_kept_running = is_other_view and peer_losses(
-        incident, node, {listed.writer for listed in reports}, last_us, last_us
+    is_new_reporter = all(report.writer != event.writer for report in reports)
+    has_kept_running = is_new_reporter and peer_losses(
+        incident, node, {other.writer for other in reports}, last_us, last_us
     )
     return has_restarted or bool(has_kept_running) or time_us - (reports[0].time_us or 0) > SHUTDOWN_ESCALATION
 
@@ -139,18 +139,18 @@ def peer_losses(incident: Incident, node: str, others: set[str | None], time_us:
     """Return the lines in which a node reports the loss of one of `others` around a time, since it last saw them."""
     kinds = ("node-state", "membership", "node-left-unclean", "stack-started")
     names = node_names(incident)
-    lost: list[Event] = []
+    losses: list[Event] = []
     for event in between(written_by(incident, node, kinds), time_us - LOSS_REPORTED, max(end_us, time_us + ONE_MOMENT)):
         changes = [(event.node, event.value)] if event.kind == "node-state" else []
         changes += [(names.get(node_id), state) for node_id, state in changes_in(event)]
         states = {
             state for name, state in changes if name != node and (name is None or not others.isdisjoint({name, None}))
         }
-        is_before = (event.time_us or 0) < time_us - ROUNDING
-        if event.kind == "stack-started" and not is_before:
+        is_before_loss = (event.time_us or 0) < time_us - ROUNDING
+        if event.kind == "stack-started" and not is_before_loss:
             break
-        if is_before and (event.kind == "stack-started" or not states.isdisjoint(MEMBER_STATES)):
-            lost = []
+        if is_before_loss and (event.kind == "stack-started" or not states.isdisjoint(MEMBER_STATES)):
+            losses = []
         elif not states.isdisjoint(LOST_STATES):
-            lost.append(event)
-    return lost
+            losses.append(event)
+    return losses

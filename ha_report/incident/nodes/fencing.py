@@ -180,7 +180,7 @@ def _requests(incident: Incident, node: str, lines: list[Event]) -> Iterator[Fen
 
 def fencings_while_away(incident: Incident, left_us: int, back_us: int | None) -> list[Fencing]:
     """Return the attempts to fence any node during an absence; later ones belong to another incident."""
-    return _by_time(incident).touching(left_us, END_OF_TIME if back_us is None else back_us + FENCING_PENDING)
+    return _by_time(incident).overlapping(left_us, END_OF_TIME if back_us is None else back_us + FENCING_PENDING)
 
 
 @per_incident

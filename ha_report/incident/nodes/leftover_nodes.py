@@ -12,7 +12,7 @@ from ha_report.incident.cluster_config.lookups import node_list
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.model.core import MEMBER, Evidence, NodeState, Snapshot, Source, has_name
+from ha_report.incident.model.core import ACTIVE_NODE_STATES, Evidence, NodeState, Snapshot, Source, has_name
 
 _LONGEST_STATUS = 400  # lines of a status in which the entry is searched
 
@@ -34,7 +34,7 @@ def without_leftovers(nodes: Sequence[NodeState]) -> tuple[list[NodeState], list
 
 
 def _is_active(node: NodeState) -> bool:
-    return (node.state or "").lower().startswith(MEMBER)
+    return (node.state or "").lower().startswith(ACTIVE_NODE_STATES)
 
 
 def nodes_unknown_to_corosync(incident: Incident) -> dict[str, Source]:

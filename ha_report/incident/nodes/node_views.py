@@ -10,7 +10,7 @@ from typing import NamedTuple
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import MembersSeen, StackFacts
-from ha_report.incident.model.core import MEMBER, Snapshot
+from ha_report.incident.model.core import ACTIVE_NODE_STATES, Snapshot
 from ha_report.incident.tolerances import GATHERING_BY_HAND
 
 
@@ -29,12 +29,14 @@ class View(NamedTuple):
     @property
     def shows_itself_as_member(self) -> bool:
         """Whether the node shows itself as an active member."""
-        return (self.state_of(self.node) or "").startswith(MEMBER)
+        return (self.state_of(self.node) or "").startswith(ACTIVE_NODE_STATES)
 
     @property
     def members(self) -> tuple[str, ...]:
         """The nodes that it shows as active members."""
-        return tuple(node.name for node in self.snapshot.nodes if (node.state or "").lower().startswith(MEMBER))
+        return tuple(
+            node.name for node in self.snapshot.nodes if (node.state or "").lower().startswith(ACTIVE_NODE_STATES)
+        )
 
     def is_after(self, time_us: int | None) -> bool:
         """Return whether it is known to have been made after a time."""

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.files.masked_values import are_comparable, without_numbers
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.ip_addresses import addresses
+from ha_report.incident.cluster_config.ip_addresses import address_resources
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.node_system import ConfigFile, ConfigLine
@@ -59,7 +59,7 @@ def key_of(line: ConfigLine) -> str:
 
 def _normalised_lines(incident: Incident, node: str, file: ConfigFile) -> dict[ConfigLine, str]:
     """Return the text of each line without the node's own name and addresses."""
-    network, virtual_ips = network_at(incident, node, None), {address for _, address in addresses(incident)}
+    network, virtual_ips = network_at(incident, node, None), {address for _, address in address_resources(incident)}
     own_name = re.compile(rf"(?<![A-Za-z0-9]){re.escape(node.partition('.')[0])}(?![A-Za-z0-9])(?:\..*)?")
 
     def normalised(word: str) -> str:

@@ -12,7 +12,7 @@ from ha_report.incident.cluster_config.lookups import agent_of, known_nodes, sta
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, quotes, results_of
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.message_clarity import without_chatter
+from ha_report.incident.lines.message_clarity import without_harmless_errors
 from ha_report.incident.model.core import (
     COMPLETE,
     RUNNING,
@@ -277,7 +277,7 @@ def _is_noise(event: Event) -> bool:
 
 def agent_message(event: Event) -> str:
     """Return the message in an agent's line, without what the log and fence agents add."""
-    return without_chatter(_TIMESTAMP.sub("", join_escaped_lines(event.reason or event.value or event.text)))
+    return without_harmless_errors(_TIMESTAMP.sub("", join_escaped_lines(event.reason or event.value or event.text)))
 
 
 def result_lines(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:

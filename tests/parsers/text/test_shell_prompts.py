@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, Prompt, command_in
+from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, Prompt, parse_any_prompt
 
 
 @pytest.mark.parametrize(
@@ -17,8 +17,8 @@ from ha_report.incident.lines.shell_prompt import MAX_PROMPT_LENGTH, Prompt, com
     ],
 )
 def test_a_prompt_has_its_command_and_the_host_that_answers(line, prompt):
-    assert command_in(line) == prompt
+    assert parse_any_prompt(line) == prompt
 
 
 def test_a_line_that_is_longer_than_anybody_types_is_no_prompt():
-    assert command_in("# " + "x" * MAX_PROMPT_LENGTH) is None
+    assert parse_any_prompt("# " + "x" * MAX_PROMPT_LENGTH) is None

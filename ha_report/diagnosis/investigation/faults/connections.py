@@ -8,7 +8,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.ports_and_routes import free_port
 from ha_report.diagnosis.investigation.faults.service_config import where_set
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost
+from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost_resource
 from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
 from ha_report.incident.history.last_state import cluster_nodes, resource_location
@@ -146,7 +146,7 @@ def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | 
         time=format_time(run.begin_us),
         **words,
     )
-    first, then = outermost(incident, owner), outermost(incident, inquiry.resource)
+    first, then = outermost_resource(incident, owner), outermost_resource(incident, inquiry.resource)
     if first == then or is_linked(incident, "order", owner, inquiry.resource):
         title = Phrase("it needs {server}, but is ordered to start before it", **words)
         fix: tuple[str, ...] = (

@@ -7,7 +7,12 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import Command, delete_parameter, networking
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.incident.cluster_config.ip_addresses import addresses, interfaces_in_segment, needs_route, segment_of
+from ha_report.incident.cluster_config.ip_addresses import (
+    address_resources,
+    interfaces_in_segment,
+    needs_route,
+    segment_of,
+)
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks, network_at, network_of
@@ -38,7 +43,9 @@ def interface_fault(inquiry: Inquiry) -> Fault | None:
 
 def _is_provided(inquiry: Inquiry, address: str) -> bool:
     """Say whether another cluster address can provide the route."""
-    others = (resource.parameters for resource, _ in addresses(inquiry.incident) if resource.id != inquiry.resource)
+    others = (
+        resource.parameters for resource, _ in address_resources(inquiry.incident) if resource.id != inquiry.resource
+    )
     networks = (network_of(other["ip"], other.get("cidr_netmask")) for other in others if other.get("nic"))
     ip = ip_of(address)
     return any(network is not None and ip is not None and ip in network for network in networks)
@@ -153,7 +160,7 @@ def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault 
 
 def _has_static_address(incident: Incident, address: str) -> bool:
     """Say whether any node has a static address in the network of `address`."""
-    floating = {ip_of(other) for _, other in addresses(incident)}
+    floating = {ip_of(other) for _, other in address_resources(incident)}
     static = [
         row for network in last_networks(incident) for row in network.addresses if ip_of(row.address) not in floating
     ]

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.faults import verify_symptom_titles
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
-from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost
+from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost_resource
 from ha_report.incident.cluster_config.lookups import configurations, sbd_settings
 from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.history.run_intervals import run_intervals_of
@@ -66,7 +66,7 @@ def _provider_not_first(inquiry: Inquiry) -> TestResult:
 
 def _missing_constraints(incident: Incident, name: str, provider: str) -> dict[str, str]:
     """Return the placeholders for the missing constraints, or for what to reorder if they would form a loop."""
-    first, then = outermost(incident, provider), outermost(incident, name)
+    first, then = outermost_resource(incident, provider), outermost_resource(incident, name)
     if first == then or is_linked(incident, "order", provider, name):
         return {"misordered": name}
     kinds = [kind for kind in ("order", "colocation") if not is_linked(incident, kind, name, provider)]

@@ -29,7 +29,7 @@ from ha_report.diagnosis.investigation.faults.interfaces import (
 )
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import (
-    addresses,
+    address_resources,
     interfaces_in_segment,
     monitor_found_stopped,
     needs_route,
@@ -229,7 +229,7 @@ def _possible_no_route_finding(incident: Incident, attempts: list[Attempt]) -> F
 def _predicted_failures(incident: Incident) -> Iterator[Finding]:
     """Yield warnings for addresses that would fail to start on an untried node, although another node can run them."""
     tried = {(failure.resource, failure.node) for failure in all_failures(incident)}
-    for resource, address in addresses(incident):
+    for resource, address in address_resources(incident):
         groups: dict[str, dict[str, Fault]] = {}  # by title and node
         for node in known_nodes(incident) if needs_route(resource.parameters) else ():
             for fault in start_faults(incident, resource.id, node) if (resource.id, node) not in tried else ():

@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice import networking, reprobe_command, set_paramete
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.ip_addresses import addresses
+from ha_report.incident.cluster_config.ip_addresses import address_resources
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.incident import Incident
@@ -44,7 +44,7 @@ def no_static_address(incident: Incident) -> Iterator[Finding]:
     The agent requires a static address on the interface.  Without it, the interface has no address on the other node, so
     connected routes are missing before the start, and several cluster addresses depend on the first one.
     """
-    configured = addresses(incident)
+    configured = address_resources(incident)
     networks = [network for last in last_networks(incident) for network in networks_of(incident, last.node)]
     cluster = {ip_of(other) for _, other in configured}
     for resource, address in configured:
@@ -122,7 +122,7 @@ def status_disagrees(incident: Incident) -> Iterator[Finding]:
     )
     if snapshot is None:
         return
-    for resource, address in addresses(incident):
+    for resource, address in address_resources(incident):
         for state in snapshot.resources:
             if base_name(state.id) == resource.id and state.role == "Started" and state.node and not state.failed:
                 yield from _compare_with_network(incident, snapshot, state.node, resource, address)

@@ -10,7 +10,7 @@ from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_fr
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.ip_addresses import (
-    addresses,
+    address_resources,
     duplicate_addresses,
     is_address,
     monitor_found_stopped,
@@ -55,7 +55,7 @@ def duplicate_address(incident: Incident) -> Iterator[Finding]:
         ]
         if collided:
             yield _collision_finding(incident, collided)
-    for resource, address in addresses(incident):
+    for resource, address in address_resources(incident):
         holders = _holders(incident, address)
         is_twice = _is_up_twice(incident, holders) and _are_simultaneous([network for network, _ in holders])
         if is_twice and resource.id not in shared and resource.id not in multi_node_resources(incident):
@@ -183,7 +183,9 @@ def _reports_collision(incident: Incident, failure: Failure) -> bool:
 
 def _collision_finding(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
-    address = next((ip for resource, ip in addresses(incident) if resource.id == first.resource), Phrase("its address"))
+    address = next(
+        (ip for resource, ip in address_resources(incident) if resource.id == first.resource), Phrase("its address")
+    )
     node_networks = (network for network in last_networks(incident) if network.node == first.node)
     names = {bare_name(name) for network in node_networks for name, _ in network.in_segment(address)}
     in_segment = names.pop() if len(names) == 1 else "INTERFACE"

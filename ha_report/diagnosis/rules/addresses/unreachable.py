@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import networking, set_parameter
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.ip_addresses import addresses
+from ha_report.incident.cluster_config.ip_addresses import address_resources
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import Address, NetworkFacts, Ping
@@ -34,7 +34,7 @@ def ping_outage(incident: Incident) -> Iterator[Finding]:
 def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
     interval = ping.interval_s or _USUAL_INTERVAL_S
     owner = next(
-        (resource.id for resource, address in addresses(incident) if ip_of(address) == ip_of(ping.target)), None
+        (resource.id for resource, address in address_resources(incident) if ip_of(address) == ip_of(ping.target)), None
     )
     owner_suffix = Phrase(" of {owner}", owner=owner) if owner else ""
     lost = listed(str(number) for number in ping.lost_sequence[:8])
@@ -92,8 +92,8 @@ def address_outside_network(incident: Incident) -> Iterator[Finding]:
 
     Other machines then most likely cannot reach it.  An interface with no other address is a valid setup.
     """
-    cluster_addresses = {ip_of(address) for _, address in addresses(incident)}
-    for resource, address in addresses(incident):
+    cluster_addresses = {ip_of(address) for _, address in address_resources(incident)}
+    for resource, address in address_resources(incident):
         for network in last_networks(incident):
             assigned = network.holds(address)
             if assigned is None or assigned.prefix is None or assigned.prefix >= _SINGLE_HOST[assigned.family]:

@@ -37,7 +37,7 @@ from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.last_state import is_disabled_or_unmanaged, stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
+from ha_report.incident.lines.status_lines import line_of, pcs_no_device_warning, status_lines_with_marks, unclean_nodes
 from ha_report.incident.model.core import Event, Evidence, base_name
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fence_devices import (
@@ -100,7 +100,7 @@ def _no_devices(incident: Incident) -> tuple[Evidence, ...] | None:
     """Return the lines that prove that no fence device is configured; None if there is one, or if it is not known."""
     if fence_devices(incident) or fences_by_watchdog(incident):
         return None
-    proof = (*warning_of_pcs(incident), *quotes(incident, events_of(incident, "setup-no-fencing")[-1:]))
+    proof = (*pcs_no_device_warning(incident), *quotes(incident, events_of(incident, "setup-no-fencing")[-1:]))
     is_known = any(configuration.is_whole and configuration.resources for configuration in configurations(incident))
     return proof if proof or is_known else None
 
@@ -281,7 +281,7 @@ def _disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None
     return UnusableDevice(
         Phrase("{resource} is disabled (target-role=Stopped)", resource=name),
         tuple(line for line in configured if "target-role" in line.text)[:1]
-        or lines_marking(incident, name, "disabled")[:1],
+        or status_lines_with_marks(incident, name, "disabled")[:1],
         (
             Phrase("Enable the device. The cluster then powers {node} off or resets it:", node=node),
             enable_fence_device(incident, name),

@@ -50,7 +50,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
 from ha_report.incident.history.waiting_resources import roots_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of, unclean_nodes, warning_of_pcs
+from ha_report.incident.lines.status_lines import line_of, pcs_no_device_warning, unclean_nodes
 from ha_report.incident.model.core import Evidence, base_name
 from ha_report.incident.nodes.conflicting_memberships import lacks_quorum_by_split
 from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
@@ -210,7 +210,7 @@ def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, tie
 def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Report the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
     refused = [finding for name in stopped for finding in _no_eligible_node(incident, name)]
-    if refused or failures(incident) or warning_of_pcs(incident) or any(nodes_without_ping(incident)):
+    if refused or failures(incident) or pcs_no_device_warning(incident) or any(nodes_without_ping(incident)):
         yield from refused if not failures(incident) else ()
         return
     if not stopped or not any(is_node_up(incident, node.name) for node in incident.nodes):

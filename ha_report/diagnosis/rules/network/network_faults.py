@@ -37,7 +37,7 @@ from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import line_of
 from ha_report.incident.model.core import Event, Source
-from ha_report.incident.nodes.conflicting_memberships import both_run_resources, is_split, separated_nodes
+from ha_report.incident.nodes.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.results.finding import Claim, Finding, Topic
@@ -55,7 +55,7 @@ def network_link_lost(incident: Incident) -> Iterator[Finding]:
     The node itself keeps running: a partition without quorum stops its resources, or is fenced.
     """
     for partition in partitions(incident):
-        if not is_split(incident, partition):
+        if not is_split_brain(incident, partition):
             yield _cut_off(incident, partition)
     separated = separated_nodes(incident)
     if separated is not None and not partitions(incident) and not both_run_resources(incident, separated):

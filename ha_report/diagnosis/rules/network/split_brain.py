@@ -45,7 +45,7 @@ from ha_report.incident.nodes.conflicting_memberships import (
     SeparatedNodes,
     address_in,
     both_run_resources,
-    is_split,
+    is_split_brain,
     lacks_quorum_by_split,
     separated_nodes,
 )
@@ -71,7 +71,7 @@ _NETWORK_OR_KEYS = Phrase(
 def split_brain(incident: Incident) -> Iterator[Finding]:
     """Say that parts of the cluster ran separately, each with its own DC, and which resources ran on both, and for how long."""
     for partition in partitions(incident):
-        if is_split(incident, partition):
+        if is_split_brain(incident, partition):
             yield _split(incident, partition)
     separated = separated_nodes(incident)
     if separated is not None and not partitions(incident) and both_run_resources(incident, separated):

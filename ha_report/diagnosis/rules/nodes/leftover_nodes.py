@@ -10,7 +10,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import node_list
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import lines_marking
+from ha_report.incident.lines.status_lines import status_lines_with_marks
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.leftover_nodes import LeftoverNode, leftover_nodes
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
@@ -65,7 +65,7 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
             ),
             node=name,
             evidence=(
-                *lines_marking(incident, name, name)[:1],
+                *status_lines_with_marks(incident, name, name)[:1],
                 *quotes(incident, (member.source for member in node_list(incident)[:3])),
             ),
             remedy=(

@@ -13,7 +13,7 @@ from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.remaining_effects import outside_cluster
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of, lines_marking, unclean_nodes, warning_of_pcs
+from ha_report.incident.lines.status_lines import line_of, pcs_no_device_warning, status_lines_with_marks, unclean_nodes
 from ha_report.incident.model.core import Evidence, NodeState, Snapshot
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, daemon_deaths
 from ha_report.incident.nodes.departures import departures
@@ -43,7 +43,7 @@ def offline_nodes(incident: Incident) -> Iterator[Finding]:
         if not daemon_problems(incident):
             yield _not_formed(incident)
         return
-    if warning_of_pcs(incident):
+    if pcs_no_device_warning(incident):
         explained |= {node.name for node in unclean_nodes(incident)}
     for node in incident.nodes:
         state = "" if node.name in explained else (node.state or "").lower()
@@ -196,4 +196,4 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding
 
 
 def _shown_offline(incident: Incident, name: str) -> tuple[Evidence, ...]:
-    return lines_marking(incident, name, "ffline", "OFFLINE", "UNCLEAN", 'online="false"')[:1]
+    return status_lines_with_marks(incident, name, "ffline", "OFFLINE", "UNCLEAN", 'online="false"')[:1]

@@ -14,7 +14,7 @@ from ha_report.incident.facts.all_facts import facts_of_resource
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.remaining_effects import starts_under_way
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import lines_marking
+from ha_report.incident.lines.status_lines import status_lines_with_marks
 from ha_report.incident.model.core import Source, base_name
 from ha_report.incident.operations.agent_log import agent_line_message
 from ha_report.incident.operations.folded_failures import failures
@@ -54,7 +54,7 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
             resource=name,
             node=node,
             time=utc(start.time_us),
-            evidence=(*quotes(incident, [start]), *lines_marking(incident, name, "Starting")),
+            evidence=(*quotes(incident, [start]), *status_lines_with_marks(incident, name, "Starting")),
             remedy=(Phrase("Read the service's own log on {node}.", **words),),
         )
 
@@ -162,7 +162,7 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
             claim=Claim(facts=tuple(fact.id for fact in holds)),
             resource=name,
             node=nodes[0] if nodes else None,
-            evidence=lines_marking(incident, name, "FAILED", 'failed="true"'),
+            evidence=status_lines_with_marks(incident, name, "FAILED", 'failed="true"'),
             remedy=(
                 Phrase("Get the full status, and read the failed actions at its end:"),
                 watch(incident),

@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice import repairs
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
 from ha_report.incident.cluster_config.constraint_graph import is_linked
-from ha_report.incident.cluster_config.ip_addresses import addresses
+from ha_report.incident.cluster_config.ip_addresses import address_resources
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.model.configuration import ListeningPort
 from ha_report.incident.model.node_system import Need
@@ -73,7 +73,7 @@ def _resolved(service: SpareComparison, need: Need) -> list[str]:
 def _has_static_address(service: SpareComparison, node: str, address: str) -> bool:
     """Say whether an address is a static address of a node."""
     network = network_at(service.incident, node, None)
-    is_floating = any(address == other for _, other in addresses(service.incident))
+    is_floating = any(address == other for _, other in address_resources(service.incident))
     return address.startswith("127.") or bool(network and ip_of(address) and network.holds(address) and not is_floating)
 
 
@@ -124,7 +124,7 @@ def _foreign_address(service: SpareComparison, need: Need, address: str, bound: 
         or _has_static_address(service, node, address)
     ):
         return None
-    providers = [resource.id for resource, other in addresses(service.incident) if other == address]
+    providers = [resource.id for resource, other in address_resources(service.incident) if other == address]
     is_ordered = any(is_linked(service.incident, "order", service.inquiry.resource, name) for name in providers)
     if is_ordered or network_at(service.incident, node, None) is None:
         return None
