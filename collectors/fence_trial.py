@@ -97,7 +97,7 @@ def _answer(access: ssh.Access, node: str | None, command: str, timeout_s: int) 
 
 
 def _result(output: str) -> tuple[int | None, str]:
-    *lines, last = output.splitlines() or [Phrase("the node gave no answer")]
+    *lines, last = output.splitlines() or [Phrase("the reason is not known")]
     if refused := re.fullmatch(r"refused (\S+) (\S*)", last):
         return None, _refusal(*refused.groups())
     if not re.fullmatch(r"exit \d{1,3}", last):

@@ -227,3 +227,17 @@ def test_a_silent_device_has_failed_only_if_the_cluster_would_have_given_up(tmp_
     monkeypatch.setitem(globals(), "ASK", ASK.replace("print(", "fence_trial._LONGEST_WAIT_S = 2\nprint("))
     status, why = tried(tmp_path, {}, agent="sleep 600", timeout_s=900)
     assert (status, why) == (None, "ha-report gave up after 2 s, but the cluster would wait 900 s")
+
+
+@on_a_node
+def test_a_parameter_that_cannot_be_read_keeps_the_agent_from_running(tmp_path):
+    answer = tried(tmp_path, {"ip": "192.0.2.9"}, before='rm "$CIB_file"')
+    assert answer == (None, "its parameter ip could not be read from the CIB")
+    assert not (tmp_path / "input").exists()
+
+
+@on_a_node
+def test_only_root_runs_the_agent(tmp_path):
+    as_nobody = 'set -- unshare --map-user=65534 "$@"'
+    assert tried(tmp_path, {}, before=as_nobody) == (None, "only root can run the agent as the cluster does")
+    assert not (tmp_path / "input").exists()

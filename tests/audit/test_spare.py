@@ -3,7 +3,9 @@
 import re
 
 import pytest
+from click.testing import CliRunner
 
+from ha_report.commands.main import main
 from ha_report.incident.results.audit import StartPrediction
 from tests.audit.clusters import addresses, cib, rehearsed, running, service, told
 from tests.diagnosis.investigation.two_nodes import mounts
@@ -107,3 +109,9 @@ def test_a_disk_that_the_spare_lacks_is_attached_and_not_copied(tmp_path):
     text = cib(service("app", "Filesystem", device="/dev/sdb", directory="/srv/data"))
     (problem,) = rehearsed(tmp_path, text, files).problems
     assert problem.fix[0] == "Attach the disk to node02, under the name /dev/sdb."
+
+
+def test_why_says_that_a_start_may_fail_where_that_is_not_certain(tmp_path):
+    rehearsal_with(tmp_path, *STALE["another uid"][0])
+    output = CliRunner().invoke(main, ["why", str(tmp_path), "g", "node02"]).stdout
+    assert "The start of app there may fail" in " ".join(output.split())

@@ -188,7 +188,7 @@ def require_quorum(incident: Incident) -> Iterator[str]:
     elif _has_votequorum(incident):
         yield Phrase(
             "Set two_node: 1 in the quorum section of /etc/corosync/corosync.conf on both nodes, or add a quorum device, and"
-            " restart corosync. Then check for the flag 2Node or Qdevice:"
+            " restart corosync. This must then show the flag 2Node or Qdevice:"
         )
         yield QUORUM
         yield Phrase("After that, have the cluster stop resources when it loses quorum:")

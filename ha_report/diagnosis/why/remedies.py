@@ -189,7 +189,10 @@ _REMEDIES: dict[str, _Remedy] = {
     "node-offline": _start_node,
     "node-standby": _end_standby,
     "node-maintenance": lambda incident, reason: node_command(incident, "unmaintenance", _node(reason)),
-    "node-lost": lambda incident, _reason: (Phrase("Check the result of its fencing:"), fencing_history(incident)),
+    "node-lost": lambda incident, _reason: (
+        Phrase("Check that the last fencing succeeded:"),
+        fencing_history(incident),
+    ),
     "node-lost-for-good": _unfenced_node,
     "waits-for-fencing": _unfenced_node,
     "disabled": lambda incident, reason: start(incident, _resource(reason)),

@@ -88,7 +88,7 @@ def test_a_third_node_can_take_over(tmp_path):
     ("nodes", "reminder"),
     [
         (STANDBY, "There is no spare node while node01 is in standby."),
-        ("Node node01: standby\nOnline: [ node02 node03 ]", "Take the node out of standby when it is ready:"),
+        ("Node node01: standby\nOnline: [ node02 node03 ]", "Take node01 out of standby when it is ready:"),
         (ONLINE, None),
     ],
 )

@@ -41,7 +41,7 @@ def test_a_differing_key_is_copied_from_the_side_with_quorum(read, renamed, quor
     assert renamed or "side of node01 has quorum" in first.cause
     assert f"scp -p {quorate}:/etc/corosync/authkey /etc/corosync/" in steps_of(first)
     assert [step.node for step in first.remedy if "systemctl stop" in step] == ["node02"]
-    assert "written twice" not in steps_of(first)
+    assert "writes made on both sides" not in steps_of(first)
 
 
 def test_a_node_that_was_back_too_early_gets_the_steps_for_both_causes(read):

@@ -1,8 +1,10 @@
 """Fencing that failed, in the words of each version and agent: a line or two are enough."""
 
+from pathlib import Path
+
 import pytest
 
-from tests.support.incidents import DATA, changed, copied, diagnosed, errors
+from tests.support.incidents import DATA, copied, diagnosed, errors
 
 AT = "Nov 23 02:05:03 beta"
 STATUS = """Cluster Summary:
@@ -260,5 +262,6 @@ def test_a_failed_fencing_is_not_put_down_to_a_loss_that_was_over_long_before(tm
 )
 def test_the_return_code_of_a_plugin_of_cluster_glue_is_explained(code, meaning):
     with copied(DATA / "fencing-failed/positive-glue") as folder:
-        changed(folder, lambda line: line.replace("failed: node01 5", f"failed: node01 {code}"))
+        for log in filter(Path.is_file, folder.rglob("*")):
+            log.write_text(log.read_text().replace("failed: node01 5", f"failed: node01 {code}"))
         assert meaning in diagnosed(folder)[0].title

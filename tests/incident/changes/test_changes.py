@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.incident.changes import limits
 from ha_report.incident.changes.all_changes import changes_of
-from ha_report.incident.changes.model import CHANGED, SETTING, Change
+from ha_report.incident.changes.model import CHANGED, FILE, SETTING, Change
 from ha_report.incident.story.build_story import steps
 from ha_report.incident.story.changes import with_change_steps
 from reports.content.build_report import build_report
@@ -319,3 +319,9 @@ def test_a_timeout_that_alone_changed_is_told_as_such(after, sentence):
         Change(0, "setting", "changed", "erp", "op stop", "interval=0 timeout=120s", after, user="root").what
         == sentence
     )
+
+
+@pytest.mark.parametrize(("command", "changed"), [("/bin/chmod 600", "mode"), ("/bin/chown root", "owner")])
+def test_a_command_shows_what_was_done_to_a_file(command, changed):
+    change = Change(0, FILE, CHANGED, "/etc/a", after="root:root 0600", user="ann", command=f"{command} /etc/a")
+    assert change.what == f"ann changed the {changed} of /etc/a (now root:root 0600)"

@@ -183,7 +183,7 @@ def _unreachable(
                 " and a location rule), or use a bond."
             ),
         ),
-        verify=(Phrase("On {node} it must show UP and LOWER_UP:", node=node), networking.INTERFACE.given(nic=name)),
+        verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.given(nic=name)),
     )
 
 

@@ -57,7 +57,7 @@ _PLUGIN_ANSWERS = {
     3: Phrase("a parameter is not valid"),
     4: Phrase("the device does not know the node"),
     5: Phrase("the reset failed"),
-    6: Phrase("the device did not answer in time"),
+    6: Phrase("it did not answer in time"),
     7: Phrase("the outlet is switched off"),
 }
 

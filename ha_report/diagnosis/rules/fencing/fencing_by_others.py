@@ -78,7 +78,7 @@ def broken_handler_findings(incident: Incident) -> Iterator[Finding]:
             time=utc(event.time_us),
             evidence=quotes(incident, [event]),
             remedy=tuple(repair_handler()),
-            verify=(Phrase("The resource must be connected, and UpToDate on both nodes:"), storage.DRBD_STATE),
+            verify=(Phrase("Both nodes must be connected, and both disks UpToDate:"), storage.DRBD_STATE),
         )
 
 

@@ -80,7 +80,7 @@ def _end_standby(incident: Incident, node: str, *, by_failure: bool) -> Iterator
             node=node,
         )
     else:
-        yield Phrase("Take the node out of standby when it is ready:")
+        yield Phrase("Take {node} out of standby when it is ready:", node=node)
     yield from node_command(incident, "unstandby", node)
 
 

@@ -156,7 +156,6 @@ def _lost_token(incident: Incident, silence: Silence) -> Finding:
     return Finding(
         confidence=LIKELY,
         title=Phrase("{title}: {why}", title=title, why=card.fault) if card else title,
-        cause=Phrase("corosync stopped receiving anything from it."),
         node=event.writer,
         time=utc(event.time_us),
         evidence=merge_evidence(card.lines if card else (), quotes(incident, [event])),

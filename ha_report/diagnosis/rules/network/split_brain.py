@@ -327,4 +327,4 @@ def _end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[s
         yield Phrase("Check whether a firewall drops UDP 5404 to 5412:")
         yield from (networking.NFTABLES_RULES, networking.IPTABLES_RULES)
     if both_run_resources(incident, separated):
-        yield Phrase("Check what ran on both sides: data may have been written twice.")
+        yield Phrase("Then check the data of {names|the resources} for writes made on both sides.")

@@ -110,7 +110,13 @@ def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
                 node=node,
                 time=utc(lines[dc, node][0].time_us),
                 evidence=quotes(incident, lines[dc, node]),
-                remedy=(Phrase("Synchronize the clocks of all nodes:"), system.CLOCK_SOURCE),
+                remedy=(
+                    Phrase(
+                        "On {node}, check whether a time service controls the clock. Slew the clock; never step it:",
+                        node=node,
+                    ),
+                    system.CLOCK_SOURCE,
+                ),
                 verify=(Phrase("All nodes must show the same time:"), system.CLOCK),
             )
 

@@ -167,7 +167,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
         cause = _misspelt(agent)
     elif no_agent:
         clause = Phrase("the agent {agent} is not installed", agent=agent)
-        cause = Phrase("The agent {agent} is not installed on {nodes}.", agent=agent, nodes=nodes)
+        cause = Phrase.joined([])
     elif has_other_reason:
         clause = Phrase("its agent returned {answer}", answer=return_code_text(first))
         cause = Phrase(

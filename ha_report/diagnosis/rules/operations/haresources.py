@@ -152,7 +152,6 @@ def _missing_program(resource: str, node: str, program: str) -> Finding:
             node=node,
             program=program,
         ),
-        cause=Phrase("The resource script needs {program}.", program=program),
         remedy=(
             Phrase("Look for the program on {node}:", node=node),
             system.PROGRAM.given(program=program),
@@ -173,7 +172,6 @@ def _generic_finding(incident: Incident, failed: FailedScript, node: str) -> Fin
     read_log = Phrase("Read the errors in the log on {node}, and fix what they report:", node=node)
     return Finding(
         title=Phrase("{what} failed on {node}: {reason}", **named),
-        cause=Phrase("The resource script {script} reports it.", script=failed.name),
         remedy=(read_log, cluster_daemons.HEARTBEAT_LOG),
         confidence=CAUSE_UNKNOWN,
     )

@@ -89,7 +89,7 @@ def _absent_files(incident: Incident) -> Iterator[Finding]:
             Phrase("The bundle lacks {count} that its manifest lists", count=plural(len(absent), "file")),
             Phrase("The following were collected, but are not among these files: {paths}.", paths=listed(absent)),
             None,
-            (Phrase("Get an unmodified copy of the bundle."),),
+            (Phrase("Get an undamaged copy."),),
         )
 
 
