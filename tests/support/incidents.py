@@ -10,6 +10,7 @@ from pathlib import Path
 
 from collectors.archives.unpack import unpack
 from ha_report.diagnosis.engine import findings_of
+from ha_report.errors import NothingToRead
 from ha_report.reading import read_incident
 from tests.support.paths import ROOT
 
@@ -87,4 +88,8 @@ def without_one_line(case, whole):
             assert line.text.encode()[:60] in lines[line.line - 1]
             del lines[line.line - 1]
             path.write_bytes(b"\n".join(lines))
-            yield line, [finding for finding in errors(diagnosed(folder)) if finding.confidence == "certain"]
+            try:
+                findings = diagnosed(folder)
+            except NothingToRead:  # it was the only readable line
+                findings = []
+            yield line, [finding for finding in errors(findings) if finding.confidence == "certain"]

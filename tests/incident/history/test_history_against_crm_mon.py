@@ -34,8 +34,7 @@ def differences(cib):
 
     Versions of Pacemaker differ in what they show on nodes that are not online.
     """
-    status = crm_mon(cib)
-    if status is None or "<node_state" not in cib.read_text():
+    if "<node_state" not in cib.read_text() or (status := crm_mon(cib)) is None:
         return
     online = {node.get("name") for node in status.iterfind("nodes/node[@online='true'][@unclean='false']")}
     theirs, ours = defaultdict(set), defaultdict(set)

@@ -13,9 +13,16 @@ from ha_report.incident.history.statuses import shown_resources, status_observat
 from ha_report.times import SECOND
 from tests.incident.history.bundles import BUNDLES, built, readings_of
 from tests.incident.outputs_agree import disagreements, full_report
+from tests.support.incidents import DATA
+from tests.support.paths import SHARED
 
 IN_FLIGHT = 3 * SECOND  # a result takes a moment to reach the CIB, and a status has whole seconds
 REMOVALS = 4  # files of each bundle that are left out, one at a time
+
+
+def has_invariants(case):
+    """Say whether tests/diagnosis/invariants compares the outputs of this case already."""
+    return not {DATA, SHARED / "field", SHARED / "lab/captures"}.isdisjoint(case.parents)
 
 
 def runs(state):
@@ -74,6 +81,8 @@ def test_logs_statuses_and_outputs_of_a_bundle_agree(case):
         found = {
             "checkpoints": list(against_checkpoints(readings, whole)),
             "removals": [line for path in removed for line in turned_around(readings, whole, path)],
-            "outputs": list(disagreements(whole, full_report(whole, findings_of(whole)))),
+            "outputs": []
+            if has_invariants(case)
+            else list(disagreements(whole, full_report(whole, findings_of(whole)))),
         }
     assert found == {"checkpoints": [], "removals": [], "outputs": []}

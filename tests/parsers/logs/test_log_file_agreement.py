@@ -1,6 +1,8 @@
 """The fast reading gives what a slow one gives, line by line: of real logs, and of any that can be made of their lines."""
 
 import io
+from functools import cache
+from unittest import mock
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -12,12 +14,21 @@ from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
 from parsers.logs.timestamps_and_year_rollover import LineTime, add_years, new_years_before
 from parsers.recognise import is_binary
+from tests.parsers.logs import slow_reader
 from tests.parsers.logs.slow_reader import Slow, read_slowly
 from tests.support.paths import ROOT
 
 DATA = ROOT / "tests/data/rules"
 DEMO = ROOT / "ha_report" / "demo"
 LOGS = ("pacemaker.log", "corosync.log", "ha-log", "ha-log.txt", "syslog", "messages", "journal.log")
+
+
+@pytest.fixture(scope="module", autouse=True)
+def cached_matches():
+    """Try the rows once for each message: most messages are in many logs."""
+    matches = slow_reader.matches
+    with mock.patch.object(slow_reader, "matches", cache(lambda message: tuple(matches(message)))):
+        yield
 
 
 def columns(reading):
@@ -82,7 +93,7 @@ def logs_below(folder):
 
 @pytest.mark.long
 def test_of_the_rules_cases():
-    for path in logs_below(DATA)[::3] + logs_below(DEMO):
+    for path in logs_below(DATA) + logs_below(DEMO):
         assert_agree(path.read_bytes())
 
 
