@@ -112,6 +112,7 @@ def test_a_disk_that_the_spare_lacks_is_attached_and_not_copied(tmp_path):
 
 
 def test_why_says_that_a_start_may_fail_where_that_is_not_certain(tmp_path):
-    rehearsal_with(tmp_path, *STALE["another uid"][0])
-    output = CliRunner().invoke(main, ["why", str(tmp_path), "g", "node02"]).stdout
+    rehearsal_with(tmp_path, *STALE["no name"][0])
+    (tmp_path / "node01/cib.xml").write_text(cib(UNIT, states=[running("app")]))
+    output = CliRunner().invoke(main, ["why", str(tmp_path), "app", "node02"]).stdout
     assert "The start of app there may fail" in " ".join(output.split())

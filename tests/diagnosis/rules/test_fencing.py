@@ -121,15 +121,12 @@ ELIGIBLE = "Nov 23 02:05:03 alpha pacemaker-fenced[95]:  notice: {} is eligible 
 TOLD = "Nov 23 02:05:05 alpha pacemaker-controld[99]:  crit: We were allegedly just fenced by beta for beta!"
 
 
-@pytest.mark.parametrize(
-    ("device", "reason"),
-    [("st_scsi", "cuts a node off from the shared disks"), ("st_alpha", "plug belongs to another machine")],
-)
-def test_a_success_that_left_the_node_running_is_told(first, device, reason):
+@pytest.mark.parametrize("device", ["st_scsi", "st_alpha"])
+def test_a_success_that_left_the_node_running_has_two_possible_reasons_whatever_the_device_is_called(first, device):
     finding = first("\n".join([ELIGIBLE.format(device), SUCCEEDED, TOLD]))
     assert finding.rule == "fenced-alive"
     assert "not powered off: it kept running" in finding.title
-    assert reason in finding.cause
+    assert "plug belongs to another machine, or it only cuts a node off from the disks" in finding.cause
 
 
 def test_a_node_that_was_not_switched_on_again_was_fenced_all_the_same(first):

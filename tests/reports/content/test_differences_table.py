@@ -25,14 +25,13 @@ FILES = {
         "permissive",
         "enforcing",
     ),
-    "sos_commands/kernel/uname_-a": ("Linux red 6.1.0-28 #1 SMP x86_64 GNU/Linux\n", "red 6.1.0-28", "blue 6.1.0-31"),
-    "versions.txt": (PACKAGES, "9.1-1", "9.4-1"),
+    "versions.txt": (f"{PACKAGES}Kernel release: 6.9.1\n", "9.1", "9.4"),
 }
 
 
 def test_each_difference_has_a_label_and_the_value_on_each_node(tmp_path):
     for node in ("red", "blue"):
-        for folder in ("etc/lvm", "sos_commands/systemd", "sos_commands/kernel"):
+        for folder in ("etc/lvm", "sos_commands/systemd"):
             (tmp_path / node / folder).mkdir(parents=True)
         (tmp_path / node / "hostname").write_text(f"{node}\n")
         (tmp_path / node / "messages").write_text(start(0, node=node))
@@ -51,6 +50,6 @@ def test_each_difference_has_a_label_and_the_value_on_each_node(tmp_path):
         "unit shop.service: enabled, disabled",
         "setting of a unit shop.service Restart: no, always",
         "security module SELinux: enforcing, permissive",
-        "operating system kernel: 6.1.0-31, 6.1.0-28",
+        "operating system kernel: 6.9.4, 6.9.1",
         "package coreutils: 9.4-1, 9.1-1",
     ]
