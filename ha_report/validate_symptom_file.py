@@ -12,11 +12,11 @@ from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TES
 from ha_report.diagnosis.investigation.symptom_hypotheses import match_candidate
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.knowledge.base import built_in_symptoms, site
+from ha_report.knowledge.base import active_site, built_in_symptoms
 from ha_report.knowledge.model import Advice, Step, Symptom
-from ha_report.knowledge.schema import Place, suggestion
+from ha_report.knowledge.schema import KeyPath, did_you_mean
 from ha_report.knowledge.site import using_files
-from ha_report.knowledge.slow_expressions import slow_line
+from ha_report.knowledge.slow_expressions import find_slow_line
 from ha_report.knowledge.symptom_file import Remark, SymptomFile
 from parsers.logs.line_headers import LineReader
 from parsers.logs.message_matching import anchors_of
@@ -42,7 +42,7 @@ def check(file: SymptomFile, *, speed: bool = True) -> SymptomFileCheck:
     if mistakes := file.mistakes():
         return SymptomFileCheck(mistakes, [])
     checked = SymptomFileCheck([], [], len(file.symptoms))
-    with using_files(() if file.is_built_in else (*site().files, (file.name, file.data))):
+    with using_files(() if file.is_built_in else (*active_site().files, (file.name, file.data))):
         for number, row in enumerate(file.symptoms):
             found = [*_slow_regex_errors(row)] if speed else []
             found = found or [
@@ -58,15 +58,15 @@ def check(file: SymptomFile, *, speed: bool = True) -> SymptomFileCheck:
     return checked
 
 
-def _slow_regex_errors(row: Symptom) -> Iterator[tuple[Place, str]]:
-    if row.regex and (line := slow_line(row.pattern, row.examples)) is not None:
+def _slow_regex_errors(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
+    if row.regex and (line := find_slow_line(row.pattern, row.examples)) is not None:
         yield ("regex",), f"regex takes too long for a long line like {line!r}; avoid repetitions that overlap"
     for number, candidate in enumerate(row.candidates):
-        if candidate.words and (line := slow_line(candidate.pattern, [candidate.example])) is not None:
+        if candidate.words and (line := find_slow_line(candidate.pattern, [candidate.example])) is not None:
             yield ("candidates", number, "words"), f"words takes too long for a long line like {line!r}"
 
 
-def _id_errors(row: Symptom, *, built_in: bool) -> Iterator[tuple[Place, str]]:
+def _id_errors(row: Symptom, *, built_in: bool) -> Iterator[tuple[KeyPath, str]]:
     if any(rule.id == row.id for rule in rules()):
         yield ("id",), "a rule has this name"
     if row.event and not anchors_of(row.event):
@@ -81,7 +81,7 @@ def _indexed_fields(row: Symptom) -> list[object]:
     return [getattr(row, field.name) for field in fields(row) if field.name not in ("file", "table")]
 
 
-def _example_errors(row: Symptom) -> Iterator[tuple[Place, str]]:
+def _example_errors(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
     for number, line in enumerate(row.examples):
         if (found := _matching_symptom_id(row, line)) != row.id:
             yield ("examples", number), _mismatch_reason(row, line, found)
@@ -119,7 +119,7 @@ def _mismatch_reason(row: Symptom, line: str, found: str | None) -> str:
     return f"the row {found} comes first for this example" if found else "the row is not found in this example"
 
 
-def _placeholder_errors(row: Symptom) -> Iterator[tuple[Place, str]]:
+def _placeholder_errors(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
     for place, text in _texts(row):
         known = dict.fromkeys(_known_placeholders(row, place), "x")
         names = _PLACEHOLDER.findall(text)
@@ -127,21 +127,21 @@ def _placeholder_errors(row: Symptom) -> Iterator[tuple[Place, str]]:
             yield place, "a { does not begin a name such as {node} or {node|the node}"
         elif not row.agents and filled_in(text, known) is None:  # an agent's row also has the resource's parameters
             name = next(name for name in names if name not in known)
-            yield place, f"nothing fills {{{name}}}{suggestion(name, [*known])}"
+            yield place, f"nothing fills {{{name}}}{did_you_mean(name, [*known])}"
 
 
-def _notes(row: Symptom) -> Iterator[tuple[Place, str]]:
+def _notes(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
     if any(other.id == row.id for other in built_in_symptoms()):
         yield ("id",), "replaces the built-in row with this id"
     noted: set[str] = set()
     for place, text in _texts(row) if row.agents else ():
         known = _known_placeholders(row, place)
         for name in (name for name in _PLACEHOLDER.findall(text) if name not in known | noted):
-            yield place, f"{{{name}}} is taken for a parameter of the resource{suggestion(name, [*known])}"
+            yield place, f"{{{name}}} is taken for a parameter of the resource{did_you_mean(name, [*known])}"
             noted.add(name)
 
 
-def _known_placeholders(row: Symptom, place: Place) -> set[str]:
+def _known_placeholders(row: Symptom, place: KeyPath) -> set[str]:
     """Return the placeholders available to a text; a candidate's texts can also use the values that confirmed it."""
     groups = {*row.pattern.groupindex, *(["subject"] if row.subject else [])}
     if len(place) > 2 and isinstance(place[1], int) and place[2] in ("title", "cause", "fix"):  # noqa: PLR2004
@@ -156,7 +156,7 @@ def _known_placeholders(row: Symptom, place: Place) -> set[str]:
     )
 
 
-def _texts(row: Symptom) -> Iterator[tuple[Place, str]]:
+def _texts(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
     yield from ((("title",), row.title), (("cause",), row.cause))
     for key, steps in (("remedy", row.remedy), ("verify", row.verify)):
         yield from (((key, number), _text_of(step)) for number, step in enumerate(steps))

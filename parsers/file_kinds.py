@@ -7,8 +7,15 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.lines.service_logs import COLLECTED
-from ha_report.incident.model.core import CLUSTER_STOPPED, GATHERED_BY, OWN_REPORT, PARTLY_READ, SAME_FILE_AS, InputFile
+from ha_report.incident.lines.service_logs import SERVICE_LOGS_FILE
+from ha_report.incident.model.core import (
+    CLUSTER_STOPPED,
+    GATHERED_BY,
+    PARTLY_READ,
+    SAME_FILE_AS,
+    WRITTEN_BY_HA_REPORT,
+    InputFile,
+)
 from ha_report.times import SECOND
 from parsers import bundle_layouts
 from parsers.logs.collector_noise import command_output_lines
@@ -118,7 +125,7 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
         file.is_journal, file.journal_damage = True, reason
         file.head = read_head(text)[0].decode("utf-8", "replace")
         return None
-    reason = OWN_REPORT if reason is None and is_own_report(head) else reason
+    reason = WRITTEN_BY_HA_REPORT if reason is None and is_own_report(head) else reason
     # Our collector's titled files may quote HTML or JSON from a service's configuration; do not convert them.
     may_have_form = head and reason in (None, BINARY) and not head.startswith(TITLE)
     if scratch and may_have_form and (restored := restore(path, head, scratch)):
@@ -155,19 +162,23 @@ def _recognise(file: BundleFile) -> None:
     else:
         file.has_snapshot = looks_like_status(file.head)
         file.log = ParsedLog(file.input)
-        is_output = file.has_snapshot or file.found.name.endswith(COLLECTED)  # systemctl status indents its lines
+        is_output = file.has_snapshot or file.found.name.endswith(
+            SERVICE_LOGS_FILE
+        )  # systemctl status indents its lines
         file.looks_wrapped = not is_output and looks_wrapped(file.head)
 
 
 def skip_own_reports(files: Sequence[BundleFile]) -> None:
     """Skip earlier reports of ha-report, since they quote the lines of the other files."""
     report_folders = {
-        file.found.folders for file in files if file.input.skipped == OWN_REPORT or file.input.format == MANIFEST
+        file.found.folders
+        for file in files
+        if file.input.skipped == WRITTEN_BY_HA_REPORT or file.input.format == MANIFEST
     }
     for file in files:
         if file.found.folders in report_folders and file.found.path.name in OWN_FILES:
             file.log, file.has_snapshot, file.restored, file.head = None, False, None, ""
-            file.input.format, file.input.skipped = None, OWN_REPORT
+            file.input.format, file.input.skipped = None, WRITTEN_BY_HA_REPORT
 
 
 def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:

@@ -15,7 +15,7 @@ from collectors.redaction.pseudonyms import CERTIFICATE, Pseudonyms
 from ha_report.assistant.text_file import LONGEST_LINE, TextFile, has_cut_lines, pages_of
 from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed, open_decompressed
 from ha_report.files.destination import create_private_file
-from ha_report.incident.model.core import EMPTY_FILE, OWN_REPORT, InputFile
+from ha_report.incident.model.core import EMPTY_FILE, WRITTEN_BY_HA_REPORT, InputFile
 from parsers.file_kinds import recognise_file
 from parsers.source_files import FoundFile
 
@@ -59,7 +59,7 @@ def masked_copies(
         file = TextFile(name, entry.node, entry.format, remarks=["truncated"] * entry.is_cut_off)
         if path != root and path.is_symlink():
             links.append((file, path))
-        elif entry.skipped != OWN_REPORT and files.setdefault(path.resolve(), file) is file:
+        elif entry.skipped != WRITTEN_BY_HA_REPORT and files.setdefault(path.resolve(), file) is file:
             texts += _scan_for_secrets(file, path, cleaner, cleaner.scratch / f"plain-{number}")
     for number, text in enumerate(texts):
         _write_masked_copy(text, cleaner, cleaner.scratch / f"masked-{number}")

@@ -20,7 +20,7 @@ from ha_report.assistant.text_file import TextFile
 from ha_report.files.destination import temporary_folder
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident, Window
-from ha_report.incident.lines.service_logs import COLLECTED
+from ha_report.incident.lines.service_logs import SERVICE_LOGS_FILE
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
@@ -164,7 +164,7 @@ def _line_times_of_logs(incident: Incident, files: Sequence[TextFile]) -> dict[T
     for file in files:
         name = (file.same_as or file).name
         times = LineTimes(file, sorted(events[name] or events[file.name]), incident.zone, _end_of(incident))
-        if file.pages and (name in recognised_logs or name.endswith(COLLECTED) or times.has_dated_lines):
+        if file.pages and (name in recognised_logs or name.endswith(SERVICE_LOGS_FILE) or times.has_dated_lines):
             logs[file] = times
     return logs
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.audit.simulated_cluster import Baseline
 from ha_report.diagnosis.advice import QUORUM, start_cluster
-from ha_report.incident.cluster_config.lookups import node_list, stack_facts
+from ha_report.incident.cluster_config.lookups import corosync_node_list, stack_facts
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Member, StackFacts
 from ha_report.incident.model.core import Source
@@ -42,7 +42,7 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
     votes, nodes = _vote_settings(incident), [node for node in baseline.cluster.nodes if not node.is_remote]
     survivors = [node for node in baseline.members if node is not lost]
     remaining_votes = sum(_votes_of(incident, node) for node in survivors) + (votes.device or 0)
-    expected = votes.expected or sum(_votes_of(incident, node) for node in node_list(incident) or nodes) + (votes.device or 0)  # fmt: skip
+    expected = votes.expected or sum(_votes_of(incident, node) for node in corosync_node_list(incident) or nodes) + (votes.device or 0)  # fmt: skip
     needed = 1 if votes.two_node and expected <= _TWO_NODES else expected // 2 + 1
     words = {"left": str(remaining_votes), "expected": str(expected), "needed": str(needed)}
     count_sentence = Phrase("{left} of {expected} votes remain, and quorum needs {needed}.", **words)
@@ -94,7 +94,7 @@ def _vote_settings(incident: Incident) -> Votes:
     return Votes(
         is_known=bool(runtime_facts) or (provider is not None and provider.value == "corosync_votequorum"),
         expected=expected_votes_facts.expected_votes
-        if expected_votes_facts and (runtime_facts or not node_list(incident))
+        if expected_votes_facts and (runtime_facts or not corosync_node_list(incident))
         else None,
         two_node=bool(two_node_facts and two_node_facts.two_node)
         and model is None
@@ -114,7 +114,7 @@ def _device_votes(stack: StackFacts) -> int | None:
 
 
 def _corosync_member(incident: Incident, node: Node) -> Member | None:
-    return next((row for row in node_list(incident) if node.name == row.name or node.id == str(row.id)), None)
+    return next((row for row in corosync_node_list(incident) if node.name == row.name or node.id == str(row.id)), None)
 
 
 def _votes_of(incident: Incident, node: Node | Member) -> int:
@@ -124,7 +124,7 @@ def _votes_of(incident: Incident, node: Node | Member) -> int:
 
 def _wins_tie(incident: Incident, votes: Votes, survivors: list[Node]) -> bool | None:
     """Return whether the node that breaks a tie is among those that remain."""
-    ids = [row.id for row in node_list(incident) if row.id is not None]
+    ids = [row.id for row in corosync_node_list(incident) if row.id is not None]
     if not ids or votes.tie_breaker not in ("lowest", "highest"):
         return None
     tie_breaker_id = min(ids) if votes.tie_breaker == "lowest" else max(ids)

@@ -22,7 +22,7 @@ from ha_report.errors import PARTIAL, UserError
 from ha_report.fleet.bundle_analysis import AnalysedBundle, Task, analyse
 from ha_report.fleet.bundle_sources import find_bundles
 from ha_report.fleet.optional_packages import require_packages
-from ha_report.knowledge.base import site
+from ha_report.knowledge.base import active_site
 from ha_report.masking.mask import Mask
 from ha_report.times import instant
 
@@ -91,7 +91,7 @@ def index(
                 bundle.stamp,
                 () if again else fleet_index.candidates(bundle),
                 zone,
-                site().files,
+                active_site().files,
             )
             for bundle in todo
         ]

@@ -10,8 +10,8 @@ from ha_report.incident.history.hidden_resources import add_failed_and_inactive
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.lines.quotes import Quotes
 from ha_report.incident.model.core import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
-from ha_report.incident.nodes.leftover_nodes import nodes_unknown_to_corosync, without_leftovers
-from ha_report.incident.nodes.remote_node_actions import name_remote_nodes
+from ha_report.incident.nodes.leftover_nodes import nodes_unknown_to_corosync, split_off_leftovers
+from ha_report.incident.nodes.remote_node_actions import correct_remote_node_names
 from ha_report.incident.operations.assign_agent_lines import attribute_agent_lines
 from ha_report.incident.operations.execution import recovery_times
 from ha_report.incident.operations.merge_records import failed_operations
@@ -32,11 +32,11 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     normalise_node_names(readings)
     snapshots = sorted(readings.snapshots, key=_snapshot_sort_key)
     for snapshot in snapshots:
-        snapshot.nodes, snapshot.leftovers = without_leftovers(snapshot.nodes)
+        snapshot.nodes, snapshot.leftovers = split_off_leftovers(snapshot.nodes)
         snapshot.fencings = [event for event in snapshot.fencings if window.holds(event.time_us)]
     agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
     events_by_time = sorted(readings.events, key=lambda event: (event.time_us is not None, event.time_us or 0))
-    name_remote_nodes(readings, events_by_time)
+    correct_remote_node_names(readings, events_by_time)
     agents |= {
         instance.id: instance.agent
         for snapshot in snapshots

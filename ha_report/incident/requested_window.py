@@ -53,8 +53,8 @@ def _on_day_of(last: datetime, text: str | None) -> datetime | None:
     """Return the time of day in `text` on the date of `last`; None if `text` is not a bare time of day."""
     if text is None or not is_time_of_day(text):
         return None
-    midnight = last.replace(hour=23, minute=59, second=59, microsecond=999_999)
-    return parse_time(text, midnight, last.tzinfo or timezone.utc)
+    end_of_day = last.replace(hour=23, minute=59, second=59, microsecond=999_999)
+    return parse_time(text, end_of_day, last.tzinfo or timezone.utc)
 
 
 def empty_window_caveats(incident: Incident, window: Window) -> list[str]:
@@ -64,9 +64,9 @@ def empty_window_caveats(incident: Incident, window: Window) -> list[str]:
     if has_events or window == Window() or first_us is None or last_us is None:
         return []
     times = {"begin": window.begin_us, "end": window.end_us, "first": first_us, "last": last_us}
-    words = {name: TimeWord(time_us, dated=True) for name, time_us in times.items() if time_us is not None}
+    arguments = {name: TimeWord(time_us, dated=True) for name, time_us in times.items() if time_us is not None}
     if window.end_us is None:
-        return [Phrase("no events after {begin}; the logs cover {first} to {last}", **words)]
+        return [Phrase("no events after {begin}; the logs cover {first} to {last}", **arguments)]
     if window.begin_us is None:
-        return [Phrase("no events before {end}; the logs cover {first} to {last}", **words)]
-    return [Phrase("no events from {begin} to {end}; the logs cover {first} to {last}", **words)]
+        return [Phrase("no events before {end}; the logs cover {first} to {last}", **arguments)]
+    return [Phrase("no events from {begin} to {end}; the logs cover {first} to {last}", **arguments)]

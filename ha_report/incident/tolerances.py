@@ -10,18 +10,18 @@ ONE_MOMENT = 3 * SECOND  # the daemons of all nodes log one event within this ti
 ZONE_STEP = 900 * SECOND  # time zones differ by multiples of this
 LOG_LINES_APART = 60 * SECOND  # daemons write their lines out of order by less than this
 PERIODIC_REPORT = 60 * SECOND  # the controller reports a high load, and a logger its dropped lines, twice a minute
-COLLECTION = 600 * SECOND  # between the ends of logs that were gathered together
+COLLECTION_DURATION = 600 * SECOND  # between the ends of logs that were gathered together
 RECORDS_ACROSS_ZONES = 10 * SECOND  # between two records of one operation, apart from their zones
 MAX_ZONE_OFFSET = 15 * 3600 * SECOND  # the time of a log can be off by this much, if its zone is not known
 LARGE_CLOCK_SKEW = 120 * SECOND  # between the lines of two nodes about one operation, if their clocks differ
-LAST_LINES = 60 * SECOND  # a node keeps logging for a while after its cluster stopped or its shutdown began
+LOGGING_AFTER_STOP = 60 * SECOND  # a node keeps logging for a while after its cluster stopped or its shutdown began
 CLOCKS_DIFFER_S = 5.0  # with a larger difference, the events of two nodes are in the wrong order
 CLOCKS_FAR_APART_S = 60.0  # a larger difference is an error
 
 # Statuses
 
 STATUS_AGE = 2 * SECOND  # a status can be older than its time by this much
-STATUS_CATCHES_UP = 5 * SECOND  # until a status surely shows a result, or that a node has left
+STATUS_UPDATE_DELAY = 5 * SECOND  # until a status surely shows a result, or that a node has left
 INPUT_SAVED = 5 * SECOND  # from the time in a scheduler input to the line that names it
 ONE_GATHERING = 60 * SECOND  # between the statuses, or the ends of busy logs, that one program gathered
 GATHERING_BY_HAND = 3600 * SECOND  # people save the status of one node after the other
@@ -31,16 +31,16 @@ GATHERING_BY_HAND = 3600 * SECOND  # people save the status of one node after th
 SAME_BOOT = 120 * SECOND  # dmesg, wtmp, the journal and a syslog date the start of the kernel differently
 KERNEL_REPLAYED = 20 * SECOND  # a log can get the kernel's first messages twice
 CLUSTER_AFTER_BOOT = 300 * SECOND  # from the start of the kernel to that of the cluster
-SHUTDOWN_AT_ONCE = 60 * SECOND  # from a request to the shutdown
-SHUTDOWN_SCHEDULED = 24 * 3600 * SECOND  # the same, if the request names a time of day
+IMMEDIATE_SHUTDOWN_DELAY = 60 * SECOND  # from a request to the shutdown
+SCHEDULED_SHUTDOWN_DELAY = 24 * 3600 * SECOND  # the same, if the request names a time of day
 SHUTDOWN_ANNOUNCED = 5 * SECOND  # from the command of a program to the line about the shutdown that it asked for
 LONGEST_SHUTDOWN = 1800 * SECOND  # TimeoutStopSec of pacemaker.service
 DUMP_SAVED = 600 * SECOND  # kdump and pstore write a dump within this time of the panic, or of the next boot
 STALL_REPORTED = 60 * SECOND  # the kernel reports a stuck processor again and again while it lasts
 TIMEOUTS_TOGETHER = 120 * SECOND  # between the timeouts of several resources that have one cause
-HANG_BEGINS = 300 * SECOND  # from the first error of a disk or a file server to the first timeout
+IO_ERROR_TO_TIMEOUT = 300 * SECOND  # from the first error of a disk or a file server to the first timeout
 HANG_REPORTED = 600 * SECOND  # the kernel reports a blocked process only after minutes
-DENIAL = 30 * SECOND  # between a denial by a security module and the failure that it causes
+DENIAL_TO_FAILURE = 30 * SECOND  # between a denial by a security module and the failure that it causes
 LONGEST_UPGRADE = 3 * 3600 * SECOND  # of apt, which logs only when it began
 BEFORE_KERNEL_BANNER_S = 5  # a logger and the kernel write some lines before the kernel's version
 
@@ -52,27 +52,27 @@ LONGEST_TOKEN = 180 * SECOND  # token and consensus timeouts of a cluster over l
 SHUTDOWN_ESCALATION = 1200 * SECOND  # the default of shutdown-escalation, after which a shutdown is forced
 DEADTIME = 90 * SECOND  # Heartbeat calls a node dead a deadtime after its shutdown
 EARLIEST_JOIN = 10 * SECOND  # a node that started its cluster is a member after this time at the earliest
-LOSS_NAMED = 5 * SECOND  # from corosync's line with the id of a lost node to Pacemaker's with its name
+COROSYNC_TO_PACEMAKER_LOSS = 5 * SECOND  # from corosync's line with the id of a lost node to Pacemaker's with its name
 MEMBERSHIP_COMPLETE = 90 * SECOND  # Pacemaker reports a loss that corosync logged once the new membership is complete
 QUORUM_REGAINED = 5 * SECOND  # Heartbeat loses quorum only until the new membership is complete
-LINKS_FIRST = 20 * SECOND  # between a split and the lines about its cause, a link or a stall
+CAUSE_TO_SPLIT = 20 * SECOND  # between a split and the lines about its cause, a link or a stall
 AFTER_SPLIT = 120 * SECOND  # daemons that end this soon after a split do so because of it
 DEATH_NOTICED = 15 * SECOND  # the other nodes notice a dead daemon within this time; fencing takes longer
 DAEMON_OUTAGE = 120 * SECOND  # pacemakerd checks a hung daemon five times, and its clients reconnect as slowly
 ORDERLY_STOP = 300 * SECOND  # an orderly stop of the cluster ends within this time
-TRANSITION_ANSWERS = 300 * SECOND  # a transition that ends later is not a reaction to the message
+MESSAGE_TO_TRANSITION_END = 300 * SECOND  # a transition that ends later is not a reaction to the message
 DC_GAP = 2 * SECOND  # a DC that is unset and set again within this time was the DC throughout
-LINK_PINGS = 30 * SECOND  # until a link counts as down or up, where no file has the token timeout
+LINK_DETECTION_TIME = 30 * SECOND  # until a link counts as down or up, where no file has the token timeout
 # A token rests on an idle ring for a fifth of its timeout, so it may have passed a node that much before the last one saw it.
-TOKEN_WITH_HOLD = 1.25
+TOKEN_HOLD_FACTOR = 1.25
 
 # Fencing
 
-FENCING_RETRIES = 600 * SECOND  # between the attempts of one fencing
+MAX_FENCING_RETRY_GAP = 600 * SECOND  # between the attempts of one fencing
 FENCING_PENDING = 60 * SECOND  # a node is fenced even if it came back after the request
-FENCING_DEVICE = 120 * SECOND  # from the answer of a device, or the words of its agent, to the result
+FENCE_DEVICE_TO_RESULT = 120 * SECOND  # from the answer of a device, or the words of its agent, to the result
 POWER_CYCLE = 30 * SECOND  # from the reset of a machine to the answer of the device, which waits until it is on again
-FENCING_RESULT = 5 * SECOND  # between the lines of all nodes and daemons on one result
+FENCING_RESULT_SPREAD = 5 * SECOND  # between the lines of all nodes and daemons on one result
 AGENT_BEFORE_RESULT = 90 * SECOND  # a fence agent writes while it runs, for up to its timeout
 AGENT_AFTER_RESULT = 15 * SECOND  # and the fencer may log its output only afterwards
 
@@ -81,13 +81,15 @@ AGENT_AFTER_RESULT = 15 * SECOND  # and the fencer may log its output only after
 ROUND_TRIP = 3 * SECOND  # too short for a resource to move to a node without a log, and back
 PROMPT_START = 120 * SECOND  # from enabling a resource to the end of its start
 LONGEST_OPERATION = 3600 * SECOND  # from the request for an operation to its result
-DECISION = 3 * SECOND  # from a change of the configuration to the scheduler's decision
-ATTRIBUTE_ACTS = 60 * SECOND  # from a lost network to the stops that a rule on its attribute causes, dampening included
+CHANGE_TO_DECISION = 3 * SECOND  # from a change of the configuration to the scheduler's decision
+ATTRIBUTE_TO_STOP = (
+    60 * SECOND
+)  # from a lost network to the stops that a rule on its attribute causes, dampening included
 LONGEST_STOP = 600 * SECOND  # from the scheduler's decision to the end of the stop
 START_UNDER_WAY = 600 * SECOND  # a start can end this long after the resource was disabled
-STOP_AFTER_FAILURE = SECOND  # the cluster usually stops a failed resource within this time, which settles it
+STOP_AFTER_FAILURE = SECOND  # the cluster usually stops a failed resource within this time
 UNIT_REPORTED = SECOND  # from the executor's check of a unit to the line with the result
-FLAPPING = 600 * SECOND  # at most between two failures of a resource that flaps
+MAX_FLAPPING_INTERVAL = 600 * SECOND  # at most between two failures of a resource that flaps
 MONITOR_RUN = SECOND  # a monitor's interval counts from the end of the run before
 JOB_TO_MONITOR = 30 * SECOND  # a monitor that fails later than this after a job is not attributed to the job
 
@@ -117,22 +119,22 @@ CONSEQUENCE_FOLLOWS_S = 600  # between the reports of a cause and its consequenc
 CONSEQUENCE_PRECEDES_S = 60  # the consequence may have the earlier time
 CLOCK_SKEW_S = 2  # between two nodes' lines about the same event
 ADDRESS_RESTARTED = 60 * SECOND  # from the loss of an address to the failed attempt to add it again
-SERVICE_WORKED = 5 * SECOND  # a service that ends sooner never got to work
+MIN_SERVICE_UPTIME = 5 * SECOND  # a service that ends sooner never got to work
 STOP_FOLLOWS_MONITOR = 30 * SECOND  # from a failed monitor to the start of the stop that it causes
 LINK_REPORTED = 10 * SECOND  # between the reports of two nodes on a link
 CONSEQUENCE_REPORTED = 600 * SECOND  # between the reports of a cause and its consequences
 START_OR_STOP_NOTICED = 120 * SECOND  # after a start or stop, until the nodes of a healthy cluster have noticed it
 LATEST_JOIN = 300 * SECOND  # a cluster that started is in a membership within this time
-DAEMON_REACTS = 30 * SECOND  # from a daemon's error to its line about the outcome
+DAEMON_REACTION_TIME = 30 * SECOND  # from a daemon's error to its line about the outcome
 PARALLEL_STARTS = 2 * SECOND  # starts that end this close together may have run side by side
 ONE_TRANSITION = 120 * SECOND  # a start that ends later is not of the same transition
-DISK_FILLS = 3600 * SECOND  # lines this long before a failure can show what filled a file system
+DISK_FULL_LOOK_BACK = 3600 * SECOND  # lines this long before a failure can show what filled a file system
 STORAGE_ERROR_NOTICED = 600 * SECOND  # how long a service may take to notice, if no line shows its start
 UNITS_STOP_TOGETHER = 2 * SECOND  # between the stops of a unit and of a unit that depends on it
 UPGRADE_STOPS_UNIT = 120 * SECOND  # between the upgrade of a package and the stop of its unit
 UNIT_AFTERMATH = 60 * SECOND  # the journal this long after a failure can still explain it
 UNIT_EXITS_AT_ONCE = 5 * SECOND  # a unit that ends this soon after its start has not stayed up
-UNIT_WORKED = 10 * SECOND  # a unit that stayed up so long worked with its settings
+MIN_UNIT_UPTIME = 10 * SECOND  # a unit that stayed up so long worked with its settings
 LASTING_TROUBLE = 60 * SECOND  # the start and the end of a problem this long can be examined separately
 EDGE_OF_TROUBLE = 10 * SECOND  # lines this close to either may show what began or ended it
 TIMEOUT_REACTION = 2 * SECOND  # the last lines of an operation that timed out can be the cluster's reaction
@@ -141,8 +143,8 @@ OLD_FINDING = 48 * 3600 * SECOND  # a failure this long before the latest one is
 JUST_BEFORE_TROUBLE = 30 * SECOND  # searched before a failure, if no line shows when things were last healthy
 DECISION_AFTER_FENCING = 120 * SECOND  # between a cause and the decision that follows, with a fencing between them
 PASTED_TOGETHER_S = 600  # between a line of another program and one of the cluster
-TRIGGER_ACTS = 2 * SECOND  # from a command or job to the end of the service that it stops
-PACKAGE_INSTALLED = 3 * SECOND  # the log of packages has only the beginning of an installation
+TRIGGER_TO_EXIT = 2 * SECOND  # from a command or job to the end of the service that it stops
+PACKAGE_INSTALL_TIME = 3 * SECOND  # the log of packages has only the beginning of an installation
 AGENT_PREPARES_S = 3  # between an agent's mkdir and the start of its process
 
 # Changes
@@ -154,7 +156,7 @@ INPUT_BEHIND_DIFF = 60 * SECOND  # a scheduler input can lack a change that was 
 COMMAND_CHANGES_CIB = 3 * SECOND  # from a command to the change that it makes
 NAMED_COMMAND_CHANGES_CIB = 15 * SECOND  # the same, if the command names what changed
 LONGEST_COMMAND = 600 * SECOND  # a later change is not the work of a command
-FILE_INSTALLED = 5 * SECOND  # from writing a file to its rename and its mode
+FILE_INSTALL_TIME = 5 * SECOND  # from writing a file to its rename and its mode
 ZONES_APART = 26 * 3600 * SECOND  # the most that two zones differ
 ONE_UPGRADE = 60 * SECOND  # between the packages of one upgrade
 
@@ -177,7 +179,7 @@ ONE_SCHEDULER_RUN = 5 * SECOND  # within which the scheduler logs a failure and 
 USUAL_TIMEOUT = 60 * SECOND  # of an operation that timed out, if no file has its timeout
 LONGEST_MONITOR_INTERVAL = 120 * SECOND  # at most this much of an interval is searched for the cause
 TROUBLE_ONSET = 120 * SECOND  # trouble can show in a log this long before an operation fails
-HEALTHY_BEFORE = 600 * SECOND  # from this long before a trouble up to its onset, a log shows what is usual
+BASELINE_LOOK_BACK = 600 * SECOND  # from this long before a trouble up to its onset, a log shows what is usual
 STALE_FAILURE = 600 * SECOND  # a more recent failure is part of the incident
 STATUSES_OF_ALL_NODES = 120 * SECOND  # in which a collector runs crm_mon on all nodes
 

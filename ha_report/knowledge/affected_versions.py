@@ -13,7 +13,7 @@ from ha_report.knowledge.base import known_issues
 from ha_report.knowledge.model import Affected, KnownIssue
 
 # Packages with another name than the program.
-_PROGRAMS = {"libknet1": "kronosnet", "libknet1t64": "kronosnet", "booth-core": "booth"}
+_PROGRAM_BY_PACKAGE = {"libknet1": "kronosnet", "libknet1t64": "kronosnet", "booth-core": "booth"}
 _MAX_DIGITS = 9  # per component of a version
 _MAX_COMPONENTS = 4  # pcs has releases such as 0.11.3.1
 _PACKAGE_RELEASE = lazy_compile(r"[-+~](?!rc)\w*\d")
@@ -21,19 +21,19 @@ _PACKAGE_RELEASE = lazy_compile(r"[-+~](?!rc)\w*\d")
 
 def program_of(package: str) -> str:
     """Return the program that a package contains."""
-    return _PROGRAMS.get(package, package)
+    return _PROGRAM_BY_PACKAGE.get(package, package)
 
 
 @lru_cache(maxsize=1024)  # each release is compared with the limits of each issue
 def version_numbers(version: str) -> tuple[int, ...]:
     """Return the upstream part of a version as comparable numbers: "1:4.12.0-2" is (4, 12). Empty: it is unknown."""
     upstream = re.split(r"[-+~]", version.rpartition(":")[2])[0]
-    found = [int(number[:_MAX_DIGITS]) for number in re.findall(r"\d+", upstream)[:_MAX_COMPONENTS]]
-    if len(found) < 2:  # noqa: PLR2004 - "2" may be any release of a series
+    numbers = [int(number[:_MAX_DIGITS]) for number in re.findall(r"\d+", upstream)[:_MAX_COMPONENTS]]
+    if len(numbers) < 2:  # noqa: PLR2004 - "2" may be any release of a series
         return ()
-    while found and not found[-1]:
-        found.pop()
-    return tuple(found)
+    while numbers and not numbers[-1]:
+        numbers.pop()
+    return tuple(numbers)
 
 
 def is_package_version(version: str) -> bool:
@@ -44,7 +44,7 @@ def is_package_version(version: str) -> bool:
 def affected_range(issue: KnownIssue, version: str) -> Affected | None:
     """Return the releases with the issue that include a version; None if it is free of the issue, or unknown."""
     version_key = _sort_key(version)
-    return next((found for found in issue.affected if version_key and _includes(found, version_key)), None)
+    return next((releases for releases in issue.affected if version_key and _includes(releases, version_key)), None)
 
 
 def issues_of(program: str, version: str) -> list[KnownIssue]:
@@ -65,7 +65,9 @@ def best_release(issues: Sequence[KnownIssue], version: str) -> str | None:
         if release and _sort_key(release) > version_key and _sort_key(release)[0] == version_key[0]
     ]
     useful = [release for release in newer if len(remaining_issues(issues, release)) < len(issues)]
-    return min(sorted(useful, key=_sort_key), key=lambda release: _cost(issues, release), default=None)
+    return min(
+        sorted(useful, key=_sort_key), key=lambda release: _remaining_issue_counts(issues, release), default=None
+    )
 
 
 def remaining_issues(issues: Iterable[KnownIssue], release: str) -> list[KnownIssue]:
@@ -73,14 +75,14 @@ def remaining_issues(issues: Iterable[KnownIssue], release: str) -> list[KnownIs
     return [issue for issue in issues if affected_range(issue, release)]
 
 
-def _cost(issues: Sequence[KnownIssue], release: str) -> tuple[int, int]:
+def _remaining_issue_counts(issues: Sequence[KnownIssue], release: str) -> tuple[int, int]:
     flaws = [issue for issue in issues_of(issues[0].program, release) if issue.cve]
     return len(flaws), len(remaining_issues(issues, release))
 
 
 def _includes(affected: Affected, version_key: tuple[int, ...]) -> bool:
-    since = affected.since is None or version_key >= _sort_key(affected.since)
-    return since and (affected.fixed is None or version_key < _sort_key(affected.fixed))
+    is_introduced = affected.since is None or version_key >= _sort_key(affected.since)
+    return is_introduced and (affected.fixed is None or version_key < _sort_key(affected.fixed))
 
 
 def _sort_key(release: str) -> tuple[int, ...]:

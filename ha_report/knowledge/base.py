@@ -31,7 +31,7 @@ _NO_SITE = Site()
 _SITE = ContextVar("site", default=_NO_SITE)
 
 
-def site() -> Site:
+def active_site() -> Site:
     """Return the site's knowledge that is in use."""
     return _SITE.get()
 
@@ -76,8 +76,8 @@ def built_in_symptoms() -> tuple[Symptom, ...]:
 
 def _all_symptoms() -> Iterator[Symptom]:
     """Yield the site's rows, then the built-in ones that they do not replace."""
-    yield from site().symptoms
-    replaced = {row.id for row in site().symptoms}
+    yield from active_site().symptoms
+    replaced = {row.id for row in active_site().symptoms}
     yield from (row for row in built_in_symptoms() if row.id not in replaced)
 
 
@@ -94,7 +94,7 @@ def daemon_symptoms() -> tuple[Symptom, ...]:
     return tuple(row for row in _all_symptoms() if row.programs)
 
 
-def lone_reports() -> tuple[Symptom, ...]:
+def event_symptoms() -> tuple[Symptom, ...]:
     """Return the symptoms for events that appear without any context, the most severe first."""
     return tuple(row for row in _all_symptoms() if row.event)
 
@@ -111,7 +111,7 @@ def needs_service(command: str) -> bool:
 
 
 @cache
-def links() -> tuple[CausalLink, ...]:
+def causal_links() -> tuple[CausalLink, ...]:
     """Return the cause-and-effect links between rules."""
     return tuple(CausalLink(tuple(row["causes"]), tuple(row["effects"]), row["test"]) for row in _index()["links"])
 
@@ -124,11 +124,11 @@ def decisive_words() -> list[str]:
 
 def is_harmless(message: str) -> bool:
     """Say whether healthy clusters log an error message when they start, stop or move resources."""
-    return _harmless().search(message) is not None
+    return _harmless_regex().search(message) is not None
 
 
 @cache
-def _harmless() -> re.Pattern[str]:
+def _harmless_regex() -> re.Pattern[str]:
     return re.compile("|".join(_index()["harmless"]))
 
 

@@ -7,7 +7,7 @@ import json
 import re
 from collections.abc import Iterable
 
-from ha_report.knowledge.model import INDEXED
+from ha_report.knowledge.model import INDEXED_KEYS
 from ha_report.knowledge.toml_files import DATA, INDEX, Table, built_in_rows, read_data_file, with_class_texts
 
 
@@ -26,11 +26,11 @@ def events_in(name: str) -> list[Table]:
     """Return the rows of an event file, with the {PART} placeholders of their regexes expanded."""
     content = read_data_file(name)
     parts = read_data_file("event_parts.toml") | content.get("parts", {})
-    return [{**row, "regex": _with_parts(row["regex"], parts)} for row in content["event"]]
+    return [{**row, "regex": _expand_parts(row["regex"], parts)} for row in content["event"]]
 
 
-def _with_parts(regex: str, parts: Table) -> str:
-    return re.sub(r"\{([A-Z_]+)\}", lambda found: _with_parts(parts[found[1]], parts), regex)
+def _expand_parts(regex: str, parts: Table) -> str:
+    return re.sub(r"\{([A-Z_]+)\}", lambda match: _expand_parts(parts[match[1]], parts), regex)
 
 
 def index_text() -> str:
@@ -43,7 +43,7 @@ def index_text() -> str:
     parts = {
         "events": (row for name in event_files() for row in events_in(name)),
         "symptoms": (
-            {"file": name, **{key: value for key, value in row.items() if key in INDEXED}}
+            {"file": name, **{key: value for key, value in row.items() if key in INDEXED_KEYS}}
             for name in symptom_files()
             for row in map(with_class_texts, built_in_rows(name).values())
         ),
@@ -54,10 +54,10 @@ def index_text() -> str:
         "harmless": read_data_file("harmless.toml")["regexes"],
         "known_issues": read_data_file("known_issues.toml")["issue"],
     }
-    return "{\n" + ",\n".join(f'"{name}": [\n{_lines(rows)}\n]' for name, rows in parts.items()) + "\n}\n"
+    return "{\n" + ",\n".join(f'"{name}": [\n{_json_lines(rows)}\n]' for name, rows in parts.items()) + "\n}\n"
 
 
-def _lines(rows: Iterable[object]) -> str:
+def _json_lines(rows: Iterable[object]) -> str:
     return ",\n".join(map(json.dumps, rows))
 
 

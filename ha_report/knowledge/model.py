@@ -15,24 +15,24 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, Confidence
 from ha_report.knowledge.toml_files import Table, built_in_rows, shared_candidates, with_class_texts
 
 # Groups that did not match, or for which C printed a null pointer: "Node (null) state is now member".
-_EMPTY = (None, "(null)")
+_EMPTY_GROUP_VALUES = (None, "(null)")
 # The worst that a command can cause, with what the cluster does in response: it reads; reads, but has side effects;
 # changes a setting, a file or the list of failures; interrupts a service; can destroy data; powers a node off.
 Effect = Literal["reads", "side effects", "changes", "interrupts", "destroys", "powers off"]
 # How many agents a symptom covers: one or a few by name, a family such as "ocf:heartbeat:aws*", or every OCF agent.
-OF_ONE_AGENT, OF_FAMILY, OF_ALL = range(3)
+BREADTH_ONE_AGENT, BREADTH_FAMILY, BREADTH_ALL_AGENTS = range(3)
 # What is down: the daemon (ended or not started), the node (left the cluster or reset), or nothing.
 DAEMON_DOWN, NODE_DOWN, FAULT = "daemon", "node", "fault"
 
 # Pacemaker's daemons, as the logs of 1.0 to 3.0 name them.
-PACEMAKER = tuple(
+PACEMAKER_DAEMONS = tuple(
     "pacemakerd pacemaker-controld pacemaker-schedulerd pacemaker-based pacemaker-execd pacemaker-attrd pacemaker-fenced"
     " crmd pengine tengine cib lrmd attrd stonith-ng stonithd pacemaker-remoted pacemaker_remoted".split()
 )
-CLUSTER_DAEMONS = frozenset((*PACEMAKER, "corosync", "heartbeat", "sbd", "pcsd"))
+CLUSTER_DAEMONS = frozenset((*PACEMAKER_DAEMONS, "corosync", "heartbeat", "sbd", "pcsd"))
 # Aliases for lists of programs, and for the events near which a healthy cluster logs missing nodes.
 _ALIASES = {
-    "@pacemaker": PACEMAKER,
+    "@pacemaker": PACEMAKER_DAEMONS,
     "@starts-and-stops": (
         "stack-started", "stack-stopping", "stack-stopped", "node-shutdown-requested", "daemon-stopping",
         "member-stopping",
@@ -73,7 +73,11 @@ class Pattern:
         if self.anchor not in text or not any(map(text.__contains__, self.required_literals)):
             return None
         match = self.compiled.search(text)
-        return {name: value for name, value in match.groupdict().items() if value not in _EMPTY} if match else None
+        return (
+            {name: value for name, value in match.groupdict().items() if value not in _EMPTY_GROUP_VALUES}
+            if match
+            else None
+        )
 
 
 class CommandStep(NamedTuple):
@@ -139,18 +143,18 @@ class Symptom:
     stated_in: str = ""  # the group of `regex` with the cause: where it matches, the cause is certain
     restates: bool = False  # says only that something failed or ended
     severity: str = "error"
-    # Of agents
+    # For symptoms of agents
     agents: tuple[str, ...] = ()
     operations: tuple[str, ...] = ()  # empty: all
     rcs: tuple[int, ...] = ()  # empty: all
     system_log: str | None = None  # regex for lines of the kernel or other programs that prove it
     waits: bool = False  # can be the reason for a timeout
     longer_timeout_may_help: bool = True
-    in_use: str = ""  # the path whose users {users} names
-    error_class: str = ""  # decides what is looked up
+    in_use: str = ""  # a path; the processes that use it are filled in for {users}
+    error_class: str = ""  # such as "no-such-file"; selects the facts that are checked on the node
     similar: str = ""  # regex in lower case for vaguer messages of the same class
     changed_by: str = ""  # regex for the commands, files and packages whose change can cause it
-    # Of daemons
+    # For symptoms of daemons
     programs: tuple[str, ...] = ()
     down: str = DAEMON_DOWN
     follows: tuple[str, ...] = ()  # patterns for the ids of rows and rules of which it is a consequence
@@ -159,7 +163,7 @@ class Symptom:
     lasting: bool = False  # only a warning if all reports fall within one second
     departure: bool = False  # dropped if the loss of the node has its own finding
     needs_network: bool = False  # a fault of a network card at that time explains it
-    # Of events
+    # For symptoms of events
     event: str = ""  # the kind
     values: tuple[str, ...] = ()  # empty: all
     beside_status: bool = False  # also applies if a status output shows what runs
@@ -185,18 +189,18 @@ class Symptom:
     @cached_property
     def remedy(self) -> tuple[Step, ...]:
         """The steps to take."""
-        return tuple(map(_step, self._toml.get("remedy", ())))
+        return tuple(map(_parse_step, self._toml.get("remedy", ())))
 
     @cached_property
     def verify(self) -> tuple[Step, ...]:
         """The steps that show whether the remedy worked."""
-        return tuple(map(_step, self._toml.get("verify", ())))
+        return tuple(map(_parse_step, self._toml.get("verify", ())))
 
     @cached_property
     def candidates(self) -> tuple[CandidateCause, ...]:
         """The possible causes, in the order in which they are tested."""
         entry = self._toml.get("candidates", ())
-        return tuple(map(_candidate, shared_candidates()[entry] if isinstance(entry, str) else entry))
+        return tuple(map(_parse_candidate, shared_candidates()[entry] if isinstance(entry, str) else entry))
 
     @property
     def subject(self) -> str:
@@ -273,10 +277,10 @@ class Symptom:
 
     @cached_property
     def breadth(self) -> int:
-        """Return to how many agents it applies, judged by the first; rows for fewer agents are more specific."""
+        """Return whether it applies to named agents, to a family or to all.  A lower value is more specific."""
         if any(agent.startswith("ocf:") and agent.endswith(":*") for agent in self.agents):
-            return OF_ALL
-        return OF_FAMILY if "*" in self.agents[0].rpartition(":")[2] else OF_ONE_AGENT
+            return BREADTH_ALL_AGENTS
+        return BREADTH_FAMILY if "*" in self.agents[0].rpartition(":")[2] else BREADTH_ONE_AGENT
 
     @cached_property
     def title_names(self) -> frozenset[str]:
@@ -291,11 +295,13 @@ class Symptom:
 
 # Keys of the TOML files whose fields have another name.
 _FIELD_NAMES = {"time_helps": "longer_timeout_may_help"}
-INDEXED = frozenset({field.name for field in fields(Symptom)} - {"table", *_FIELD_NAMES.values()} | {*_FIELD_NAMES})
+INDEXED_KEYS = frozenset(
+    {field.name for field in fields(Symptom)} - {"table", *_FIELD_NAMES.values()} | {*_FIELD_NAMES}
+)
 
 
 def symptom_from(row: Table, table: Table | None = None) -> Symptom:
-    """Return the symptom with the keys of `row`, which are all in INDEXED."""
+    """Return the symptom with the keys of `row`, which must all be keys of the index."""
     values = _field_values(row)
     for key, value in row.items():
         if isinstance(value, list):
@@ -315,14 +321,14 @@ def _expand_aliases(names: Iterable[str]) -> tuple[str, ...]:
     return tuple(member for name in names for member in _ALIASES.get(name, (name,)))
 
 
-def _candidate(entry: Table) -> CandidateCause:
+def _parse_candidate(entry: Table) -> CandidateCause:
     values = _field_values(entry)
     for key in ("fix", "check"):
-        values[key] = tuple(map(_step, entry.get(key, ())))
+        values[key] = tuple(map(_parse_step, entry.get(key, ())))
     return CandidateCause(**values)
 
 
-def _step(entry: str | Table) -> Step:
+def _parse_step(entry: str | Table) -> Step:
     if isinstance(entry, str):
         return entry
     if "run" in entry:
@@ -343,8 +349,8 @@ class CausalLink(NamedTuple):
 class Affected(NamedTuple):
     """Releases of a branch that have a bug."""
 
-    since: str | None = None  # the first; None: no release before the fix is known to be free of it
-    fixed: str | None = None  # the first without it, ">3.1.10": the one after 3.1.10; None: all later ones have it
+    since: str | None = None  # the first affected release; None: all releases before the fix may be affected
+    fixed: str | None = None  # the first fixed release (">3.1.10": the next after 3.1.10); None: no fix yet
 
 
 class KnownIssue(NamedTuple):

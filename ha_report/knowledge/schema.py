@@ -15,7 +15,7 @@ from typing import Any
 from ha_report.knowledge.toml_files import Table
 
 SCHEMA = Path(__file__).with_name("schema.json")
-Place = tuple[str | int, ...]  # the keys and positions that lead to a value
+KeyPath = tuple[str | int, ...]  # the keys and positions that lead to a value
 _TYPES = {
     "string": (str, "a text in quotes"),
     "integer": (int, "a whole number"),
@@ -31,12 +31,12 @@ def _schema() -> Table:
     return schema
 
 
-def schema_violations(content: Table) -> Iterator[tuple[Place, str]]:
+def schema_violations(content: Table) -> Iterator[tuple[KeyPath, str]]:
     """Yield the path of each value that the schema does not allow, with an error message."""
     return _violations(content, _schema(), ())
 
 
-def _violations(value: Any, schema: Table, path: Place) -> Iterator[tuple[Place, str]]:
+def _violations(value: Any, schema: Table, path: KeyPath) -> Iterator[tuple[KeyPath, str]]:
     schema = _schema()["definitions"][schema["$ref"].rpartition("/")[2]] if "$ref" in schema else schema
     if (requirement := _unmet_requirement(value, schema)) is not None:
         key = next(part for part in reversed(path) if isinstance(part, str))
@@ -55,19 +55,19 @@ def _unmet_requirement(value: Any, schema: Table) -> str | None:
     types = dict(_TYPES[name] for name in ([schema["type"]] if isinstance(schema["type"], str) else schema["type"]))
     if type(value) not in types:
         return " or ".join(types.values())
-    if isinstance(value, str | list) and len(value) < (least := schema.get("minLength", schema.get("minItems", 0))):
-        return "filled in" if least == 1 else f"at least {least} characters long"
+    if isinstance(value, str | list) and len(value) < (minimum := schema.get("minLength", schema.get("minItems", 0))):
+        return "filled in" if minimum == 1 else f"at least {minimum} characters long"
     if "pattern" in schema and not re.search(schema["pattern"], value):
         return f'of the form "{schema["examples"][0]}"'
     return f"at least {schema['minimum']}" if "minimum" in schema and value < schema["minimum"] else None
 
 
-def _table_violations(table: Table, schema: Table, path: Place) -> Iterator[tuple[Place, str]]:
+def _table_violations(table: Table, schema: Table, path: KeyPath) -> Iterator[tuple[KeyPath, str]]:
     for key, value in table.items():
         if key in schema["properties"]:
             yield from _violations(value, schema["properties"][key], (*path, key))
         else:
-            yield (*path, key), f"{key!r} is not a known key{suggestion(key, [*schema['properties']])}"
+            yield (*path, key), f"{key!r} is not a known key{did_you_mean(key, [*schema['properties']])}"
     is_exempt = all(key in table for key in schema.get("if", {}).get("required", ()))
     for key in (*schema.get("required", ()), *(() if is_exempt else schema["else"]["required"])):
         if key not in table:
@@ -77,6 +77,6 @@ def _table_violations(table: Table, schema: Table, path: Place) -> Iterator[tupl
             yield from (((*path, key), f"{key} needs {other} beside it") for other in others if other not in table)
 
 
-def suggestion(name: str, known: list[str]) -> str:
-    """Return the end of a message that names the most similar of `known`; empty if none is similar."""
-    return "".join(f" (is {similar!r} meant?)" for similar in get_close_matches(name, known, 1))
+def did_you_mean(name: str, known_names: list[str]) -> str:
+    """Return the end of a message that names the most similar of `known_names`; empty if none is similar."""
+    return "".join(f" (is {similar!r} meant?)" for similar in get_close_matches(name, known_names, 1))

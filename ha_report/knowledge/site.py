@@ -16,7 +16,7 @@ SYSTEM_FOLDER = Path("/etc/ha-report/knowledge")
 SiteFiles = tuple[tuple[str, bytes], ...]  # names and contents, as they are sent to other machines
 
 
-def usual_folders() -> list[Path]:
+def default_folders() -> list[Path]:
     """Return the folders that are read if they exist; the user's is that of the XDG Base Directory Specification."""
     # Path.expanduser raises an error for a user without a home.
     homes = (os.environ.get("XDG_CONFIG_HOME", ""), os.path.expanduser("~/.config"))  # noqa: PTH111
@@ -28,7 +28,7 @@ def site_files(folders: Iterable[Path] = ()) -> tuple[SiteFiles, list[str]]:
     """Return the usable files of the usual folders and of `folders`, and a line for each that is left out."""
     files: list[tuple[str, bytes]] = []
     problems: list[str] = []
-    for path in symptom_paths([*filter(os.path.isdir, usual_folders()), *folders], problems):
+    for path in symptom_paths([*filter(os.path.isdir, default_folders()), *folders], problems):
         from ha_report.knowledge.symptom_file import SymptomFile  # noqa: PLC0415 - most sites have no file
 
         try:

@@ -12,9 +12,9 @@ from ha_report.files.safe_regex import lazy_compile
 DATA = Path(__file__).with_name("data")
 INDEX = DATA.with_name("index.json")
 Table = Mapping[str, Any]
-_FOR_ALL_ROWS = ("agents", "programs")  # keys that a file can have once, at its top
+_FILE_WIDE_KEYS = ("agents", "programs")  # keys that a file can have once, at its top
 _CLASS_FILES = tuple(f"agents/classes_of_{name}.toml" for name in ("files", "connections", "capacity"))
-_INHERITED = ("title", "cause", "remedy", "verify", "candidates", "subject", "test", "waits", "time_helps")
+_INHERITED_KEYS = ("title", "cause", "remedy", "verify", "candidates", "subject", "test", "waits", "time_helps")
 _POSITION = lazy_compile(r" \(at line (\d+), column (\d+)\)$")
 
 
@@ -29,22 +29,22 @@ def parse_toml(text: str) -> dict[str, Any]:
         content: dict[str, Any] = tomllib.loads(text)
     except ValueError as problem:
         raise ValueError(
-            _POSITION.sub(lambda at: _odd_character(text, int(at[1]), int(at[2])) + at[0], str(problem))
+            _POSITION.sub(lambda at: _non_ascii_hint(text, int(at[1]), int(at[2])) + at[0], str(problem))
         ) from problem
     return content
 
 
-def _odd_character(text: str, line: int, column: int) -> str:
+def _non_ascii_hint(text: str, line: int, column: int) -> str:
     """Describe the character at a position if it is not ASCII: web pages and word processors insert invisible ones."""
-    found = text.split("\n")[line - 1][column - 1 : column]
-    return "" if found.isascii() else f": U+{ord(found):04X} {unicodedata.name(found, '')}".rstrip()
+    character = text.split("\n")[line - 1][column - 1 : column]
+    return "" if character.isascii() else f": U+{ord(character):04X} {unicodedata.name(character, '')}".rstrip()
 
 
 def rows_in(content: Table) -> list[Table]:
     """Return the symptoms of a file; each inherits the file's `agents` or `programs` unless it sets its own."""
-    shared = {key: content[key] for key in _FOR_ALL_ROWS if key in content}
+    shared = {key: content[key] for key in _FILE_WIDE_KEYS if key in content}
     rows = content.get("symptom", ())
-    return [row if row.keys() & {*_FOR_ALL_ROWS, "event"} else {**shared, **row} for row in rows]
+    return [row if row.keys() & {*_FILE_WIDE_KEYS, "event"} else {**shared, **row} for row in rows]
 
 
 def read_data_file(name: str) -> dict[str, Any]:
@@ -75,5 +75,5 @@ def with_class_texts(row: Table) -> Table:
     if "explained_by" not in row:
         return row
     classes = (built_in_rows(name).get(row["explained_by"]) for name in _CLASS_FILES)
-    general = next(filter(None, classes))
-    return {**{key: general[key] for key in _INHERITED if key in general}, **row}
+    class_row = next(filter(None, classes))
+    return {**{key: class_row[key] for key in _INHERITED_KEYS if key in class_row}, **row}

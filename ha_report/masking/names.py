@@ -30,7 +30,7 @@ def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[t
     for parameter, value in settings:
         pseudonyms.learn_setting(parameter, value)
     for entry in incident.inputs:
-        lines = incident.quotes.stretch(entry.path, 1, FIRST_LINES + 1)
+        lines = incident.quotes.line_range(entry.path, 1, FIRST_LINES + 1)
         text = encoded("\n".join(line.text for line in lines))
         pseudonyms.learn(entry.path, text)
         pseudonyms.learn_anywhere(text)

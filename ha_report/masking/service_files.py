@@ -47,7 +47,7 @@ def learn_configurations(redactor: Redactor, incident: Incident) -> None:
 def _texts_of(incident: Incident, file: ConfigFile) -> Iterable[str]:
     """Return a configuration's original text and, if it differs by more than spacing, its parsed lines."""
     first, last = file.lines[0].source.line, file.lines[-1].source.line
-    lines = incident.quotes.stretch(file.source.file, min(first, file.source.line + 1), last)
+    lines = incident.quotes.line_range(file.source.file, min(first, file.source.line + 1), last)
     written = [line.text for line in lines]
     are_alike = {" ".join(text.split()) for text in written} >= {line.text for line in file.lines}
     return ["\n".join(written), *([] if are_alike else ["\n".join(line.text for line in file.lines)])]
@@ -65,7 +65,7 @@ def _learn_unit_setting(redactor: Redactor, name: str, value: str) -> None:
 
 def _learn_continued(redactor: Redactor, incident: Incident, row: UnitSetting) -> None:
     """Remember the lines of a setting that a backslash continues."""
-    lines = incident.quotes.stretch(row.source.file, row.source.line, row.source.line + MAX_CONTINUED)
+    lines = incident.quotes.line_range(row.source.file, row.source.line, row.source.line + MAX_CONTINUED)
     if lines and lines[0].text.rstrip().endswith("\\"):
         redactor.found(encoded("\n".join(line.text for line in lines)))
 
@@ -74,6 +74,6 @@ def learn_quoted_processes(redactor: Redactor, incident: Incident, quoted: Itera
     """Scan each process list from which a line is quoted, since a row cannot be recognised without its header."""
     lists = {file.file for file in incident.facts if isinstance(file.facts, MachineFacts) and file.facts.processes}
     for path, last in {line.file: line.line for line in sorted(quoted) if line.file in lists}.items():
-        lines = incident.quotes.stretch(path, max(1, last - MAX_PROCESSES), last)
+        lines = incident.quotes.line_range(path, max(1, last - MAX_PROCESSES), last)
         text = encoded("\n".join(line.text for line in lines))
         redactor.settings.learn_lines(text, merge_secrets(text, redactor.found(text)))

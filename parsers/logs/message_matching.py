@@ -7,7 +7,7 @@ the first row that matches, in order, is used.  Equal messages are matched once.
 from typing import NamedTuple
 
 from ha_report.incident.model.core import OperationRecord
-from ha_report.knowledge.base import cached_by_site, patterns, site
+from ha_report.knowledge.base import active_site, cached_by_site, patterns
 from ha_report.knowledge.model import Pattern
 from parsers.logs import unknown_errors
 from parsers.logs.operation_records import REPORTED_BY, has_plausible_numbers, operation_of, rc_of, record_of
@@ -55,7 +55,7 @@ def pattern_table() -> tuple[tuple[bytes, ...], tuple[tuple[Pattern, ...], ...]]
     by_anchor: dict[bytes, list[Pattern]] = {anchor: [] for anchor in unknown_errors.ANCHORS}
     for row in patterns():
         by_anchor.setdefault(row.anchor.encode(), []).append(row)
-    for symptom in site().symptoms:
+    for symptom in active_site().symptoms:
         for anchor in symptom.anchors:
             by_anchor.setdefault(anchor.encode(), [])
     return tuple(by_anchor), tuple(tuple(anchor_rows) for anchor_rows in by_anchor.values())

@@ -1,7 +1,7 @@
 """Turns the groups that a pattern row captured into an operation record: one report of a failed operation."""
 
 from ha_report.incident.model.core import COMPLETE, TIMED_OUT, OcfRc, OperationRecord, Source
-from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed, status_of
+from ha_report.incident.operations.return_codes import RC_OF_TEXT, is_failed_result, normalised_status
 from parsers.logs.formats import LogTimestamp
 from parsers.logs.line_headers import parse_stamp
 from parsers.status.printed_times import duration_ms
@@ -63,7 +63,7 @@ def record_of(kind: str, groups: dict[str, str], expected_rc: int | None) -> Ope
             return None
     elif reported_by == "executor" and operation == "monitor" and status == COMPLETE:
         return None  # the code may be an LSB one, and a probe looks like a monitor
-    elif not failed(operation, interval_ms, rc, status, expected):
+    elif not is_failed_result(operation, interval_ms, rc, status, expected):
         return None
     return OperationRecord(
         node=None,
@@ -107,7 +107,7 @@ def _status(reported_by: str, groups: dict[str, str], rc: int | None) -> str | N
     whether the agent answered at all.
     """
     if "status" in groups:
-        return status_of(groups["status"])
+        return normalised_status(groups["status"])
     if reported_by in ("scheduler", "transition") and (rc is None or rc in (1, -2)):
         reason = groups.get("reason", "")
         if "did not complete within" in reason:

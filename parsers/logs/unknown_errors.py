@@ -9,7 +9,7 @@ import re
 from fnmatch import fnmatchcase
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.knowledge.base import decisive_words, site
+from ha_report.knowledge.base import active_site, decisive_words
 from parsers.logs.line_headers import LineHeader
 
 DAEMONS = frozenset(
@@ -82,7 +82,7 @@ def kind_of(header: LineHeader, message: str) -> str | None:
 
 def _kind_by_site(header: LineHeader, message: str) -> str | None:
     """Return the kind of a line that one of the site's own symptoms matches, whatever its level."""
-    for row in site().symptoms:
+    for row in active_site().symptoms:
         matches_agent = any(_is_agent(header, agent.rpartition(":")[2]) for agent in row.agents)
         matches_daemon = row.programs and header.program in (None, *row.programs)
         if (matches_agent or matches_daemon) and row.search(message[:_SEARCHED]):

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import COMPLETE, OperationRecord, Source
-from ha_report.incident.operations.return_codes import status_of
+from ha_report.incident.operations.return_codes import normalised_status
 from ha_report.numerals import integer
 from parsers.status.operation_results import STATUS_WORDS, rc_of, split_key
 from parsers.status.printed_times import duration_ms, read_time
@@ -100,7 +100,7 @@ class FailedAction(NamedTuple):
         """Return the operation record; times without a zone are in `zone`."""
         node = None if self.node == "(null)" else self.node  # a C program printed a null pointer
         return OperationRecord(
-            node, self.resource, self.operation, self.interval_ms, self.call, self.rc, self.rc_text, status_of(self.status),
+            node, self.resource, self.operation, self.interval_ms, self.call, self.rc, self.rc_text, normalised_status(self.status),
             self.exit_reason, read_time(self.time, zone), self.exec_ms, None, "crm_mon", source,
         )  # fmt: skip
 

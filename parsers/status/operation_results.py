@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import CANCELLED, COMPLETE, PENDING, TIMED_OUT
-from ha_report.incident.operations.return_codes import RC_OF_TEXT, failed
+from ha_report.incident.operations.return_codes import RC_OF_TEXT, is_failed_result
 
 ERROR_STATUS = 4
 RC_PENDING = 193
@@ -88,4 +88,4 @@ def is_failure(
     """
     if status == ERROR_STATUS and rc is not None:
         status = None  # the return code decides
-    return failed(operation, interval_ms, rc, status_text(status), expected)
+    return is_failed_result(operation, interval_ms, rc, status_text(status), expected)

@@ -15,7 +15,7 @@ from ha_report.incident.model.core import (
     Snapshot,
     Source,
 )
-from ha_report.incident.operations.return_codes import status_of
+from ha_report.incident.operations.return_codes import normalised_status
 from ha_report.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.fencing import fencing_events
@@ -163,7 +163,7 @@ def _failure(element: XmlElement, file: str, zone: tzinfo) -> OperationRecord | 
     changed = element.get("last-rc-change")
     return OperationRecord(
         node=element.get("node") or None, resource=key[0], operation=key[1], interval_ms=key[2], call=integer(element.get("call")),
-        rc=integer(element.get("exitcode")), rc_text=element.get("exitstatus") or None, status=status_of(element.get("status") or None),
+        rc=integer(element.get("exitcode")), rc_text=element.get("exitstatus") or None, status=normalised_status(element.get("status") or None),
         exit_reason=_reason(element), time_us=read_time(changed, zone) or epoch_us(changed),
         exec_ms=integer(element.get("exec")), expected_rc=None, reported_by="crm_mon", source=Source(file, element.line),
     )  # fmt: skip

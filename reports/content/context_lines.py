@@ -107,7 +107,7 @@ class ContextReader:
         file, first, last = line_range
         if not (self._quotes.is_cached(file, first, last) or self._try_spend_budget(line_range)):
             return []
-        return self._quotes.stretch(file, first, last)
+        return self._quotes.line_range(file, first, last)
 
     def _try_spend_budget(self, line_range: LineRange) -> bool:
         """Subtract the bytes needed to read a range from the budget. Return False if too few are left."""

@@ -9,7 +9,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal, NamedTuple
 
-from ha_report.incident.changes.model import differ
+from ha_report.incident.changes.model import values_differ
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import RUNNING, ResourceState, base_name
 from ha_report.incident.results.finding import Finding
@@ -231,7 +231,9 @@ def changed_values(before: Values, after: Values) -> tuple[ChangedValue, ...]:
     """Return the values that differ: those of `after` in its order, then those that are gone."""
     keys = dict.fromkeys([*after, *before])
     return tuple(
-        ChangedValue(*key, before.get(key), after.get(key)) for key in keys if differ(before.get(key), after.get(key))
+        ChangedValue(*key, before.get(key), after.get(key))
+        for key in keys
+        if values_differ(before.get(key), after.get(key))
     )
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.changes.model import TICKET
-from ha_report.incident.facts.at_the_end import lasting, lasting_of_services
+from ha_report.incident.facts.at_the_end import lasting, ongoing_facts_of_services
 from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
@@ -11,10 +11,10 @@ from ha_report.incident.story.model import FactStep
 from ha_report.incident.wording.statements import (
     Statement,
     describe_facts,
+    describe_interruption,
     describe_recurrence,
     describe_start,
     group_similar,
-    service_interruption,
     statement_of,
 )
 from ha_report.incident.wording.times import time_formatter
@@ -85,7 +85,7 @@ def _summary_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
     state = scope.report.state
     yield from _opening_sentences(scope)
     if outages := impact.outages(scope) or scope.of_kind(FactKind.NOT_PROMOTED):
-        yield service_interruption(scope.incident, outages)
+        yield describe_interruption(scope.incident, outages)
     elif state.outages:
         yield Phrase("The incident is not known to be over.")
     running = impact.running_services(scope)
@@ -175,7 +175,7 @@ def _remaining_problems(scope: PostmortemScope, steps: Sequence[FactStep]) -> It
     troubles = list(scope.lasting_outages())
     running = scope.resources - {fact.resource for fact in troubles}
     bans = [fact for fact in scope.of_kind(FactKind.BANNED) if fact.lasts and fact.resource in running]
-    holds = lasting_of_services(incident, sorted(scope.resources), FactKind.HELD)
+    holds = ongoing_facts_of_services(incident, sorted(scope.resources), FactKind.HELD)
     certain = [fact for fact in troubles if fact.kind is not FactKind.UNSEEN]
     links = [] if lasting(incident, FactKind.ABSENT, FactKind.SPLIT) else lasting(incident, FactKind.LINK_DOWN)
     yield from describe_facts(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_UNRESOLVED_KINDS)], None)

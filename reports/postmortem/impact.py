@@ -4,10 +4,10 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.facts.all_facts import facts_during, facts_of
-from ha_report.incident.facts.effects import ON_PURPOSE, OUTAGES
+from ha_report.incident.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.grouping import grouped
-from ha_report.incident.wording.statements import Statement, describe_facts, total_downtime
+from ha_report.incident.wording.statements import Statement, describe_downtime, describe_facts
 from ha_report.incident.wording.times import time_formatter
 from reports.postmortem.scope import PostmortemScope
 from reports.summary.healthy_headline import has_logs
@@ -15,7 +15,7 @@ from reports.summary.healthy_headline import has_logs
 
 def outages(scope: PostmortemScope) -> list[Fact]:
     """Return the outages of the incident; a service that was switched off on purpose has none."""
-    return [fact for fact in scope.of_kind(FactKind.DOWN) if fact.how not in ON_PURPOSE]
+    return [fact for fact in scope.of_kind(FactKind.DOWN) if fact.how not in INTENDED_DOWNTIME]
 
 
 def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
@@ -32,7 +32,7 @@ def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
         (service_outages[:-1] if name in ongoing else service_outages for name, service_outages in by_service.items()),
     )
     for group in grouped(summed, lambda service_outages: _downtime_key(scope, service_outages)).values():
-        yield total_downtime(scope.incident, [fact for service_outages in group for fact in service_outages])
+        yield describe_downtime(scope.incident, [fact for service_outages in group for fact in service_outages])
     possible_outages = {
         fact.resource: fact for fact in scope.of_kind(FactKind.UNSEEN) if fact.resource not in by_service
     }
@@ -42,7 +42,7 @@ def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
 
 def _downtime_key(scope: PostmortemScope, service_outages: Sequence[Fact]) -> str:
     """Return a key that is equal for services whose downtime sentences differ only in the name."""
-    return total_downtime(scope.incident, [fact._replace(resource="") for fact in service_outages]).text
+    return describe_downtime(scope.incident, [fact._replace(resource="") for fact in service_outages]).text
 
 
 def running_services(scope: PostmortemScope) -> list[Fact]:

@@ -7,10 +7,10 @@ from ha_report.incident.facts.at_the_end import (
     facts_of_services,
     ids_of,
     lasting,
-    lasting_of_nodes,
-    lasting_of_services,
+    ongoing_facts_of_nodes,
+    ongoing_facts_of_services,
 )
-from ha_report.incident.facts.effects import ON_PURPOSE
+from ha_report.incident.facts.effects import INTENDED_DOWNTIME
 from ha_report.incident.facts.interruptions import Interruption, interruptions
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.history.final_status import Members, NodeOutage
@@ -91,7 +91,7 @@ def outage_lines(incident: Incident, outages: Sequence[Outage]) -> Iterator[Stat
 def _outage_facts(incident: Incident, outage: Outage) -> list[Fact]:
     if outage.trouble == "not monitored":
         return lasting(incident, FactKind.MAINTENANCE)
-    ongoing_facts = lasting_of_services(incident, [outage.name], *_FACT_KINDS_BY_TROUBLE[outage.trouble])
+    ongoing_facts = ongoing_facts_of_services(incident, [outage.name], *_FACT_KINDS_BY_TROUBLE[outage.trouble])
     return ongoing_facts or facts_of_services(incident, [outage.name], FactKind.FAILED)[-1:]
 
 
@@ -104,7 +104,7 @@ def node_lines(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[Stat
         yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(reasons))
     for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
         names = (node.name for node in nodes if node.is_known is is_confirmed_down and node.name not in unclean)
-        if facts := {name: lasting_of_nodes(incident, [name], FactKind.ABSENT) for name in names}:
+        if facts := {name: ongoing_facts_of_nodes(incident, [name], FactKind.ABSENT) for name in names}:
             yield _line_with_start_times(incident, "bad", label, facts)
 
 
@@ -224,7 +224,7 @@ def disabled_lines(incident: Incident, state: ServiceState) -> Iterator[StateLin
 
 def _stopped_line(incident: Incident, kind: str, label: str, names: Sequence[str]) -> StateLine:
     return StateLine(
-        kind, label, list_text(names), ids_of(lasting_of_services(incident, names, FactKind.DOWN, FactKind.HELD))
+        kind, label, list_text(names), ids_of(ongoing_facts_of_services(incident, names, FactKind.DOWN, FactKind.HELD))
     )
 
 
@@ -301,7 +301,7 @@ def _interruptions_of(incident: Incident, name: str) -> list[Interruption]:
     past_outages = (
         fact for fact in facts_of_services(incident, [name], FactKind.DOWN) if fact.end and fact.begin.earliest_us
     )
-    return interruptions(fact for fact in past_outages if fact.how not in ON_PURPOSE)
+    return interruptions(fact for fact in past_outages if fact.how not in INTENDED_DOWNTIME)
 
 
 def _likely_length(interruption: Interruption) -> int:

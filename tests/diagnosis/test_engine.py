@@ -13,7 +13,7 @@ from ha_report.diagnosis.engine import diagnosis_of, findings_of, rules
 from ha_report.diagnosis.trace import trace_of
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Claim, Depth, Finding
-from ha_report.knowledge.base import daemon_symptoms, links
+from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from tests.support.growth import grows_evenly
 from tests.support.incidents import DATA, copied, incident_of
@@ -146,10 +146,10 @@ def test_a_warning_on_resources_that_an_error_shows_held_back_is_dropped(monkeyp
 
 def test_links_name_rules_symptoms_and_tests_that_exist():
     ids = {rule.id for rule in rules()}
-    for link in links():
+    for link in causal_links():
         assert set(link.effects) <= ids
         assert set(link.causes) <= ids | {row.id for row in daemon_symptoms()}
-    assert {link.test for link in links()} == set(TESTS)
+    assert {link.test for link in causal_links()} == set(TESTS)
 
 
 def test_the_trace_shows_each_claim_with_its_edges_and_why_it_led_or_lost(monkeypatch, failed):

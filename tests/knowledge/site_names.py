@@ -30,7 +30,9 @@ def _in_steps():
     for name, row in commands().items():
         required = re.findall(r"\{(\w+)\}", re.sub(r"\{\w+\|(?:[^{}]|\{[^{}]*\})*\}", "", row.command))
         yield " ".join(("run", name, *sorted(set(required))))
-    yield from (" ".join(("advice", name, *arguments)) for name, arguments in symptom_file.ADVICE.items())
+    yield from (
+        " ".join(("advice", name, *arguments)) for name, arguments in symptom_file.SITE_ADVICE_FUNCTIONS.items()
+    )
 
 
 def _in_texts():

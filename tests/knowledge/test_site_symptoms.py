@@ -9,7 +9,7 @@ from distributed import LocalCluster
 
 import ha_report
 from ha_report.knowledge import site
-from ha_report.knowledge.symptom_file import ADVICE
+from ha_report.knowledge.symptom_file import SITE_ADVICE_FUNCTIONS
 from parsers.logs import parallel
 from tests.fleet.indexing import sql
 from tests.knowledge.manual import AGENT, DAEMON, LOG, PAGE, SESSION, ran, written
@@ -155,10 +155,10 @@ def test_the_workers_of_a_fleet_get_the_rows_with_their_task(tmp_path):
     assert [row[0] for row in sql(Path("index"), "SELECT symptom FROM findings")] == ["mirrord-peer-lost"]
 
 
-@pytest.mark.parametrize("name", ADVICE)
+@pytest.mark.parametrize("name", SITE_ADVICE_FUNCTIONS)
 def test_each_advice_of_the_manual_gives_a_command(name):
     assert f"`{name}`" in PAGE
-    step = f'{{ advice = "{name}", arguments = {json.dumps([f"x{part}" for part in ADVICE[name]])} }}'
+    step = f'{{ advice = "{name}", arguments = {json.dumps([f"x{part}" for part in SITE_ADVICE_FUNCTIONS[name]])} }}'
     written(Path("knowledge/own.toml"), AGENT.replace("verify = [", f"verify = [{step}, "))
     explained = ran("rules", "--knowledge", "knowledge", "orders-licence-expired").stdout
     assert explained.partition("Verify:")[2].count("  $ ") > 1

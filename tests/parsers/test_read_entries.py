@@ -8,7 +8,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.model.core import OWN_REPORT, Evidence
+from ha_report.incident.model.core import WRITTEN_BY_HA_REPORT, Evidence
 from parsers.file_kinds import recognise_file
 from parsers.read import ReadOptions, read
 from parsers.source_files import FoundFile
@@ -119,14 +119,14 @@ def test_a_log_is_foreign_if_no_program_of_a_cluster_wrote_to_it(readings_of, te
 def test_an_earlier_report_is_skipped_but_another_file_of_the_same_name_is_read(readings_of):
     report = {"old/report.json": '{"schema": "ha-report/1"}', "old/report.md": ERROR}
     readings = readings_of(report | {"notes/report.md": ERROR})
-    assert [entry.path for entry in readings.inputs if entry.skipped == OWN_REPORT] == list(report)
+    assert [entry.path for entry in readings.inputs if entry.skipped == WRITTEN_BY_HA_REPORT] == list(report)
     assert [event.file for event in readings.events] == ["notes/report.md"]
 
 
 def test_a_report_whose_json_contains_lines_of_a_log_is_skipped(tmp_path):
     CliRunner().invoke(main, ["analyze", str(ROOT / "ha_report/demo/nic"), "-o", str(tmp_path / "old")])
     readings = read([(tmp_path / "old", "")], None, UTC, ReadOptions(scratch=tmp_path / "scratch"))
-    assert [entry.skipped for entry in readings.inputs] == [OWN_REPORT] * 5
+    assert [entry.skipped for entry in readings.inputs] == [WRITTEN_BY_HA_REPORT] * 5
     assert readings.events == []
 
 

@@ -7,7 +7,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.main import main
-from ha_report.incident.wording.phrases import MOST_LISTED, listed
+from ha_report.incident.wording.phrases import MAX_LISTED_NAMES, listed
 from ha_report.reading import read_incident
 
 CHANCE = random.Random(8)  # noqa: S311 - the same in every run
@@ -41,5 +41,5 @@ def test_very_many_names_are_listed_in_part():
     """Each text holds those before it: all of 60,000 took 23 GB."""
     status = listed(f"node{number:05}" for number in range(60_000))
     assert status.startswith("node00000, node00001, ")
-    assert status.endswith(f" and {60_000 - MOST_LISTED:,} more")
-    assert listed(map(str, range(MOST_LISTED))).endswith("98 and 99")
+    assert status.endswith(f" and {60_000 - MAX_LISTED_NAMES:,} more")
+    assert listed(map(str, range(MAX_LISTED_NAMES))).endswith("98 and 99")

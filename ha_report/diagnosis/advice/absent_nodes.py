@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from math import ceil
 
 from ha_report.diagnosis.advice import boot_history, cluster_daemons, journal, start_cluster, system
-from ha_report.incident.cluster_config.lookups import node_list
+from ha_report.incident.cluster_config.lookups import corosync_node_list
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind
@@ -79,6 +79,8 @@ def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterato
 def second_link(incident: Incident) -> Iterator[str]:
     """Yield the advice to add a link, unless corosync.conf or the logs show that the cluster has several."""
     numbers = {fact.detail for fact in facts_of(incident, FactKind.LINK_DOWN)}
-    has_several = len(numbers) > 1 or "1" in numbers or any(len(node.addresses) > 1 for node in node_list(incident))
+    has_several = (
+        len(numbers) > 1 or "1" in numbers or any(len(node.addresses) > 1 for node in corosync_node_list(incident))
+    )
     if not has_several:
         yield Phrase("Give the cluster a second link over another card, so that it survives the loss of one.")

@@ -11,8 +11,8 @@ from ha_report.incident.cluster_config.lookups import (
     CLONES,
     agent_type,
     configurations,
+    corosync_node_list,
     known_nodes,
-    node_list,
     parents_of,
     stack_facts,
 )
@@ -126,7 +126,7 @@ def full_nodes(incident: Incident) -> list[str]:
     for resource in primitives(incident):
         others.add(resource.id if resource.agent == REMOTE else resource.meta.get("remote-node", ""))
     names = [name for name in known_nodes(incident) if name not in others]
-    return names or [member.name for member in node_list(incident) if member.name]
+    return names or [member.name for member in corosync_node_list(incident) if member.name]
 
 
 def values_by_node(values: dict[str, str]) -> str:
@@ -268,5 +268,5 @@ def token_ms(incident: Incident) -> int | None:
     default = (3000 if version >= (3, 1) else 1000) if version and corosync_settings(incident) else None
     token = corosync_number(incident, "totem.token") or default
     coefficient = corosync_number(incident, "totem.token_coefficient")
-    further_nodes = max(0, len(node_list(incident)) - TWO_NODES) if not version or version >= (2,) else 0
+    further_nodes = max(0, len(corosync_node_list(incident)) - TWO_NODES) if not version or version >= (2,) else 0
     return token and token + further_nodes * (_TOKEN_COEFFICIENT_MS if coefficient is None else coefficient)

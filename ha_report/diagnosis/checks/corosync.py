@@ -40,7 +40,7 @@ from ha_report.diagnosis.checks.verdicts import (
     failing_if,
 )
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import node_list, properties_of, property_source
+from ha_report.incident.cluster_config.lookups import corosync_node_list, properties_of, property_source
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import Link, StackFacts
@@ -161,7 +161,7 @@ def _consensus(incident: Incident) -> Verdicts:
 
 @check("links")
 def _links(incident: Incident) -> Verdicts:
-    names = {str(member.id): member.name for member in node_list(incident)}
+    names = {str(member.id): member.name for member in corosync_node_list(incident)}
     states: dict[tuple[str | None, str], dict[str | None, Link]] = defaultdict(dict)
     for file in incident.facts:
         for link in file.facts.links if isinstance(file.facts, StackFacts) else ():
@@ -220,7 +220,7 @@ def _even_nodes(incident: Incident) -> Verdicts:
     count = node_count(incident)
     if count <= TWO_NODES or not _has_votequorum(incident):
         return
-    votes = sum(member.votes if member.votes is not None else 1 for member in node_list(incident)) or count
+    votes = sum(member.votes if member.votes is not None else 1 for member in corosync_node_list(incident)) or count
     if votes % 2 or has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker"):
         yield PASSED
     else:

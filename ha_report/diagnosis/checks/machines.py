@@ -15,7 +15,7 @@ from ha_report.diagnosis.checks.cluster import (
     values_by_node,
 )
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdict, Verdicts, Violation, check
-from ha_report.incident.cluster_config.lookups import agent_type, machine_facts, node_list
+from ha_report.incident.cluster_config.lookups import agent_type, corosync_node_list, machine_facts
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import ConfiguredResource, FileSystem, Version, VersionFacts
 from ha_report.incident.model.node_system import HostEntry, UnitFile
@@ -46,7 +46,7 @@ def _hosts_file(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
     files = {node: rows for node in nodes if (rows := system_of(incident, node).hosts)}
     yield PASSED if nodes and len(files) == len(nodes) else MissingInput("hosts")
-    links = [address for member in node_list(incident) for address in member.addresses]
+    links = [address for member in corosync_node_list(incident) for address in member.addresses]
     names = [link for link in links if ip_of(link) is None]
     for name in dict.fromkeys([*nodes, *names]):
         entries = {node: _entries(rows, name) for node, rows in files.items()}

@@ -35,7 +35,13 @@ from ha_report.incident.nodes.access_results import are_needs_tested
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, host_entry, unit_of
 from ha_report.incident.nodes.node_network import last_networks, network_at
 from ha_report.incident.nodes.node_paths import cluster_mounts, has_fixed_content, is_below, status_of
-from ha_report.incident.nodes.service_needs import certificates_of, has_same_settings, hosts_named, needs_of, ports_of
+from ha_report.incident.nodes.service_needs import (
+    certificates_of,
+    has_same_settings,
+    needs_of,
+    ports_of,
+    possible_hosts,
+)
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.tolerances import EXPIRES_SOON
 from ha_report.incident.wording.phrases import format_date_time, listed
@@ -231,7 +237,7 @@ def _may_be_connected(incident: Incident, node: str, resource: str, port: int) -
 @_service_check("order-of-clients")
 def _order_of_clients(incident: Incident, service: CheckedService) -> Verdicts:
     name, node = service.configured.id, next(iter(service.runs_on), "")
-    wanted = [(host, port, source) for host, port, source in hosts_named(incident, node, name) if port]
+    wanted = [(host, port, source) for host, port, source in possible_hosts(incident, node, name) if port]
     local = {"localhost", "127.0.0.1", *(address for _, address in address_resources(incident))} if wanted else set()
     for host, port, source in {row[1]: row for row in wanted}.values():
         servers, entry = _servers(incident).get(port, {}), host_entry(incident, node, host)

@@ -30,7 +30,7 @@ from ha_report.incident.nodes.node_paths import path_ancestors
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Depth, Finding, Topic
 from ha_report.incident.tolerances import CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
-from ha_report.knowledge.base import daemon_symptoms, links
+from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.times import microseconds
 
@@ -186,7 +186,7 @@ def cause_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
     for target, effect in claims.items():
         found = [
             source
-            for link in links()
+            for link in causal_links()
             if effect.rule in link.effects
             for name in link.causes
             for source in by_id.get(name, ())

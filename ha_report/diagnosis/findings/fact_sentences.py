@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.model import Fact
 from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.fence_devices import waiting_resources
+from ha_report.incident.nodes.fence_devices import resources_awaiting_fencing
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.incident.wording.statements import describe_end, describe_start, describe_state
@@ -56,7 +56,7 @@ def until_fenced(incident: Incident, node: str) -> Part:
     """Return the part that says which resources cannot be recovered until a node is fenced."""
     sentence = Phrase(
         "{resources|Its resources} cannot be recovered until {node} is fenced or comes back.",
-        resources=abbreviated_list(waiting_resources(incident, node)),
+        resources=abbreviated_list(resources_awaiting_fencing(incident, node)),
         node=node,
     )
     return Part(Aspect.MEANING, sentence)

@@ -28,7 +28,7 @@ from ha_report.incident.history.remaining_effects import end_of_failures, is_cle
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, where
+from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, on_nodes_phrase
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.operations.folded_failures import failures, lines_of_agent, result_lines
 from ha_report.incident.operations.model import Failure
@@ -232,7 +232,7 @@ def still_running_warning(incident: Incident, failures: list[Failure]) -> tuple[
     unsettled = [failure for failure in failures if may_still_run(incident, failure)]
     if not unsettled or failures[0].operation not in ("stop", "monitor", "demote", "migrate_to", "migrate_from"):
         return ()
-    words = {"resource": failures[0].resource, "where": where(unsettled)}
+    words = {"resource": failures[0].resource, "where": on_nodes_phrase(unsettled)}
     return (Phrase("{resource} may still be running{where}. Do not start it anywhere by hand.", **words),)
 
 

@@ -13,7 +13,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import UNPROMOTED
 from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.tolerances import FLAPPING
+from ha_report.incident.tolerances import MAX_FLAPPING_INTERVAL
 from ha_report.incident.wording.of_resources import UNPROMOTED_RUN
 from ha_report.incident.wording.statements import (
     Statement,
@@ -116,7 +116,7 @@ def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
     for group in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.how, fact.detail)).values():
         places = {(fact.node, fact.others if fact.kind is FactKind.LINK_DOWN else ()) for fact in group}
         times = [fact.time_us for fact in group if fact.time_us]
-        is_spread = bool(times) and max(times) - min(times) > FLAPPING
+        is_spread = bool(times) and max(times) - min(times) > MAX_FLAPPING_INTERVAL
         if is_spread or sum(fact.occurrences for fact in group) > len(places):
             yield group
 

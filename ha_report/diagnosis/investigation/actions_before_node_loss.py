@@ -11,7 +11,7 @@ from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import lines_between, without_header
 from ha_report.incident.results.finding import Aspect, Part
-from ha_report.incident.tolerances import LINK_PINGS, LINK_REPORTED, LONGEST_TOKEN
+from ha_report.incident.tolerances import LINK_DETECTION_TIME, LINK_REPORTED, LONGEST_TOKEN
 from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
@@ -45,7 +45,11 @@ def links_down_us(incident: Incident, time_us: int) -> int:
 def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> Suspect | None:
     """Return the last thing that was done on one of the nodes, shortly before the links went down."""
     down_us, names = links_down_us(incident, time_us), set(nodes)
-    recent = (change for change in reversed(changes_of(incident)) if down_us - LINK_PINGS <= change.time_us <= down_us)
+    recent = (
+        change
+        for change in reversed(changes_of(incident))
+        if down_us - LINK_DETECTION_TIME <= change.time_us <= down_us
+    )
     node_changes = (change for change in recent if change.node in names and change.kind in (COMMAND, PACKAGE))
     change = next(
         (change for change in node_changes if change.kind == PACKAGE or _DISRUPTIVE.fullmatch(change.subject)), None

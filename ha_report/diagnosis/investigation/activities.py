@@ -15,7 +15,7 @@ from ha_report.incident.lines.message_form import clause_of
 from ha_report.incident.lines.system_log import lines_up_to
 from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.incident.tolerances import PACKAGE_INSTALLED
+from ha_report.incident.tolerances import PACKAGE_INSTALL_TIME
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -80,7 +80,7 @@ def edits_accounts(activity: Activity) -> bool:
 
 def was_running(activity: Activity, time_us: int) -> bool:
     """Say whether an activity was running at `time_us`, to the second."""
-    default_duration = PACKAGE_INSTALLED if activity.change and activity.change.kind == PACKAGE else SECOND
+    default_duration = PACKAGE_INSTALL_TIME if activity.change and activity.change.kind == PACKAGE else SECOND
     end_us = activity.end_us or (time_us if activity.is_job else activity.begin_us + default_duration)
     return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
 

@@ -14,7 +14,7 @@ from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import ip_of, network_at
-from ha_report.incident.operations.folded_failures import agent_message, failures_at, is_complete, lines_of_agent
+from ha_report.incident.operations.folded_failures import agent_answered, agent_message, failures_at, lines_of_agent
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import ADDRESS_RESTARTED
 from ha_report.translation import Phrase
@@ -95,7 +95,7 @@ def attempt_of(incident: Incident, failure: Failure) -> Attempt:
 
 def may_be_findif(failure: Failure) -> bool:
     """Say whether findif can be the reason: agents run it for a start, and newer ones for each monitor."""
-    if not is_address(failure) or failure.rc not in _RCS or not is_complete(failure):
+    if not is_address(failure) or failure.rc not in _RCS or not agent_answered(failure):
         return False
     return failure.operation == "start" or (failure.operation == "monitor" and "findif" in (failure.reason or ""))
 

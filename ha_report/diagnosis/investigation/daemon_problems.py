@@ -12,11 +12,11 @@ from ha_report.incident.event_lookups import END_OF_TIME, MAX_TEXT_LENGTH, betwe
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import departures
-from ha_report.incident.nodes.ended_units import ends_of_units, is_about_other_unit
+from ha_report.incident.nodes.ended_units import failed_unit_events, is_about_other_unit
 from ha_report.incident.nodes.membership_changes import label_of, node_names
-from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, DAEMON_REACTS, LATEST_JOIN, START_OR_STOP_NOTICED
+from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, DAEMON_REACTION_TIME, LATEST_JOIN, START_OR_STOP_NOTICED
 from ha_report.incident.wording.phrases import strip_trailing_punctuation
-from ha_report.knowledge.base import cached_by_site, daemon_symptoms, site
+from ha_report.knowledge.base import active_site, cached_by_site, daemon_symptoms
 from ha_report.knowledge.model import DAEMON_DOWN, Symptom
 from ha_report.times import SECOND
 
@@ -74,7 +74,7 @@ def _may_report_problem(event: Event) -> bool:
 
 def _site_symptom_events(incident: Incident) -> Iterator[Event]:
     """Yield the remaining events that match a site's own symptom; those apply at every log level."""
-    rows = [row for row in site().symptoms if row.programs]
+    rows = [row for row in active_site().symptoms if row.programs]
     for event in incident.event_rows if rows else ():
         if not _may_report_problem(event) and any(
             event.program in row.programs and row.search(event.text[:MAX_TEXT_LENGTH]) for row in rows
@@ -89,7 +89,7 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
     kinds: dict[tuple[str, str | None], int] = defaultdict(int)
     for event in (
         *possible_problem_reports(incident),
-        *ends_of_units(incident),
+        *failed_unit_events(incident),
         *_site_symptom_events(incident),
         *_other_pasted_lines(incident),
     ):
@@ -172,7 +172,9 @@ def _kept_running(incident: Incident, report: Event) -> bool:
     if report.time_us is None or report.pid is None:
         return False
     kinds = ("membership", "dc-set", "stack-stopped")
-    soon = between(written_by(incident, report.writer or "", kinds), report.time_us, report.time_us + DAEMON_REACTS)
+    soon = between(
+        written_by(incident, report.writer or "", kinds), report.time_us, report.time_us + DAEMON_REACTION_TIME
+    )
     later = [event for event in soon if event.file == report.file and event.line > report.line]
     return any(event.pid == report.pid for event in later) and all(event.kind != "stack-stopped" for event in later)
 

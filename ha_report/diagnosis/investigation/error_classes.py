@@ -5,7 +5,7 @@ import re
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_paths import is_program
-from ha_report.knowledge.base import built_in_symptoms, cached_by_site, site
+from ha_report.knowledge.base import active_site, built_in_symptoms, cached_by_site
 from ha_report.knowledge.model import Symptom
 
 _MAX_SEARCHED_LENGTH = 2048  # characters of a message
@@ -16,7 +16,7 @@ CONTENT_ERRORS = (Error.SYNTAX, Error.KEY, Error.UNSET)
 
 @cached_by_site()
 def _class_rows() -> tuple[Symptom, ...]:
-    return tuple(row for row in (*site().symptoms, *built_in_symptoms()) if row.error_class)
+    return tuple(row for row in (*active_site().symptoms, *built_in_symptoms()) if row.error_class)
 
 
 def class_row(text: str) -> Symptom | None:

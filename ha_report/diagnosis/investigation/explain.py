@@ -24,7 +24,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import LogLevel, clause_of, is_generic_error, is_mentioned
 from ha_report.incident.model.core import has_name
-from ha_report.incident.operations.failure_wording import exited_with, reported_reason
+from ha_report.incident.operations.failure_wording import exit_status_clause, reported_reason
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE, Confidence
@@ -300,7 +300,7 @@ def _with_exit_status(incident: Incident, trouble: Trouble, known: Hypothesis) -
     if end is None or end.by is not EndedBy.ERROR:
         return known
     sources = (*known.sources, *filter(None, [end.source]))
-    return known._replace(clause=exited_with(end.status), cause="", sources=sources)
+    return known._replace(clause=exit_status_clause(end.status), cause="", sources=sources)
 
 
 def _with_naming_line(fault: Hypothesis, lines: Sequence[ProgramMessage]) -> Hypothesis:

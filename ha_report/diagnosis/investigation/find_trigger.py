@@ -32,7 +32,7 @@ from ha_report.incident.nodes.node_lookups import listener_on
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.incident.operations.run_periods import last_good_start
-from ha_report.incident.tolerances import TRIGGER_ACTS
+from ha_report.incident.tolerances import TRIGGER_TO_EXIT
 from ha_report.incident.troubles.model import Trouble
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
@@ -146,7 +146,7 @@ def _just_before_the_end(search: _Search) -> Iterator[Trigger]:
     for activity in search.activities:
         if (
             end
-            and end.time_us - activity.begin_us <= TRIGGER_ACTS
+            and end.time_us - activity.begin_us <= TRIGGER_TO_EXIT
             and was_running(activity, end.time_us)
             and _is_rare(search, activity)
         ):
@@ -315,7 +315,7 @@ def _changing_its_data(search: _Search) -> Iterator[Trigger]:
     for line in gathered_sections(search.incident, search.node, "culprits.txt").get("changed", ()):
         second, _, folder = line.text.partition("\t")
         time_us = (whole_number(second) or 0) * SECOND
-        is_idle = not any(run.begin_us - TRIGGER_ACTS <= time_us <= (run.end_us or time_us) for run in runs)
+        is_idle = not any(run.begin_us - TRIGGER_TO_EXIT <= time_us <= (run.end_us or time_us) for run in runs)
         is_earlier = search.trouble.period is not None and time_us + SECOND < search.trouble.period.begin_us
         if is_idle and is_earlier and _names_service(search, folder) and (job := _only_one_running(search, time_us)):
             files = Phrase("Files in {folder}", folder=folder)

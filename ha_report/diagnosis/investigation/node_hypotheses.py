@@ -19,7 +19,7 @@ from ha_report.incident.nodes.stalls import token_timeout
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
 from ha_report.incident.troubles.model import Trouble
-from ha_report.incident.wording.of_nodes import stall_length
+from ha_report.incident.wording.of_nodes import stall_duration_phrase
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
@@ -62,7 +62,7 @@ def _loss_hypotheses(incident: Incident, episode: Episode) -> Iterator[Hypothesi
     node, noticed_us = episode.node, episode.departure.time_us
     if stall := episode.stall:
         yield _stall_hypothesis(
-            incident, stall, Phrase("it was frozen {length}", length=stall_length(stall)), WHY_FROZEN
+            incident, stall, Phrase("it was frozen {length}", length=stall_duration_phrase(stall)), WHY_FROZEN
         )
     if card := card_fault(incident, node, episode.fact.time_us) or card_fault(incident, node, noticed_us):
         sources = tuple(Source(line.file, line.line) for line in card.lines)
@@ -70,7 +70,9 @@ def _loss_hypotheses(incident: Incident, episode: Episode) -> Iterator[Hypothesi
     may_have_run = episode.onset is not Onset.ABRUPT or episode.fenced is not None
     if may_have_run and (stall := episode.reporter_stall):
         clause = Phrase(
-            "{writer}, which reported the loss, was frozen {length}", writer=stall.node, length=stall_length(stall)
+            "{writer}, which reported the loss, was frozen {length}",
+            writer=stall.node,
+            length=stall_duration_phrase(stall),
         )
         missed = Phrase(
             "{writer} missed the messages from {node}, which may have been healthy.", writer=stall.node, node=node

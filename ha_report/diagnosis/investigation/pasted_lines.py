@@ -27,7 +27,7 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
 from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.base import is_harmless
-from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER
+from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER_DAEMONS
 from ha_report.times import SECOND
 
 _WARNING_OR_AGENT = lazy_compile(r"(?i)\bwarn|\)\[\]:\s|(?-i:\bINFO: )")
@@ -256,7 +256,7 @@ def _clarity_of(program: str | None, text: str) -> int | None:
     """
     if _NO_TROUBLE.search(text) or is_harmless(text):
         return None
-    is_routine = program in PACEMAKER and _BELOW_WARNING.search(text) and not _AGENT_OUTPUT.search(text)
+    is_routine = program in PACEMAKER_DAEMONS and _BELOW_WARNING.search(text) and not _AGENT_OUTPUT.search(text)
     return 0 if is_routine else clarity(_DETAILS.sub("", text))
 
 

@@ -9,13 +9,13 @@ from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
-from ha_report.incident.nodes.node_paths import rights_of, status_of
+from ha_report.incident.nodes.node_paths import owner_and_mode_of, status_of
 from ha_report.incident.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
 from ha_report.incident.operations.folded_failures import failures_at, failures_of_resource
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_periods import last_good_run, last_good_start
 from ha_report.incident.results.finding import Aspect, Part
-from ha_report.incident.tolerances import SERVICE_WORKED, STOP_FOLLOWS_MONITOR
+from ha_report.incident.tolerances import MIN_SERVICE_UPTIME, STOP_FOLLOWS_MONITOR
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import shortened
@@ -89,7 +89,7 @@ def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
 def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], list[int]]:
     """Return the sorted start times of a resource's stable runs, and the sorted times of its failures."""
     runs = run_intervals_of(incident, resource)
-    starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > SERVICE_WORKED)
+    starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > MIN_SERVICE_UPTIME)
     failed = (failure for failure in failures_of_resource(incident, resource) if not failure.is_probe)
     return sorted(starts), sorted(time_us for failure in failed for time_us in _times(failure))
 
@@ -101,7 +101,11 @@ def has_worked_with(incident: Incident, resource: str, change: Change) -> bool:
         return False
     for node in cluster_nodes(incident):
         copy = status_of(incident, node, change.subject) if node != change.node else None
-        if copy and copy.changed_us and (copy.checksum, rights_of(copy)) == (changed.checksum, rights_of(changed)):
+        if (
+            copy
+            and copy.changed_us
+            and (copy.checksum, owner_and_mode_of(copy)) == (changed.checksum, owner_and_mode_of(changed))
+        ):
             started_us = last_good_start(incident, resource, node, None)
             if started_us and copy.changed_us + SECOND < started_us:
                 return True

@@ -39,7 +39,7 @@ from ha_report.incident.lines.timestamps import stamp_of, stamps_of
 from ha_report.incident.lines.whole_messages import is_stack_frame, whole_messages
 from ha_report.incident.model.core import Event, Evidence, Source, base_name
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
-from ha_report.incident.operations.folded_failures import agent_message, failures, is_logged, result_lines
+from ha_report.incident.operations.folded_failures import agent_message, failures, is_result_logged, result_lines
 from ha_report.incident.tolerances import PROGRAM_CLOCKS_S
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.incident.wording.phrases import join_escaped_lines
@@ -309,7 +309,7 @@ def _pasted(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
     if (
         lines
         and trouble.period
-        and (is_logged(incident, trouble.failure) if trouble.failure else trouble.kind in _DATED)
+        and (is_result_logged(incident, trouble.failure) if trouble.failure else trouble.kind in _DATED)
     ):
         length_s = (trouble.period.end_us - trouble.period.begin_us) // SECOND + 1
         lines = lines_before(incident, stamps_of(incident, trouble), length_s)

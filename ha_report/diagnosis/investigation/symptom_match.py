@@ -12,7 +12,7 @@ from ha_report.incident.lines.message_form import is_generic_error
 from ha_report.incident.wording.phrases import join_escaped_lines, strip_trailing_punctuation
 from ha_report.knowledge.base import cached_by_site, symptoms
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
-from ha_report.knowledge.model import OF_FAMILY, OF_ONE_AGENT, Symptom
+from ha_report.knowledge.model import BREADTH_FAMILY, BREADTH_ONE_AGENT, Symptom
 from ha_report.translation import Phrase
 
 MAX_SEARCHED_LENGTH = 2048  # characters of a message: longer than a stack trace; only a crafted line is longer
@@ -80,7 +80,7 @@ def _is_for_stock_agent(row: Symptom) -> bool:
 
     A site's symptoms list all their agents explicitly.
     """
-    return row.breadth == OF_ONE_AGENT and not row.is_site_specific
+    return row.breadth == BREADTH_ONE_AGENT and not row.is_site_specific
 
 
 def _has_distinctive_text(found: FoundSymptom) -> bool:
@@ -95,7 +95,7 @@ def _may_be_copy(agent: str) -> bool:
     It may be a renamed copy that keeps the original's messages.
     """
     is_ocf = agent.startswith("ocf:") or ":" not in agent
-    return is_ocf and all(row.breadth != OF_ONE_AGENT for row in _rows_for(agent, None, None))
+    return is_ocf and all(row.breadth != BREADTH_ONE_AGENT for row in _rows_for(agent, None, None))
 
 
 @cached_by_site(256)  # repeated failures have the same messages
@@ -118,7 +118,7 @@ def _may_apply(row: Symptom, match: re.Match[str], resource: str | None) -> bool
     named = [stem for stem in _stems() if resource and stem in resource.lower()]
     if "ocf:*" not in row.agents and (len(match[0]) < _SHORTEST_MATCH or is_generic_match(match)):
         return False
-    if not named or row.breadth != OF_ONE_AGENT:
+    if not named or row.breadth != BREADTH_ONE_AGENT:
         return True
     return any(stem.startswith(name) or name.startswith(stem) for name in named for stem in _stems_of(row))
 
@@ -143,14 +143,14 @@ def _stems_of(row: Symptom) -> Iterator[str]:
 def _without_agent(found: list[tuple[Symptom, re.Match[str]]]) -> tuple[Symptom, re.Match[str]] | None:
     """Choose a symptom for an unknown agent: the only agent-specific match, or else one for all agents or a family."""
     causes = [candidate for candidate in found if not candidate[0].restates] or found
-    specific = [candidate for candidate in causes if candidate[0].breadth == OF_ONE_AGENT]
+    specific = [candidate for candidate in causes if candidate[0].breadth == BREADTH_ONE_AGENT]
     if len(specific) == 1:
         return specific[0]
     general = (candidate for candidate in causes if "ocf:*" in candidate[0].agents)
     for_family = (
         candidate
         for candidate in causes
-        if candidate[0].breadth == OF_FAMILY and not candidate[0].agents[0].startswith("stonith:")
+        if candidate[0].breadth == BREADTH_FAMILY and not candidate[0].agents[0].startswith("stonith:")
     )
     return next(general, None) or next(for_family, None)
 

@@ -26,7 +26,7 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import CERTAIN
-from ha_report.knowledge.model import CLUSTER_DAEMONS, OF_ALL, OF_ONE_AGENT, Symptom
+from ha_report.knowledge.model import BREADTH_ALL_AGENTS, BREADTH_ONE_AGENT, CLUSTER_DAEMONS, Symptom
 
 _LONG_MATCH = 30  # characters
 _ANY_AGENT = "ocf:any:any"  # matches only the symptoms for all agents
@@ -112,7 +112,7 @@ def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | Non
     unrelated = unrelated_shapes(incident, trouble)
     lines = [line for line in lines if without_varying_numbers(line.words) not in unrelated]
     found = _symptom_in_lines(incident, trouble, lines)
-    if found is None or found.symptom.breadth != OF_ALL:
+    if found is None or found.symptom.breadth != BREADTH_ALL_AGENTS:
         return found
     # Generic error texts count only in the deciding line.
     deciding = deciding_line(incident, trouble)
@@ -171,7 +171,7 @@ def _pasted_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | None
         if (
             found
             and not found.symptom.restates
-            and (found.symptom.breadth != OF_ALL or _is_from_service(line, trouble))
+            and (found.symptom.breadth != BREADTH_ALL_AGENTS or _is_from_service(line, trouble))
         ):
             return found._replace(agent_known=False)
     return None
@@ -215,7 +215,7 @@ def _line_symptom(line: PastedLine, lines: Sequence[PastedLine]) -> FoundSymptom
         return None
     found = symptom_in_messages(line.agent, [line.message], resource=line.writer)
     if found is not None and (_is_long(found, line) or _is_agent_mentioned(found.symptom, lines)):
-        return found if found.symptom.breadth == OF_ONE_AGENT or line.is_sure else None
+        return found if found.symptom.breadth == BREADTH_ONE_AGENT or line.is_sure else None
     general = symptom_in_messages(_ANY_AGENT, [line.message]) if line.is_sure else None
     return general if general and general.agent_known else None
 

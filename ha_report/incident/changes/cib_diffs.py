@@ -141,12 +141,12 @@ def _prefetch_range(diff_event: Event) -> tuple[int, int]:
 def _lines_from(incident: Incident, diff_event: Event, step: int) -> Iterator[Evidence]:
     """Yield the lines from an event on, or with a `step` of -1 those before it, the nearest first."""
     if incident.quotes.is_compressed(diff_event.file):  # it was read ahead
-        lines = incident.quotes.stretch(diff_event.file, *_prefetch_range(diff_event))
+        lines = incident.quotes.line_range(diff_event.file, *_prefetch_range(diff_event))
         yield from [line for line in lines if (line.line >= diff_event.line) == (step > 0)][::step]
         return
     for near, far in pairwise((0, _FIRST_READ_LINES, _PREFETCHED_LINES, _MAX_DIFF_LINES)):
         first, end = sorted((diff_event.line + step * near, diff_event.line + step * far))
-        yield from incident.quotes.stretch(diff_event.file, max(first, 1), end - 1)[::step] if end > 1 else ()
+        yield from incident.quotes.line_range(diff_event.file, max(first, 1), end - 1)[::step] if end > 1 else ()
 
 
 def _edits(lines: Sequence[_DiffLine]) -> Iterator[Edit]:

@@ -8,7 +8,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.node_system import PathStatus, SystemFacts
 from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.tolerances import FILE_INSTALLED
+from ha_report.incident.tolerances import FILE_INSTALL_TIME
 from ha_report.times import SECOND
 
 # Paths that running programs write to.
@@ -65,7 +65,7 @@ def _file_changes(facts: SystemFacts) -> Iterator[Change]:
         if status.kind == "file" and not _RUNTIME_DATA.match(status.path):
             yield Change(modified_us, FILE, "modified", status.path, sources=(status.source,))
         is_as_shipped = _owner_and_mode(status) == "root:root 0755" and _SYSTEM_DIRECTORY.fullmatch(status.path)
-        if changed_us is not None and changed_us > modified_us + FILE_INSTALLED and not is_as_shipped:
+        if changed_us is not None and changed_us > modified_us + FILE_INSTALL_TIME and not is_as_shipped:
             yield Change(
                 changed_us, FILE, CHANGED, status.path, after=_owner_and_mode(status), sources=(status.source,)
             )

@@ -204,7 +204,7 @@ def _object_sentence(change: Change) -> Phrase:
     return Phrase("{user|Someone} changed {thing}", user=change.user, thing=thing)
 
 
-def differ(before: str | None, after: str | None) -> bool:
+def values_differ(before: str | None, after: str | None) -> bool:
     """Return whether two values are known to differ; where only one file has a secret masked, it may be the same."""
     if before is None or after is None or before == after:
         return before != after

@@ -17,8 +17,8 @@ from ha_report.incident.changes.model import (
     RESOURCE,
     SETTING,
     Change,
-    differ,
     quoted,
+    values_differ,
 )
 from ha_report.incident.cluster_config.cib_tree import Element as CibElement
 from ha_report.incident.crm_shell.syntax import OBJECT_SECTIONS, SETTING_KEYWORDS, one_line_statement
@@ -315,7 +315,7 @@ def _differences(old: _ObjectView | None, new: _ObjectView | None) -> Iterator[t
     before, after = old.values if old else {}, new.values if new else {}
     for name in before | after:
         was, now = (values[name].text if name in values else None for values in (before, after))
-        if differ(was, now) or name not in after:
+        if values_differ(was, now) or name not in after:
             effect = CHANGED if name in before else ADDED
             if name not in after:
                 effect = DELETED

@@ -19,7 +19,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import Event, OcfRc, Source, base_name
-from ha_report.incident.nodes.node_network import bare_name, covers, ip_of, last_networks, network_of
+from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_contains, network_of
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import DEFAULT_TIMEOUT
 
@@ -121,7 +121,10 @@ def segment_of(incident: Incident, address: str | None, parameters: Mapping[str,
     if network is not None and network.prefixlen < network.max_prefixlen:
         return str(network)
     segments = (segment for node_network in last_networks(incident) for _, segment, _ in node_network.segments())
-    return next((str(network_of(*subnet.split("/", 1))) for subnet in segments if covers(subnet, ip_of(address))), None)
+    return next(
+        (str(network_of(*subnet.split("/", 1))) for subnet in segments if network_contains(subnet, ip_of(address))),
+        None,
+    )
 
 
 def needs_route(parameters: Mapping[str, str]) -> bool:

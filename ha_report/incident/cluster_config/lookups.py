@@ -294,7 +294,7 @@ def known_nodes(incident: Incident) -> list[str]:
     return [name for name in dict.fromkeys(names) if name not in incident.strangers]
 
 
-def node_list(incident: Incident) -> tuple[Member, ...]:
+def corosync_node_list(incident: Incident) -> tuple[Member, ...]:
     """Return the nodes in corosync.conf; of several such files, the longest list."""
     files = {file.path for file in incident.inputs if file.format == "corosync.conf"}
     lists = (file.facts.nodes for file in incident.facts if file.file in files and isinstance(file.facts, StackFacts))

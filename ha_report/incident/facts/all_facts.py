@@ -23,7 +23,7 @@ from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 
-_MAKERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
+_BUILDERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
     FactKind.RAN: partial(of_runs.ran, kind=FactKind.RAN),
     FactKind.PROMOTED: partial(of_runs.ran, kind=FactKind.PROMOTED),
     FactKind.FAILED: of_failures.failed,
@@ -65,7 +65,7 @@ _MAKERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
 def facts_of(incident: Incident, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` (default: all) in order of time; those without a time come last."""
     if len(kinds) == 1:
-        return limited_to_evidence(incident, kinds[0], _MAKERS[kinds[0]](incident))
+        return limited_to_evidence(incident, kinds[0], _BUILDERS[kinds[0]](incident))
     return sorted((fact for kind in kinds or FactKind for fact in facts_of(incident, kind)), key=order_of)
 
 
@@ -91,7 +91,7 @@ def facts_following(incident: Incident, fact: Fact, *kinds: FactKind) -> list[Fa
 
 def facts_during(incident: Incident, span: tuple[int, int], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` that may overlap `span`, in order of time."""
-    return _by_time(incident, kinds).overlapping(*span)
+    return _time_index(incident, kinds).overlapping(*span)
 
 
 @per_incident
@@ -105,5 +105,5 @@ def _by_field(incident: Incident, field: str, kinds: tuple[FactKind, ...]) -> di
 
 
 @per_incident
-def _by_time(incident: Incident, kinds: tuple[FactKind, ...]) -> TimeIndex[Fact]:
+def _time_index(incident: Incident, kinds: tuple[FactKind, ...]) -> TimeIndex[Fact]:
     return TimeIndex(facts_of(incident, *kinds), lambda fact: fact.span)

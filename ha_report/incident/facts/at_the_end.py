@@ -19,12 +19,12 @@ def facts_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind
     return [fact for member in members for fact in facts_of_resource(incident, member, *kinds)]
 
 
-def lasting_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
+def ongoing_facts_of_services(incident: Incident, names: Iterable[str], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about the named resources that are still true at the end."""
     return [fact for fact in facts_of_services(incident, names, *kinds) if fact.lasts]
 
 
-def lasting_of_nodes(incident: Incident, nodes: Collection[str], *kinds: FactKind) -> list[Fact]:
+def ongoing_facts_of_nodes(incident: Incident, nodes: Collection[str], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about `nodes` that are still true at the end."""
     return [fact for fact in lasting(incident, *kinds) if fact.node in nodes]
 

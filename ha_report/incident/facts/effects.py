@@ -13,23 +13,29 @@ from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.waiting_resources import waiting_for
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
-from ha_report.incident.tolerances import CLOCK_SKEW, FENCING_DEVICE, LINKS_FIRST, LONGEST_STOP, NEW_MEMBERSHIP
+from ha_report.incident.tolerances import (
+    CAUSE_TO_SPLIT,
+    CLOCK_SKEW,
+    FENCE_DEVICE_TO_RESULT,
+    LONGEST_STOP,
+    NEW_MEMBERSHIP,
+)
 
 OUTAGES = (FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
 TRANSFERS = (FactKind.MOVED, FactKind.RESTARTED)
 FENCING_RESULTS = (FactKind.FENCED, FactKind.FENCING_FAILED, FactKind.FENCING_CONFIRMED)
-ON_PURPOSE = ("disabled", "removed")  # values of `how` for intended downtime
-_BY_SCHEDULER = (PeriodCause.DEPENDENCY.value, PeriodCause.PLACEMENT.value, None)
+INTENDED_DOWNTIME = ("disabled", "removed")  # values of `how` for intended downtime
+_SCHEDULER_CAUSES = (PeriodCause.DEPENDENCY.value, PeriodCause.PLACEMENT.value, None)
 
 
 def with_effects(incident: Incident, causes: Iterable[Fact]) -> list[Fact]:
     """Return facts and all that followed from them, directly or not, in order of time."""
-    found = {fact.id: fact for fact in causes}
-    queue = list(found.values())
+    by_id = {fact.id: fact for fact in causes}
+    queue = list(by_id.values())
     for fact in queue:
-        for effect in _EFFECTS[fact.kind](incident, fact) if fact.kind in _EFFECTS else ():
-            if effect.id not in found:
-                found[effect.id] = effect
+        for effect in _EFFECT_FINDERS[fact.kind](incident, fact) if fact.kind in _EFFECT_FINDERS else ():
+            if effect.id not in by_id:
+                by_id[effect.id] = effect
                 queue.append(effect)
     return sorted(queue, key=order_of)
 
@@ -42,10 +48,10 @@ def is_recovery(incident: Incident, fact: Fact) -> bool:
         return True
     nodes = {fact.node, *fact.others, *(node for side in fact.sides for node in side)}
     span = (fact.end.earliest_us or fact.end.latest_us) - CLOCK_SKEW, fact.end.latest_us + CLOCK_SKEW
-    gone = facts_during(incident, span, FactKind.ABSENT, FactKind.FENCED)
+    absences = facts_during(incident, span, FactKind.ABSENT, FactKind.FENCED)
     return not any(
         absence.node in nodes and (order_of(absence) >= span[0] or absence.span[1] > span[1] + NEW_MEMBERSHIP)
-        for absence in gone
+        for absence in absences
     )
 
 
@@ -55,10 +61,10 @@ def _effects_of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
         incident, failure, *OUTAGES, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.FENCING_REQUESTED
     )
     for outage in _outages_of(incident, failure.resource or "").overlapping(*failure.span):
-        if outage.how not in ON_PURPOSE and (failure.time_us is not None or outage.lasts):
+        if outage.how not in INTENDED_DOWNTIME and (failure.time_us is not None or outage.lasts):
             yield outage
     if failure.time_us and (_is_unblocked_stop(incident, failure) or failure.id in _blamed_for_fencing(incident)):
-        span = failure.time_us, failure.span[1] + FENCING_DEVICE
+        span = failure.time_us, failure.span[1] + FENCE_DEVICE_TO_RESULT
         fencings = facts_during(incident, span, FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
         yield from [fact for fact in fencings if fact.node == failure.node][:1]
 
@@ -78,7 +84,7 @@ def _effects_of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
 def _outages_of_dependents(incident: Incident, fact: Fact) -> Iterator[Fact]:
     for edge in waiting_for(incident, fact.resource or "") if fact.lasts else ():
         last = facts_of_resource(incident, edge.dependent, FactKind.DOWN)[-1:]
-        yield from (outage for outage in last if outage.lasts and outage.how not in ON_PURPOSE)
+        yield from (outage for outage in last if outage.lasts and outage.how not in INTENDED_DOWNTIME)
 
 
 @per_incident
@@ -87,27 +93,30 @@ def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
 
     If no constraints are known, the key None has the outages that the scheduler attributed to a dependency.
     """
-    found: dict[str | None, list[Fact]] = {}
+    by_dependency: dict[str | None, list[Fact]] = {}
     for outage in facts_of(incident, *OUTAGES):
-        if outage.follows is not None or outage.how not in _BY_SCHEDULER:
+        if outage.follows is not None or outage.how not in _SCHEDULER_CAUSES:
             continue
         if constraint_edges(incident):
-            for needed in _needed_by(incident, outage.resource or ""):
-                found.setdefault(needed, []).append(outage)
+            for needed in _dependencies_of(incident, outage.resource or ""):
+                by_dependency.setdefault(needed, []).append(outage)
         elif outage.how == PeriodCause.DEPENDENCY.value:
-            found.setdefault(None, []).append(outage)
-    return {needed: TimeIndex(facts, lambda fact: (order_of(fact), order_of(fact))) for needed, facts in found.items()}
+            by_dependency.setdefault(None, []).append(outage)
+    return {
+        needed: TimeIndex(facts, lambda fact: (order_of(fact), order_of(fact)))
+        for needed, facts in by_dependency.items()
+    }
 
 
 def _effects_of_absence(incident: Incident, absence: Fact) -> Iterator[Fact]:
     yield from facts_following(
         incident, absence, *OUTAGES, FactKind.FENCING_REQUESTED, *FENCING_RESULTS, FactKind.BOOTED
     )
-    yield from _begun_during(incident, absence, FactKind.NO_QUORUM)
+    yield from _facts_begun_during(incident, absence, FactKind.NO_QUORUM)
     if absence.how != Onset.REQUEST.value:  # a node that shuts down stops its resources first
-        yield from _begun_during(incident, absence, FactKind.RAN_TWICE)
+        yield from _facts_begun_during(incident, absence, FactKind.RAN_TWICE)
     if absence.how in (Onset.REQUEST.value, Onset.LEFT.value) and absence.time_us is not None:
-        stopped = _begun_within(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
+        stopped = _outages_begun_between(incident, absence.time_us - LONGEST_STOP, absence.time_us + CLOCK_SKEW)
         requested = (
             outage for outage in stopped if outage.node == absence.node and outage.how == PeriodCause.REQUEST.value
         )
@@ -125,13 +134,17 @@ def _effects_of_fencing(incident: Incident, result: Fact) -> Iterator[Fact]:
 
 
 def _effects_of_split(incident: Incident, split: Fact) -> Iterator[Fact]:
-    yield from _begun_during(incident, split, FactKind.NO_QUORUM, FactKind.RAN_TWICE, FactKind.FENCING_REQUESTED)
-    yield from (fact for fact in _begun_during(incident, split, FactKind.ABSENT) if fact.how == Onset.CUT_OFF.value)
+    yield from _facts_begun_during(incident, split, FactKind.NO_QUORUM, FactKind.RAN_TWICE, FactKind.FENCING_REQUESTED)
+    yield from (
+        fact for fact in _facts_begun_during(incident, split, FactKind.ABSENT) if fact.how == Onset.CUT_OFF.value
+    )
 
 
 def _effects_of_link(incident: Incident, link: Fact) -> Iterator[Fact]:
     if link.time_us is not None:
-        yield from facts_during(incident, (link.time_us, min(link.span[1], link.time_us + LINKS_FIRST)), FactKind.SPLIT)
+        yield from facts_during(
+            incident, (link.time_us, min(link.span[1], link.time_us + CAUSE_TO_SPLIT)), FactKind.SPLIT
+        )
 
 
 def _effects_of_lost_quorum(incident: Incident, loss: Fact) -> Iterator[Fact]:
@@ -140,15 +153,15 @@ def _effects_of_lost_quorum(incident: Incident, loss: Fact) -> Iterator[Fact]:
 
 def _effects_of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:
     if standby.begin.earliest_us is not None:
-        stopped = _begun_within(incident, *standby.span)
+        stopped = _outages_begun_between(incident, *standby.span)
         yield from (outage for outage in stopped if outage.node == standby.node and outage.follows is None)
 
 
-def _begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> Iterator[Fact]:
+def _facts_begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> Iterator[Fact]:
     return (fact for fact in facts_during(incident, cause.span, *kinds) if order_of(fact) >= cause.span[0] - CLOCK_SKEW)
 
 
-def _begun_within(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
+def _outages_begun_between(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
     """Return the outages that began between two times."""
     return _outages_by_begin(incident).overlapping(first_us, last_us)
 
@@ -175,7 +188,7 @@ def _outages_of(incident: Incident, resource: str) -> TimeIndex[Fact]:
 
 
 @per_incident
-def _needed_by(incident: Incident, resource: str) -> frozenset[str]:
+def _dependencies_of(incident: Incident, resource: str) -> frozenset[str]:
     return frozenset(
         (*linked_resources(incident, "order", resource), *linked_resources(incident, "colocation", resource))
     )
@@ -183,14 +196,14 @@ def _needed_by(incident: Incident, resource: str) -> frozenset[str]:
 
 @per_incident
 def _results_by_request(incident: Incident) -> dict[str, list[Fact]]:
-    found: dict[str, list[Fact]] = {}
+    by_request: dict[str, list[Fact]] = {}
     for fencing, results in result_facts(incident).items():
         if fencing.request:
-            found.setdefault(request_facts(incident)[fencing.request].id, []).extend(results)
-    return found
+            by_request.setdefault(request_facts(incident)[fencing.request].id, []).extend(results)
+    return by_request
 
 
-_EFFECTS: dict[FactKind, Callable[[Incident, Fact], Iterator[Fact]]] = {
+_EFFECT_FINDERS: dict[FactKind, Callable[[Incident, Fact], Iterator[Fact]]] = {
     FactKind.FAILED: _effects_of_failure,
     FactKind.HELD: _outages_of_dependents,
     FactKind.ABSENT: _effects_of_absence,

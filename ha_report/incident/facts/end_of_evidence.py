@@ -12,7 +12,7 @@ from ha_report.incident.history.time_bounds import Bounds, last_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES
 
-_CHANGED_BY_OTHERS = (
+_KINDS_OTHER_NODES_CAN_END = (
     FactKind.RAN, FactKind.PROMOTED, FactKind.BANNED, FactKind.HELD, FactKind.MEMBER, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.DC, FactKind.TICKET,
     FactKind.PING_LOST,
 )  # fmt: skip
@@ -20,7 +20,7 @@ _CHANGED_BY_OTHERS = (
 
 def limited_to_evidence(incident: Incident, kind: FactKind, facts: list[Fact]) -> list[Fact]:
     """Return `facts`, giving an unknown end to those that were ongoing when the last node with a log left."""
-    evidence_end_us = _evidence_end_us(incident) if kind in _CHANGED_BY_OTHERS else None
+    evidence_end_us = _evidence_end_us(incident) if kind in _KINDS_OTHER_NODES_CAN_END else None
     if evidence_end_us is None:
         return facts
     return [
@@ -33,16 +33,22 @@ def limited_to_evidence(incident: Incident, kind: FactKind, facts: list[Fact]) -
 def _evidence_end_us(incident: Incident) -> int | None:
     """Return when the last node with a log left for good, if others went on and no later status shows them."""
     history = history_of(incident)
-    logged = [node for node in history.nodes if history.times.has_log(node)]
-    last = [absence for node in logged for absence in absences_of(incident, node)[-1:]]
-    gone = [absence for absence in last if absence.end is None and absence.onset is not Onset.CUT_OFF]
-    if len(gone) < len(logged) or not any(periods[-1].state == Membership.ONLINE for periods in history.nodes.values()):
+    logged_nodes = [node for node in history.nodes if history.times.has_log(node)]
+    last_absences = [absence for node in logged_nodes for absence in absences_of(incident, node)[-1:]]
+    final_absences = [
+        absence for absence in last_absences if absence.end is None and absence.onset is not Onset.CUT_OFF
+    ]
+    if len(final_absences) < len(logged_nodes) or not any(
+        periods[-1].state == Membership.ONLINE for periods in history.nodes.values()
+    ):
         return None
-    left_us = last_of(*(absence.begin.earliest_us for absence in gone))
-    noticed_us = last_of(*(absence.noticed_us for absence in gone)) or 0
-    later = (status for status in statuses(incident) if status.order_us > noticed_us)
+    left_us = last_of(*(absence.begin.earliest_us for absence in final_absences))
+    noticed_us = last_of(*(absence.noticed_us for absence in final_absences)) or 0
+    later_statuses = (status for status in statuses(incident) if status.order_us > noticed_us)
     return (
         None
-        if any(state.startswith(ACTIVE_NODE_STATES) for status in later for state in status.node_states.values())
+        if any(
+            state.startswith(ACTIVE_NODE_STATES) for status in later_statuses for state in status.node_states.values()
+        )
         else left_us
     )

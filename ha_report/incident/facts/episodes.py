@@ -28,7 +28,7 @@ from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
 from ha_report.incident.tolerances import (
     CLOCK_SKEW,
-    LINK_PINGS,
+    LINK_DETECTION_TIME,
     LONGEST_TOKEN,
     NEW_MEMBERSHIP,
     POWER_CYCLE,
@@ -111,7 +111,7 @@ def _by_time(incident: Incident) -> TimeIndex[Episode]:
 def reset_span(episode: Episode) -> tuple[int, int]:
     """Return the span in which a fence device would have answered, had it reset the node."""
     noticed_us = episode.departure.time_us
-    return (episode.fact.time_us or noticed_us) - LINK_PINGS, noticed_us + POWER_CYCLE
+    return (episode.fact.time_us or noticed_us) - LINK_DETECTION_TIME, noticed_us + POWER_CYCLE
 
 
 def quorum_lost_in(incident: Incident, episode: Episode) -> Fact | None:

@@ -14,7 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.membership_changes import name_of, node_names
 from ha_report.incident.nodes.partitions import Partition
-from ha_report.incident.tolerances import ATTRIBUTE_ACTS, CLOCK_SKEW, LINKS_FIRST, LONGEST_TOKEN, ROUNDING
+from ha_report.incident.tolerances import ATTRIBUTE_TO_STOP, CAUSE_TO_SPLIT, CLOCK_SKEW, LONGEST_TOKEN, ROUNDING
 
 _CONNECTIVITY_KINDS = ("link-lost", "token-lost", "membership", "link-state", "stack-started")
 
@@ -97,12 +97,12 @@ def links_of_node(incident: Incident, node: str | None, time_us: int) -> list[Fa
 
 def outages_from(incident: Incident, node: str | None, time_us: int) -> list[Fact]:
     """Return the outages that the scheduler began on a node that had reported a lost network."""
-    first_us, last_us = time_us - ROUNDING, time_us + ATTRIBUTE_ACTS
+    first_us, last_us = time_us - ROUNDING, time_us + ATTRIBUTE_TO_STOP
     outages = facts_during(incident, (first_us, last_us), FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
     return [fact for fact in outages if fact.node == node and fact.follows is None and first_us <= order_of(fact)]
 
 
 def plans_to_leave(incident: Incident, node: str | None, time_us: int) -> list[Event]:
     """Return the planned moves off a node around its report of a lost network; they can precede the report."""
-    plans = between(events_of(incident, "action-planned"), time_us - LINKS_FIRST, time_us + ATTRIBUTE_ACTS)
+    plans = between(events_of(incident, "action-planned"), time_us - CAUSE_TO_SPLIT, time_us + ATTRIBUTE_TO_STOP)
     return [plan for plan in distinct_events(plans) if plan.operation == "Move" and f"{node} ->" in (plan.value or "")]

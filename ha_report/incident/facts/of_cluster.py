@@ -14,11 +14,11 @@ from ha_report.incident.history.mode_switches import SwitchObservation, switch_i
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Event, Source
-from ha_report.incident.nodes.membership_changes import label_of, node_names, times_as_member
+from ha_report.incident.nodes.membership_changes import join_times, label_of, node_names
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.stalls import token_timeout
-from ha_report.incident.tolerances import CLOCK_SKEW, LINK_PINGS, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
+from ha_report.incident.tolerances import CLOCK_SKEW, LINK_DETECTION_TIME, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
 from ha_report.times import MILLISECOND
 
 _KNET_LINK = lazy_compile(r"host: (?P<host>\d+) link: (?P<link>\d+)")
@@ -62,7 +62,7 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
 
 def _unless_peer_joined(incident: Incident, fact: Fact) -> Fact:
     """Give a link that was never reported up an unknown end, if its peer has joined since."""
-    joined_us = last_of(*(time_us for peer in fact.others for time_us in times_as_member(incident, peer)[-1:]))
+    joined_us = last_of(*(time_us for peer in fact.others for time_us in join_times(incident, peer)[-1:]))
     return fact._replace(end=Bounds(fact.time_us, None)) if (joined_us or 0) > (fact.time_us or END_OF_TIME) else fact
 
 
@@ -83,7 +83,7 @@ def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
 def _noticed(incident: Incident, event: Event) -> Bounds:
     """Return when a link changed: corosync and Heartbeat take at most their timeout to notice."""
     timeout = token_timeout(incident, event.writer)
-    delay_us = round(timeout.length_ms * MILLISECOND) + CLOCK_SKEW if timeout else LINK_PINGS
+    delay_us = round(timeout.length_ms * MILLISECOND) + CLOCK_SKEW if timeout else LINK_DETECTION_TIME
     return Bounds(event.time_us and event.time_us - delay_us, event.time_us)
 
 

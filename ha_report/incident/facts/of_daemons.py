@@ -12,7 +12,7 @@ from ha_report.incident.nodes.boots import Boot, next_boot
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, FENCING_RETRIES, POWER_CYCLE, ROUNDING
+from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, MAX_FENCING_RETRY_GAP, POWER_CYCLE, ROUNDING
 
 _FENCING_ACTIVITY = (
     "fence-eligible",
@@ -104,7 +104,7 @@ def notice_facts(incident: Incident) -> dict[FencingNotice, Fact]:
 
 def _notice(incident: Incident, line: Event) -> FencingNotice:
     time_us = line.time_us or 0
-    recent = fencings_while_away(incident, time_us - FENCING_RETRIES, time_us)
+    recent = fencings_while_away(incident, time_us - MAX_FENCING_RETRY_GAP, time_us)
     of_node = (fencing for fencing in recent if fencing.node == line.writer)
     fencing = min(of_node, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
     boot = _boot_after(incident, fencing) if fencing else None

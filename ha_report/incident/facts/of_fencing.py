@@ -23,7 +23,7 @@ from ha_report.incident.nodes.fencing import (
     is_unfencing,
 )
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
-from ha_report.incident.tolerances import FENCING_DEVICE, NEW_MEMBERSHIP, ROUNDING
+from ha_report.incident.tolerances import FENCE_DEVICE_TO_RESULT, NEW_MEMBERSHIP, ROUNDING
 
 
 @per_incident
@@ -89,7 +89,7 @@ def devices_tried(incident: Incident) -> list[Fact]:
 
 
 def _is_retry(run: list[Event], event: Event) -> bool:
-    return (event.time_us or 0) - (run[-1].time_us or 0) <= FENCING_DEVICE
+    return (event.time_us or 0) - (run[-1].time_us or 0) <= FENCE_DEVICE_TO_RESULT
 
 
 def results(incident: Incident, kind: FactKind) -> list[Fact]:
@@ -126,7 +126,7 @@ def _how_it_failed(fencing: Fencing) -> str | None:
         return "no device"
     if fencing.timed_out:
         return "timed out"
-    return None if fencing.only_listed else "error"  # a status need not say why
+    return None if fencing.is_from_status_only else "error"  # a status need not say why
 
 
 def _results(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
@@ -148,7 +148,7 @@ def _results(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
 
 def _time_of_success(incident: Incident, fencing: Fencing) -> Bounds:
     """Return when a node was fenced.  A result that came with a new membership may have waited for it."""
-    since_us = fencing.request.time_us if fencing.request else fencing.end_us - FENCING_DEVICE
+    since_us = fencing.request.time_us if fencing.request else fencing.end_us - FENCE_DEVICE_TO_RESULT
     answers = logged_about(incident, fencing.node, since_us, fencing.end_us + ROUNDING, "fencing-device-result")
     if fencing.by_hand or any(map(device_worked, answers)) or not follows_new_membership(incident, fencing.end_us):
         return at(fencing.end_us)

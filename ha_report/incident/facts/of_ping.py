@@ -10,7 +10,7 @@ from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping, ping_attributes
-from ha_report.incident.tolerances import ATTRIBUTE_ACTS
+from ha_report.incident.tolerances import ATTRIBUTE_TO_STOP
 
 
 def ping_losses(incident: Incident) -> list[Fact]:
@@ -73,6 +73,6 @@ def _ended(loss: Fact, change: Event) -> Fact:
 def _checked_against_status(incident: Incident, loss: Fact) -> Fact:
     """End a loss if a later status shows the attribute above 0."""
     status, value = last_status(incident), incident.attributes.get(loss.node or "", {}).get(loss.detail or "", "0")
-    if status and value != "0" and (status.time_us or 0) > order_of(loss) + ATTRIBUTE_ACTS:
+    if status and value != "0" and (status.time_us or 0) > order_of(loss) + ATTRIBUTE_TO_STOP:
         return loss._replace(end=Bounds(loss.time_us, status.order_us))
     return loss

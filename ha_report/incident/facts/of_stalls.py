@@ -18,9 +18,9 @@ from ha_report.incident.nodes.stalls import SECOND_MS
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import (
-    HANG_BEGINS,
+    CAUSE_TO_SPLIT,
     HANG_REPORTED,
-    LINKS_FIRST,
+    IO_ERROR_TO_TIMEOUT,
     ONE_MOMENT,
     STALL_REPORTED,
     TIMEOUTS_TOGETHER,
@@ -121,8 +121,8 @@ def stall_of_reporter(incident: Incident, departure: Departure) -> Fact | None:
 
 def stalls_of_split(incident: Incident, partition: Partition) -> list[Fact]:
     """Return the longest stall of each node that began before a split was noticed, and can explain it."""
-    last_us = (partition.end_us or partition.begin_us) + LINKS_FIRST
-    longest = _longest_by_node(incident, partition.begin_us - LINKS_FIRST, last_us)
+    last_us = (partition.end_us or partition.begin_us) + CAUSE_TO_SPLIT
+    longest = _longest_by_node(incident, partition.begin_us - CAUSE_TO_SPLIT, last_us)
     return [stall for stall in longest.values() if order_of(stall) <= partition.begin_us]
 
 
@@ -158,7 +158,7 @@ def _hang(incident: Incident, timeouts: list[Failure]) -> Hang | None:
     if len({failure.resource for failure in timeouts}) == 1:
         return None
     node, first_us, last_us = timeouts[0].node, _failed_us(timeouts[0]), _failed_us(timeouts[-1])
-    signs = logged_by(incident, node, first_us - HANG_BEGINS, last_us + HANG_REPORTED, *HANG_EVENT_KINDS)
+    signs = logged_by(incident, node, first_us - IO_ERROR_TO_TIMEOUT, last_us + HANG_REPORTED, *HANG_EVENT_KINDS)
     unkillable = {event.resource for event in signs if event.kind == "process-unkillable"}
     if len(unkillable) <= 1 and all(event.kind == "process-unkillable" for event in signs):
         return None

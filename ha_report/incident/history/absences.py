@@ -18,14 +18,14 @@ from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.daemon_deaths import corosync_stops_under_pacemaker
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.fencing import FenceRequest, Fencing, fence_requests, fencing_succeeded, fencings
-from ha_report.incident.nodes.membership_changes import times_as_member
+from ha_report.incident.nodes.membership_changes import join_times
 from ha_report.incident.nodes.partitions import departures_of_absent
-from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_check, remote_nodes
-from ha_report.incident.nodes.signs_of_life import in_ring_until, last_line, last_own_line, silent_since
+from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_monitor_us, remote_nodes
+from ha_report.incident.nodes.signs_of_life import in_ring_until, last_event_logged_by, last_sign_of_life, silent_since
 from ha_report.incident.tolerances import (
     CLOCK_SKEW,
     FENCING_PENDING,
-    LINK_PINGS,
+    LINK_DETECTION_TIME,
     LONGEST_STOP,
     LONGEST_TOKEN,
     LOSS_REPORTED,
@@ -186,7 +186,7 @@ def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: lis
 def _completed(incident: Incident, absence: Absence, run: AwayPeriods) -> Absence:
     restart_us = _restart_us(absence)
     until_us = first_of(restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, _end_time(run))
-    absence = absence._replace(last_sign=last_line(incident, absence.node, until_us or END_OF_TIME - 1))
+    absence = absence._replace(last_sign=last_sign_of_life(incident, absence.node, until_us or END_OF_TIME - 1))
     absence = absence._replace(onset=_onset(incident, absence, run), end=_end(incident, absence, run))
     begin = _begin(incident, absence, run)
     return absence._replace(begin=begin, halt=_halt(absence, begin))
@@ -222,7 +222,7 @@ def _onset(incident: Incident, absence: Absence, run: AwayPeriods) -> Onset:
     if first.state == Membership.FENCED:
         was_up = run.before is not None and (run.before.state != Membership.UNCLEAN or run.before.is_exact)
         # A status lists a fencing without its reason: the node may have been down long before.
-        is_reset = fenced is None or not (fenced.by_hand or (fenced.only_listed and absence.request is None))
+        is_reset = fenced is None or not (fenced.by_hand or (fenced.is_from_status_only and absence.request is None))
         return (
             Onset.FENCED
             if was_up and is_reset and run.before and run.before.state != Membership.UNKNOWN
@@ -269,7 +269,7 @@ def _exited_on_late_fencing_notice(incident: Incident, absence: Absence, run: Aw
 
 def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departure) -> bool:
     """Say whether the node's own log is there, and ends before the others noticed anything."""
-    last = last_own_line(incident, absence.node, departure.time_us)
+    last = last_event_logged_by(incident, absence.node, departure.time_us)
     is_shared = last is not None and any(report.file == last.file for report in departure.reports)
     has_log = last is not None and not (
         is_shared and _restart_us(absence) is None
@@ -294,7 +294,7 @@ def _begin(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
         return at(first.begin_us)
     if absence.node in remote_nodes(incident) and first.state in (Membership.LOST, Membership.FENCED):
         is_noticed = departure is not None and has_lost_connection(departure.reports)
-        checked_us = last_good_check(incident, absence.node, first.begin_us or 0) if is_noticed else None
+        checked_us = last_good_monitor_us(incident, absence.node, first.begin_us or 0) if is_noticed else None
         return within(last_of(checked_us, run.before and run.before.begin_us), first.begin_us)
     if departure is not None and first.state in (Membership.LOST, Membership.CUT_OFF):
         silent_us = silent_since(incident, departure)
@@ -303,7 +303,7 @@ def _begin(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
             dead_us = silent_us if (alive_us or 0) <= silent_us else None  # its network may have gone first
             member_us = _in_contact_until(incident, absence, alive_us)
             return within(member_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
-        seen = last_line(incident, absence.node, silent_us) if absence.onset is Onset.LOST else None
+        seen = last_sign_of_life(incident, absence.node, silent_us) if absence.onset is Onset.LOST else None
         has_own_log = history_of(incident).times.has_log(absence.node)  # which may go on after it was cut off
         seen_us = None if has_own_log or seen is None else seen.time_us
         return within(last_of(in_ring_until(incident, departure), seen_us, departure.since_us or None), silent_us)
@@ -329,7 +329,7 @@ def _in_contact_until(incident: Incident, absence: Absence, alive_us: int | None
     ):
         return alive_us
     in_ring_us = absence.departure and in_ring_until(incident, absence.departure)
-    return min(alive_us, in_ring_us or (last.time_us or alive_us) - LINK_PINGS)
+    return min(alive_us, in_ring_us or (last.time_us or alive_us) - LINK_DETECTION_TIME)
 
 
 def _halt(absence: Absence, begin: Bounds) -> Bounds:
@@ -358,7 +358,7 @@ def _end(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds | Non
         return None if last.state != Membership.UNKNOWN else Bounds(away_us, None)
     if not after.is_exact or last.state == Membership.UNKNOWN:
         return within(away_us, after.begin_us)
-    joins = times_as_member(incident, absence.node)
+    joins = join_times(incident, absence.node)
     index = bisect_right(joins, (absence.noticed_us or 0) + ROUNDING)
     back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)
     if back_us is None or abs(back_us - (after.begin_us or 0)) > LOSS_REPORTED:

@@ -18,7 +18,7 @@ from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.history.model import RUNS, PeriodCause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.tolerances import FLAPPING
+from ha_report.incident.tolerances import MAX_FLAPPING_INTERVAL
 from ha_report.times import SECOND
 
 _MIN_FAILURES = 3  # in a row, to count as flapping
@@ -103,7 +103,7 @@ def _flapping(incident: Incident, name: str) -> Flapping | None:
         if period.cause == PeriodCause.FAILURE and period.operation == "monitor" and period.begin_us
     )
     first = len(times) - 1
-    while first > 0 and times[first] - times[first - 1] <= FLAPPING:
+    while first > 0 and times[first] - times[first - 1] <= MAX_FLAPPING_INTERVAL:
         first -= 1
     run = times[first:]
     if len(run) < _MIN_FAILURES or run[-1] - run[0] < _MIN_FAILURES * SECOND:  # instances of a clone can fail together

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from itertools import combinations
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.lookups import configurations, node_list
+from ha_report.incident.cluster_config.lookups import configurations, corosync_node_list
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.disabled_periods import REMOVED
@@ -147,7 +147,7 @@ def members_of(incident: Incident) -> Members:
     down = [_outage(incident, name) for name in names if name not in up and absence_of(incident, name)]
     logged = 0 if has_list else _logged_members(incident)
     online = max(len(up), logged)
-    listed = 0 if has_list else len(node_list(incident))
+    listed = 0 if has_list else len(corosync_node_list(incident))
     is_listed = bool(logged or listed) or any(known.nodes for known in configurations(incident))
     modes = {node.name: (node.state or "").lower() for node in incident.nodes}
     return Members(

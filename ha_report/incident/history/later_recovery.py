@@ -11,7 +11,7 @@ from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, OcfRc, Source, base_name
 from ha_report.incident.results.finding import Finding
-from ha_report.incident.tolerances import LAST_LINES, TRANSITION_ANSWERS
+from ha_report.incident.tolerances import LOGGING_AFTER_STOP, MESSAGE_TO_TRANSITION_END
 from ha_report.times import microseconds
 
 
@@ -58,7 +58,7 @@ def is_node_accounted_for(incident: Incident, event: Event) -> bool:
         return False
     if is_about_unnamed_dc(event):
         ends = (periods[-1] for periods in nodes.values() if periods and periods[-1].state == Membership.SHUT_DOWN)
-        return any(abs((end.begin_us or 0) - event.time_us) <= LAST_LINES for end in ends)
+        return any(abs((end.begin_us or 0) - event.time_us) <= LOGGING_AFTER_STOP for end in ends)
     periods = nodes.get(event.node or "") if event.node != event.writer else None
     if not periods:
         return False
@@ -76,7 +76,7 @@ def is_about_unnamed_dc(event: Event) -> bool:
 @per_incident
 def _recoveries(incident: Incident) -> _Recoveries:
     healthy_times = [
-        event.time_us - TRANSITION_ANSWERS for event in events_of(incident, "transition-ended") if event.time_us
+        event.time_us - MESSAGE_TO_TRANSITION_END for event in events_of(incident, "transition-ended") if event.time_us
     ]
     if not has_outage(incident):
         healthy_times += [

@@ -33,7 +33,7 @@ from ha_report.incident.nodes.partitions import departures_of_absent, partitions
 from ha_report.incident.nodes.remote_nodes import remote_nodes
 from ha_report.incident.tolerances import (
     FENCING_PENDING,
-    LAST_LINES,
+    LOGGING_AFTER_STOP,
     LONGEST_TOKEN,
     LOSS_REPORTED,
     ROUNDING,
@@ -175,8 +175,8 @@ def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
         )
         is_unchanged = (age_us <= STATUS_AGE and (before.is_exact or is_joining)) or _is_explained_by(old, new)
     elif sighting.witness == _WRITES_LOG:
-        has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > LAST_LINES
-        is_exiting = old == Membership.OFFLINE and before.is_exact and age_us <= LAST_LINES
+        has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > LOGGING_AFTER_STOP
+        is_exiting = old == Membership.OFFLINE and before.is_exact and age_us <= LOGGING_AFTER_STOP
         is_unchanged = is_exiting or (
             not (has_stopped and _is_same_log(before, sighting)) and old not in _ENDED_BY_ANY_ACTIVITY
         )
@@ -188,7 +188,7 @@ def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
         has_joined = (is_unseen or is_reported) and age_us > STATUS_AGE
         is_unchanged = old in AWAY - _ENDED_BY_ANY_ACTIVITY and not has_joined
     else:
-        is_again = new == Membership.LOST and age_us > LAST_LINES  # it was back, though no line shows that
+        is_again = new == Membership.LOST and age_us > LOGGING_AFTER_STOP  # it was back, though no line shows that
         is_unchanged = (_is_explained_by(old, new) and not is_again) or (
             sighting.witness == _BACK and old == Membership.STARTING
         )
@@ -275,7 +275,9 @@ def _from_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
             yield _sighting_from(event, event.node, Membership.UNCLEAN, _LOGGED, event.time_us)
     for fencing in fencings(incident):
         since_us = fencing.end_us - FENCING_PENDING  # a status dates it by its result, which can follow the boot
-        is_back = fencing.only_listed and logged_by(incident, fencing.node, since_us, fencing.end_us, "stack-started")
+        is_back = fencing.is_from_status_only and logged_by(
+            incident, fencing.node, since_us, fencing.end_us, "stack-started"
+        )
         if fencing.done and not is_back:
             yield _sighting_from(fencing.results[0], fencing.node, Membership.FENCED, _LOGGED, fencing.end_us)
 

@@ -42,10 +42,10 @@ from ha_report.incident.history.statuses import (
 from ha_report.incident.history.stop_causes import StopCauses
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.departures import Departure, departures
-from ha_report.incident.nodes.signs_of_life import last_line, silent_since
+from ha_report.incident.nodes.signs_of_life import last_sign_of_life, silent_since
 from ha_report.incident.tolerances import (
     CLOCK_SKEW,
-    COLLECTION,
+    COLLECTION_DURATION,
     NEW_MEMBERSHIP,
     ONE_GATHERING,
     ROUNDING,
@@ -158,7 +158,7 @@ def _evidence(
 
 def _stopped_answering_us(incident: Incident, left: Departure) -> int:
     """Return from when the services of a lost node count as down: it was silent long before the cluster declared it lost."""
-    last = last_line(incident, left.node, left.time_us)
+    last = last_sign_of_life(incident, left.node, left.time_us)
     return min(max(silent_since(incident, left), (last.time_us or 0) + 1 if last else 0), left.time_us)
 
 
@@ -204,7 +204,7 @@ class _Recorder:
         for node, periods in self.periods[result.resource].items():
             is_older = periods[-1].state in RUNS and (periods[-1].confirmed_us or 0) < time_us
             logged_us = self._times.covered_until(node, periods[-1].confirmed_us or 0) or 0
-            if is_older and logged_us + COLLECTION < time_us and not self._times.covers(node, time_us):
+            if is_older and logged_us + COLLECTION_DURATION < time_us and not self._times.covers(node, time_us):
                 self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
 
     def _add_node(self, period: NodePeriod) -> None:

@@ -25,13 +25,13 @@ from ha_report.incident.tolerances import (
     CLOCK_SKEW,
     DUMP_SAVED,
     EARLIEST_JOIN,
-    LAST_LINES,
+    IMMEDIATE_SHUTDOWN_DELAY,
+    LOGGING_AFTER_STOP,
     LONGEST_SHUTDOWN,
     LONGEST_TOKEN,
     ROUNDING,
+    SCHEDULED_SHUTDOWN_DELAY,
     SHUTDOWN_ANNOUNCED,
-    SHUTDOWN_AT_ONCE,
-    SHUTDOWN_SCHEDULED,
 )
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -181,9 +181,9 @@ def _is_end_logged(incident: Incident, boot: Boot) -> bool:
 def panic_of(incident: Incident, node: str, alive_us: int, down_us: int) -> Panic | None:
     """Return the panic that was saved after a machine was last seen, and at most shortly after it was down."""
     later = next_boot(incident, node, down_us + LONGEST_TOKEN)
-    until_us = min(down_us + DUMP_SAVED, (later.last_us or END_OF_TIME) - LAST_LINES if later else END_OF_TIME)
+    until_us = min(down_us + DUMP_SAVED, (later.last_us or END_OF_TIME) - LOGGING_AFTER_STOP if later else END_OF_TIME)
     panics = system_of(incident, node).panics
-    return next((row for row in panics if alive_us - LAST_LINES <= (row.saved_us or 0) <= until_us), None)
+    return next((row for row in panics if alive_us - LOGGING_AFTER_STOP <= (row.saved_us or 0) <= until_us), None)
 
 
 def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure | None) -> Fencing | None:
@@ -202,7 +202,7 @@ def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure 
         departure.back_us or boot.time_us + LONGEST_TOKEN,
     )
     done = (fencing for fencing in during if fencing.node == boot.node and fencing.done and not fencing.by_hand)
-    return next((fencing for fencing in done if fencing.end_us >= (boot.last_us or 0) - LAST_LINES), None)
+    return next((fencing for fencing in done if fencing.end_us >= (boot.last_us or 0) - LOGGING_AFTER_STOP), None)
 
 
 @per_incident
@@ -213,7 +213,7 @@ def _sbd_events(incident: Incident, node: str) -> list[Event]:
 def _final_sbd_reports(incident: Incident, boot: Boot) -> dict[str, Event]:
     """Return sbd's first line about each problem that it reported in the last minute before the machine went down."""
     events = between(_sbd_events(incident, boot.node), boot.previous_us, boot.time_us - 1)
-    recent = between(events, (boot.last_us or boot.time_us - LONGEST_TOKEN) - LAST_LINES, boot.time_us)
+    recent = between(events, (boot.last_us or boot.time_us - LONGEST_TOKEN) - LOGGING_AFTER_STOP, boot.time_us)
     sbd_reports = {
         name: event for name, regex in _SBD_MESSAGES.items() for event in reversed(recent) if regex.search(event.text)
     }
@@ -311,12 +311,12 @@ def _with_likely_requester(
 def _lines_before(incident: Incident, request: ShutdownRequest, booted_us: int) -> Iterator[tuple[int, Evidence]]:
     """Yield the lines of the last minute before a shutdown with their times, routine ones such as those of cron included."""
     stop = request.sources[0]
-    lines = incident.quotes.stretch(stop.file, max(stop.line - _LINES_BEFORE, 1), stop.line)
+    lines = incident.quotes.line_range(stop.file, max(stop.line - _LINES_BEFORE, 1), stop.line)
     dated = [(second, line) for line in lines if (second := second_of_day_in(line.text)) is not None]
     for second, line in dated:
         time_us = request.time_us - (dated[-1][0] - second) % DAY_S * SECOND
         is_same_host = incident.fields_of(line.text).node == incident.fields_of(dated[-1][1].text).node
-        if time_us >= max(request.time_us - SHUTDOWN_AT_ONCE, booted_us) and is_same_host:
+        if time_us >= max(request.time_us - IMMEDIATE_SHUTDOWN_DELAY, booted_us) and is_same_host:
             yield time_us, line
 
 
@@ -324,15 +324,15 @@ def _requests(
     incident: Incident, node: str, booted_us: int, time_us: int, pattern: re.Pattern[str]
 ) -> Iterator[tuple[int, Phrase, Source]]:
     """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
-    since_us = max(booted_us, time_us - SHUTDOWN_SCHEDULED)
+    since_us = max(booted_us, time_us - SCHEDULED_SHUTDOWN_DELAY)
     for event in between(written_by(incident, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):
         asked_us = event.time_us or 0
-        if pattern is _REBOOTS and (asked_us >= time_us - SHUTDOWN_AT_ONCE or event.value == "reboot-required"):
+        if pattern is _REBOOTS and (asked_us >= time_us - IMMEDIATE_SHUTDOWN_DELAY or event.value == "reboot-required"):
             yield asked_us, _REQUESTERS[event.value or ""], Source(event.file, event.line)
     for row in system_of(incident, node).sudo_commands:
         match = pattern.match(row.command) if since_us <= (row.time_us or 0) <= time_us + ROUNDING else None
         if match and (
-            (row.time_us or 0) >= time_us - SHUTDOWN_AT_ONCE
+            (row.time_us or 0) >= time_us - IMMEDIATE_SHUTDOWN_DELAY
             or (match.groupdict().get("timed") and " -c" not in row.command)
         ):
             command = row.command.partition(" ")[0].rpartition("/")[2] + "".join(row.command.partition(" ")[1:])

@@ -19,9 +19,9 @@ from ha_report.incident.model.node_system import UnitFile
 from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.node_lookups import unit_of
-from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
+from ha_report.incident.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import CLUSTER_AFTER_BOOT, STATUS_CATCHES_UP
+from ha_report.incident.tolerances import CLUSTER_AFTER_BOOT, STATUS_UPDATE_DELAY
 from ha_report.times import microseconds
 
 _NO_COUNT = ("0", "(unset)", "(null)")
@@ -46,7 +46,7 @@ def is_cleaned_up(incident: Incident, failure: Failure) -> bool:
     if _last_fenced_us(incident, failure.node) >= since_us:  # the controller then erases the node's records
         return True
     listed_us, listed = _last_records(incident, failure.node)
-    return listed_us > since_us + STATUS_CATCHES_UP and failure.resource not in listed
+    return listed_us > since_us + STATUS_UPDATE_DELAY and failure.resource not in listed
 
 
 @per_incident
@@ -77,7 +77,7 @@ def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[
     files = {
         candidate.snapshot.file
         for candidate in statuses(incident)
-        if candidate.order_us >= status.order_us - STATUS_CATCHES_UP
+        if candidate.order_us >= status.order_us - STATUS_UPDATE_DELAY
     }
     failed = [
         operation
@@ -125,7 +125,9 @@ def membership_after(incident: Incident, node: str | None, time_us: int | None) 
     periods = history_of(incident).nodes.get(node or "")
     if time_us is None or not periods or periods[-1].state != Membership.ONLINE:
         return None
-    is_shown = status is not None and node in status.node_states and (status.time_us or 0) > time_us + STATUS_CATCHES_UP
+    is_shown = (
+        status is not None and node in status.node_states and (status.time_us or 0) > time_us + STATUS_UPDATE_DELAY
+    )
     return periods[-1] if is_shown or (periods[-1].begin_us or 0) > time_us else None
 
 
@@ -168,7 +170,10 @@ def outside_cluster(incident: Incident, node: str) -> NodeOutsideCluster | None:
     if not (_is_seen_outside(incident, boot) if boot else disabled and len(absence_of(incident, node)) == 1):
         return None
     return NodeOutsideCluster(
-        boot, disabled, pacemaker is not None, bool(held_slots(incident).get(node) and sbd_refuses(incident, node))
+        boot,
+        disabled,
+        pacemaker is not None,
+        bool(uncleared_slots(incident).get(node) and sbd_refuses_to_start(incident, node)),
     )
 
 

@@ -11,7 +11,7 @@ from ha_report.incident.history.log_times import LogTimes
 from ha_report.incident.history.model import Observation, PeriodCause, State
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import CANCELLED, PENDING, Event, FailedOperation, OcfRc, Source, base_name
-from ha_report.incident.nodes.ended_units import ends_before_monitors
+from ha_report.incident.nodes.ended_units import unit_exits_found_by_monitors
 from ha_report.incident.operations.old_records import may_be_recovered
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
 from ha_report.incident.tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
@@ -53,7 +53,7 @@ def result_observations(incident: Incident, times: LogTimes) -> list[Observation
     confirmed = [event for event in _confirmed(incident) if _fills_gap(event, times, logged)]
     return [
         *(_observation_of_event(event, *times.time_of(event)) for event in (*node_results, *confirmed)),
-        *(_observation_of_unit_end(times, *ended) for ended in ends_before_monitors(incident, node_results)),
+        *(_observation_of_unit_end(times, *ended) for ended in unit_exits_found_by_monitors(incident, node_results)),
         *(
             _observation_of_record(incident, failed)
             for failed in incident.failed_operations

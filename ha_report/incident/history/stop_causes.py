@@ -10,7 +10,7 @@ from ha_report.incident.history.model import (
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.tolerances import (
-    DECISION,
+    CHANGE_TO_DECISION,
     LONGEST_STOP,
     ROUNDING,
 )
@@ -50,7 +50,7 @@ class StopCauses:
             return PeriodCause.FAILURE
         if (plan.reason or "").startswith(_DEPENDS):
             return PeriodCause.DEPENDENCY
-        changes = between(events_of(self._incident, "cib-changed"), time_us - DECISION, time_us)
+        changes = between(events_of(self._incident, "cib-changed"), time_us - CHANGE_TO_DECISION, time_us)
         if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
             return PeriodCause.REQUEST  # a move or a ban
         return None if plan.operation == "Restart" else PeriodCause.PLACEMENT

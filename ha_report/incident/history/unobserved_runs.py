@@ -28,7 +28,7 @@ from ha_report.incident.history.statuses import ClusterStatus, recorded_operatio
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, base_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.tolerances import COLLECTION, NEW_MEMBERSHIP, ROUND_TRIP, ROUNDING
+from ha_report.incident.tolerances import COLLECTION_DURATION, NEW_MEMBERSHIP, ROUND_TRIP, ROUNDING
 
 Time = tuple[int, int]
 
@@ -266,7 +266,7 @@ def _absence_spans(incident: Incident, node: str) -> TimeIndex[Time]:
 def _logged_spans(incident: Incident, node: str) -> list[Time]:
     """Return the spans of a node's log.  An idle node logs nothing, so a log collected with a status is open-ended."""
     spans = history_of(incident).times.spans_of(node)
-    times = [(first_us - COLLECTION, last_us + COLLECTION) for first_us, last_us in spans]
+    times = [(first_us - COLLECTION_DURATION, last_us + COLLECTION_DURATION) for first_us, last_us in spans]
     status_files = {snapshot.file for snapshot in incident.snapshots}
     if times and any(file.node == node and file.path in status_files for file in incident.inputs):
         times[-1] = times[-1][0], END_OF_TIME

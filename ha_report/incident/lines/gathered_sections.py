@@ -12,7 +12,7 @@ def gathered_sections(incident: Incident, node: str, name: str) -> dict[str, lis
     sections: dict[str, list[Evidence]] = {}
     for file in (entry.path for entry in incident.inputs if entry.node == node and entry.path.endswith(f"/{name}")):
         lines: list[Evidence] = []
-        for line in incident.quotes.stretch(file, 1, _MAX_LINES):
+        for line in incident.quotes.line_range(file, 1, _MAX_LINES):
             if line.text.startswith(_HEADING):
                 lines = sections[line.text.removeprefix(_HEADING)] = []
             elif line.text:

@@ -104,7 +104,7 @@ class Quotes:
         following = "".join(self._lines(source.file, source.line + 1, source.line + 1))
         return f" {following.strip()}" if _CONTINUATION.match(following) else ""
 
-    def stretch(self, file: str, first: int, last: int) -> list[Evidence]:
+    def line_range(self, file: str, first: int, last: int) -> list[Evidence]:
         """Return all lines from `first` to `last`."""
         if self.is_compressed(file) or not 0 < first <= last - _PAGE_LINES or last > self.line_count(file):
             return _numbered(file, self._lines(file, first, last), first)
@@ -148,7 +148,7 @@ class Quotes:
 
     def _without_routine(self, file: str, first: int, last: int) -> tuple[list[Evidence], bool]:
         """Return a range of lines without the routine ones, and whether there were any."""
-        lines = self.stretch(file, first, last)
+        lines = self.line_range(file, first, last)
         non_routine = [line for line in lines if not is_routine(line.text)]
         return non_routine, len(non_routine) < len(lines)
 
@@ -196,7 +196,7 @@ class Quotes:
         with suppress(*DECOMPRESSION_ERRORS), open_decompressed(path) as stream:
             lines = _LineReader(stream, 1, _BLOCK_SIZE)
             for first, last in ranges:
-                self._prefetched[file, first, last] = lines.stretch(first, last)
+                self._prefetched[file, first, last] = lines.line_range(first, last)
 
     def _read(self, file: str, first: int, last: int) -> tuple[str, ...]:
         """Return the lines from `first` to `last`."""
@@ -219,7 +219,7 @@ class Quotes:
                 stream.seek(begin)
                 block = _SMALL_BLOCK_SIZE if before + 1 == first else _BLOCK_SIZE
                 lines = _LineReader(stream, before + 1, block, begin)
-                texts = lines.stretch(first, last)
+                texts = lines.line_range(first, last)
                 checkpoints.extend(offset for offset in lines.checkpoints if offset > checkpoints[-1])
                 return texts
         except DECOMPRESSION_ERRORS:
@@ -269,7 +269,7 @@ class _LineReader:
         self._first_line = number  # of the first line in the block
         self._block, self._newlines = b"", 0  # what was read, without the rest of very long lines
 
-    def stretch(self, first: int, last: int) -> tuple[str, ...]:
+    def line_range(self, first: int, last: int) -> tuple[str, ...]:
         """Return the lines from `first` to `last`; `first` must not decrease from one call to the next."""
         while self._newlines < first - self._first_line:
             self._drop_whole_lines()

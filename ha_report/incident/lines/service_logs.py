@@ -20,7 +20,7 @@ from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.troubles.model import Trouble
 from ha_report.times import SECOND, instant
 
-COLLECTED = "service_logs.txt"
+SERVICE_LOGS_FILE = "service_logs.txt"
 _MAX_LINES = 5000  # read from the end of each file
 _BEFORE_S, _AFTER_S = 60, 10
 _ZONE_STEP_S, _MAX_WEST_OFFSET_S = 900, 10 * 3600  # zones are whole quarters of an hour; nearly all are from UTC-10 on
@@ -158,7 +158,7 @@ def _log_sections(incident: Incident, node: str | None) -> tuple[_Section, ...]:
 def _may_be_service_log(file: str) -> bool:
     """Say whether a file can be a service's log, by the end of its path: a bundle may be named after the service, too."""
     name = file.rpartition("/log/" if "/log/" in file else "/")[2]
-    return file.endswith(COLLECTED) or bool(_KNOWN_LOG_PATH.search(file) or _KNOWN_LOG_NAME.search(name))
+    return file.endswith(SERVICE_LOGS_FILE) or bool(_KNOWN_LOG_PATH.search(file) or _KNOWN_LOG_NAME.search(name))
 
 
 def _split_sections(incident: Incident, file: str, count: int) -> Iterator[_Section]:

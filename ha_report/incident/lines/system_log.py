@@ -177,7 +177,7 @@ def lines_up_to(incident: Incident, node: str | None, end_us: int) -> list[tuple
             line_range[0] > 1 and incident.quotes.ranges_needing_full_read(event.file, [line_range])
         ):
             continue
-        for line in incident.quotes.stretch(event.file, *line_range):
+        for line in incident.quotes.line_range(event.file, *line_range):
             time_of_day = second_of_day_in(line.text)
             if time_of_day is not None and not are_days_apart(text, line.text):
                 timed_lines.append(((event_s - (event_time_of_day - time_of_day) % DAY_S) * SECOND, line))

@@ -275,10 +275,10 @@ class Snapshot:
 NOT_IN_BUNDLE = "the manifest lists it, but it is not in the bundle"  # why a file was not read
 # The reasons, or their first words, for skipping a file when nothing is lost by that.
 EMPTY_FILE, NO_CONTENT = "empty", "nothing in it"
-OWN_REPORT = "written by ha-report"
+WRITTEN_BY_HA_REPORT = "written by ha-report"
 OUTSIDE_WINDOW = "outside the time that was asked for"
 SAME_FILE_AS, UNPACKED_AS = "the same file as", "an archive: its files follow as"
-HARMLESS_SKIPS = (EMPTY_FILE, NO_CONTENT, OWN_REPORT, OUTSIDE_WINDOW, SAME_FILE_AS, UNPACKED_AS)
+HARMLESS_SKIPS = (EMPTY_FILE, NO_CONTENT, WRITTEN_BY_HA_REPORT, OUTSIDE_WINDOW, SAME_FILE_AS, UNPACKED_AS)
 GATHERED_BY = ": gathered by "  # in the note that names the collector of a bundle
 PARTLY_READ = "not read to its end"  # begins the reason why only part of a file was read
 _NON_LOG_FORMATS = (

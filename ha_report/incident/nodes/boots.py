@@ -122,7 +122,7 @@ def _with_tail(incident: Incident, boot: Boot) -> Boot:
     file, line = boot.source
     if not incident.quotes.line_count(file):
         return boot
-    *lines, first = incident.quotes.stretch(file, max(line - _TAIL_LINES, 1), line) or [Evidence(file, line, "")]
+    *lines, first = incident.quotes.line_range(file, max(line - _TAIL_LINES, 1), line) or [Evidence(file, line, "")]
     host, booted_s = incident.fields_of(first.text).node, second_of_day_in(first.text)
     lines = [
         row for row in lines if second_of_day_in(row.text) is not None and incident.fields_of(row.text).node == host

@@ -18,8 +18,8 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.membership_changes import (
     LOST_STATES,
     MEMBER_STATES,
-    changes_in,
-    changes_of_members,
+    corosync_only_changes,
+    member_changes_in,
     node_names,
     second_losses,
 )
@@ -48,7 +48,7 @@ def departure_reports(incident: Incident) -> Iterator[DepartureReports]:
     """Yield the reports of each departure, with the times of the node's previous and next join."""
     by_node: dict[str, list[Event]] = defaultdict(list, {node: [] for node in sorted(remote_nodes(incident))})
     reported = _node_state_events(incident)
-    for event in sorted([*reported, *changes_of_members(incident, reported)], key=lambda event: event.time_us or 0):
+    for event in sorted([*reported, *corosync_only_changes(incident, reported)], key=lambda event: event.time_us or 0):
         if event.node and event.node != event.writer and event.time_us is not None and "remote_cache" not in event.text:
             by_node[event.node].append(event)
     for node, events in by_node.items():
@@ -85,7 +85,7 @@ def _has_rejoined(incident: Incident, reports: list[Event], event: Event) -> boo
         return True
     ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
     changes = [
-        {state for node_id, state in changes_in(other) if node_id in ids}
+        {state for node_id, state in member_changes_in(other) if node_id in ids}
         for other in logged_by(incident, event.writer, time_us - CLOCK_SKEW, time_us, "membership")
     ]
     later = between(_node_state_events(incident), time_us, time_us + ROUNDING)
@@ -142,7 +142,7 @@ def peer_losses(incident: Incident, node: str, others: set[str | None], time_us:
     losses: list[Event] = []
     for event in between(written_by(incident, node, kinds), time_us - LOSS_REPORTED, max(end_us, time_us + ONE_MOMENT)):
         changes = [(event.node, event.value)] if event.kind == "node-state" else []
-        changes += [(names.get(node_id), state) for node_id, state in changes_in(event)]
+        changes += [(names.get(node_id), state) for node_id, state in member_changes_in(event)]
         states = {
             state for name, state in changes if name != node and (name is None or not others.isdisjoint({name, None}))
         }

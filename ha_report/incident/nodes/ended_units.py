@@ -35,27 +35,29 @@ def _units_of_resources(incident: Incident) -> set[str]:
     names = (
         agent.partition(":")[2] for agent in agents if agent and agent.startswith(("systemd:", "service:", "lsb:"))
     )
-    unknown = {failure.resource for failure in incident.failed_operations if failure.agent is None}
-    words = {word for name in unknown for word in (name, *re.split(r"[-_:]", name))}
+    without_agent = {failure.resource for failure in incident.failed_operations if failure.agent is None}
+    words = {word for name in without_agent for word in (name, *re.split(r"[-_:]", name))}
     return {re.sub(r"@.*|\.(?:service|socket|mount|target)$", "", name) for name in names} | words
 
 
-def ends_before_monitors(incident: Incident, results: Iterable[Event]) -> Iterator[tuple[Event, Event, int]]:
+def unit_exits_found_by_monitors(incident: Incident, results: Iterable[Event]) -> Iterator[tuple[Event, Event, int]]:
     """Yield each monitor that found a unit stopped, systemd's line about its end, and the time that it went down.
 
     A unit can end just before its start is reported as a success; it then counts as down from that result on.
     """
     ends = events_of(incident, "unit-failed", "unit-stopped")
-    latest: dict[tuple[str | None, str | None], Event] = {}
+    last_results: dict[tuple[str | None, str | None], Event] = {}
     for result in results if ends else ():
-        before = latest.get((result.resource, result.node))
-        latest[result.resource, result.node] = result
+        previous = last_results.get((result.resource, result.node))
+        last_results[result.resource, result.node] = result
         is_found_stopped = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
-        if is_found_stopped and before and before.rc == OcfRc.OK and before.operation in ("start", "monitor"):
-            unit, good_us = unit_name(agent_of(incident, base_name(result.resource or ""))), before.time_us or 0
-            since = between(ends, good_us - UNIT_REPORTED * (before.operation == "start"), result.time_us or 0)
+        if is_found_stopped and previous and previous.rc == OcfRc.OK and previous.operation in ("start", "monitor"):
+            unit, good_us = unit_name(agent_of(incident, base_name(result.resource or ""))), previous.time_us or 0
+            recent_ends = between(ends, good_us - UNIT_REPORTED * (previous.operation == "start"), result.time_us or 0)
             unit_ends = (
-                end for end in reversed(since) if (unit_name(f"systemd:{end.value}"), end.writer) == (unit, result.node)
+                end
+                for end in reversed(recent_ends)
+                if (unit_name(f"systemd:{end.value}"), end.writer) == (unit, result.node)
             )
             if end := next(
                 (end for end in unit_ends if end.kind == "unit-failed" or (end.time_us or 0) > good_us), None
@@ -71,13 +73,13 @@ def kill_of_unit(incident: Incident, resource: str, node: str, begin_us: int, en
     return next((end for end in kills if agent is None or unit_name(f"systemd:{end.value}") == unit_name(agent)), None)
 
 
-def ends_of_units(incident: Incident) -> Iterator[Event]:
+def failed_unit_events(incident: Incident) -> Iterator[Event]:
     """Yield an event for each unit whose status shows that it failed, worded as systemd would have logged it."""
-    unknown = Event._make([None] * len(Event._fields))
+    empty_event = Event._make([None] * len(Event._fields))
     for node, facts in machine_facts(incident):
         for unit, code, status, (file, line) in facts.ended_units:
             text = f"{unit}: Main process exited, code={code}, status={status}"
-            yield unknown._replace(
+            yield empty_event._replace(
                 writer=node,
                 node=node,
                 program="systemd",

@@ -20,12 +20,12 @@ from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import Event, OcfRc, ResourceState, base_name
 from ha_report.incident.operations.folded_failures import agent_message
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, CLOCK_SKEW, FENCING_DEVICE
+from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, CLOCK_SKEW, FENCE_DEVICE_TO_RESULT
 from ha_report.incident.wording.phrases import join_escaped_lines
 
 _AGENT_MESSAGE_KINDS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")
 _HOST = lazy_compile(r"[^\s,;]+")
-_ALIAS = lazy_compile(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]*)")
+_HOST_MAP_ENTRY = lazy_compile(r"(?<![^\s;])([^\s;:=]+)[:=]([^\s;]*)")
 _SBD = "sbd"  # the program, which the agents external/sbd and fence_sbd call; it writes to syslog itself
 _AGENT_PREFIXES = ("external/", "stonith", "fence_")  # of the programs that log for a fence device
 # What Python prints before the last line of an exception, and what fence agents print after each complaint.
@@ -69,8 +69,8 @@ def fences_by_watchdog(incident: Incident) -> bool:
 def device_for(incident: Incident, node: str) -> str | None:
     """Return the fence device that can fence a node by its configuration; None where several or none may."""
     devices = fence_devices(incident)
-    listing = [device for device in devices if node in _targets(incident, device)]
-    candidates = listing or [device for device in devices if not _targets(incident, device)]
+    naming_node = [device for device in devices if node in _targets(incident, device)]
+    candidates = naming_node or [device for device in devices if not _targets(incident, device)]
     return candidates[0] if len(candidates) == 1 else None
 
 
@@ -82,7 +82,7 @@ def _targets(incident: Incident, device: str) -> set[str]:
 
 def host_map(parameters: Mapping[str, str]) -> dict[str, str]:
     """Return the plug of each node by pcmk_host_map, as `build_port_aliases()` of the fencer reads it."""
-    return dict(_ALIAS.findall(parameters.get("pcmk_host_map", "")))
+    return dict(_HOST_MAP_ENTRY.findall(parameters.get("pcmk_host_map", "")))
 
 
 def listed_hosts(parameters: Mapping[str, str]) -> list[str]:
@@ -90,7 +90,7 @@ def listed_hosts(parameters: Mapping[str, str]) -> list[str]:
     return [*_HOST.findall(parameters.get("pcmk_host_list", "")), *host_map(parameters)]
 
 
-def waiting_resources(incident: Incident, node: str) -> list[str]:
+def resources_awaiting_fencing(incident: Incident, node: str) -> list[str]:
     """Return the resources that a status shows on a node; they wait until it is fenced.  Fence devices need not be recovered."""
     running = (instance for instance in incident.resources if instance.node == node and instance.runs)
     return list(dict.fromkeys(base_name(instance.id) for instance in running if not _is_device(instance)))
@@ -101,7 +101,7 @@ def failed_devices(incident: Incident) -> list[str]:
     return list(dict.fromkeys(base_name(row.id) for row in incident.resources if row.failed and _is_device(row)))
 
 
-def has_worked(incident: Incident, device: str) -> bool:
+def device_has_worked(incident: Incident, device: str) -> bool:
     """Say whether any start or monitor of a device succeeded."""
     checks = [event for event in results_of(incident, device) if event.operation in ("start", "monitor")]
     return any(
@@ -112,15 +112,17 @@ def has_worked(incident: Incident, device: str) -> bool:
 @per_incident
 def fence_agent_messages(incident: Incident) -> list[Event]:
     """Return what fence agents report, in order of time; each text once for each second."""
-    found: dict[tuple[str, str | None, int | None], Event] = {}
+    distinct: dict[tuple[str, str | None, int | None], Event] = {}
     for event in sorted(
         events_of(incident, *_AGENT_MESSAGE_KINDS), key=lambda event: (file_rank(event.file), event.file, event.line)
     ):
         text = fence_agent_text(event)
         if (event.kind != "agent-error" or is_from_fence_agent(event)) and text and not _NOISE.search(text):
             second = None if event.time_us is None else event.time_us // CLOCK_SKEW
-            found.setdefault((text, event.writer, second), event)
-    return sorted(found.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line))
+            distinct.setdefault((text, event.writer, second), event)
+    return sorted(
+        distinct.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line)
+    )
 
 
 def fence_agent_messages_before(incident: Incident, result: Event) -> list[Event]:
@@ -134,7 +136,9 @@ def fence_agent_messages_before(incident: Incident, result: Event) -> list[Event
 def results_after(incident: Incident, message: Event) -> list[Event]:
     """Return the results that may belong to the run in which a fence agent logged `message`, or to its retry."""
     results = events_of(incident, "fencing-device-result", "fencing-result", "operation-result", "operation-ended")
-    return [] if message.time_us is None else between(results, message.time_us, message.time_us + FENCING_DEVICE)
+    return (
+        [] if message.time_us is None else between(results, message.time_us, message.time_us + FENCE_DEVICE_TO_RESULT)
+    )
 
 
 def fence_agent_text(event: Event) -> str:

@@ -22,19 +22,21 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import next_boot
 from ha_report.incident.nodes.fence_devices import fence_agent_messages
-from ha_report.incident.nodes.membership_changes import times_as_member
+from ha_report.incident.nodes.membership_changes import join_times
 from ha_report.incident.tolerances import (
     CLOCK_SKEW,
-    FENCING_DEVICE,
+    FENCE_DEVICE_TO_RESULT,
     FENCING_PENDING,
-    FENCING_RESULT,
-    FENCING_RETRIES,
+    FENCING_RESULT_SPREAD,
+    MAX_FENCING_RETRY_GAP,
     ONE_MOMENT,
     ROUNDING,
 )
 
 _SUCCESS_WORDS = {"ok", "success", "succeeded", "passed", "reset", "assumed complete"}
-_BY_HAND = "a human"  # the fencer's name for whoever confirms: fenced_handle_manual_confirmation() in fenced_remote.c
+_MANUAL_CONFIRMER = (
+    "a human"  # the fencer's name for whoever confirms: fenced_handle_manual_confirmation() in fenced_remote.c
+)
 _UNFENCING = "on"
 STATUS_ONLY_PROGRAM = "crm_mon"  # the program of results that only snapshots list
 # -ENODEV of 1.1 to 2.1, PCMK_EXEC_NO_FENCE_DEVICE of 2.1.3 and later: no device that could fence the node was found.
@@ -66,7 +68,7 @@ class Fencing(NamedTuple):
     end_us: int
     done: bool  # the last attempt succeeded
     failed_tries: int
-    results: tuple[Event, ...]  # those that agree with the last one first, then the latest first
+    results: tuple[Event, ...]  # sorted: results with the final outcome first, then newest first
     devices: tuple[str, ...]
     device_lines: tuple[Event, ...]  # what the devices answered when they failed
     agent_lines: tuple[Event, ...]  # what the fence agents logged
@@ -79,7 +81,7 @@ class Fencing(NamedTuple):
     rejoined_us: int | None = None  # when the node became a member after the last attempt had failed
 
     @property
-    def only_listed(self) -> bool:
+    def is_from_status_only(self) -> bool:
         """Whether it is known from snapshots only."""
         return self.results[0].program == STATUS_ONLY_PROGRAM
 
@@ -96,21 +98,23 @@ def fencings(incident: Incident) -> tuple[Fencing, ...]:
     """Return the attempts to fence nodes, in order of time."""
     # For each node, use the first of these sources that mentions it; they are in order of reliability.
     sources = (
-        _by_node(_results(incident)),
+        _events_by_target(_result_events(incident)),
         _results_from_devices(incident),
-        _by_node(event for event in events_of(incident, "fencing-abandoned") if not is_unfencing(event)),
-        {node: events[:1] for node, events in _by_node(events_of(incident, "fencing-impossible")).items()},
-        _by_node(event for snapshot in incident.snapshots for event in snapshot.fencings if not is_unfencing(event)),
+        _events_by_target(event for event in events_of(incident, "fencing-abandoned") if not is_unfencing(event)),
+        {node: events[:1] for node, events in _events_by_target(events_of(incident, "fencing-impossible")).items()},
+        _events_by_target(
+            event for snapshot in incident.snapshots for event in snapshot.fencings if not is_unfencing(event)
+        ),
     )
     by_node: dict[str, list[Event]] = {}
     for source in sources:
         by_node |= {node: events for node, events in source.items() if node not in by_node}
-    found = [
-        _fencing(incident, node, run)
+    attempts = [
+        _build_fencing(incident, node, run)
         for node, events in by_node.items()
-        for run in in_runs(events, partial(_continues, incident, node))
+        for run in in_runs(events, partial(_continues_fencing, incident, node))
     ]
-    return tuple(sorted(found, key=lambda fencing: fencing.begin_us))
+    return tuple(sorted(attempts, key=lambda fencing: fencing.begin_us))
 
 
 def is_unfencing(event: Event) -> bool:
@@ -119,17 +123,17 @@ def is_unfencing(event: Event) -> bool:
 
 
 @per_incident
-def _results(incident: Incident) -> list[Event]:
+def _result_events(incident: Incident) -> list[Event]:
     """Return the results of fencing, not unfencing.  A result without an action takes it from a neighbouring line."""
     results = [
-        event._replace(status="OK", value=_BY_HAND) if event.kind == "fencing-by-hand" else event
+        event._replace(status="OK", value=_MANUAL_CONFIRMER) if event.kind == "fencing-by-hand" else event
         for event in events_of(incident, "fencing-result", "fencing-by-hand")
     ]
 
     def is_unfencing_result(result: Event) -> bool:
         time_us = result.time_us or 0
         near = () if result.operation else between(results, time_us - ROUNDING, time_us + ROUNDING)
-        return {listed.operation for listed in (result, *near) if listed.node == result.node} - {None} == {_UNFENCING}
+        return {logged.operation for logged in (result, *near) if logged.node == result.node} - {None} == {_UNFENCING}
 
     return (
         [result for result in results if not is_unfencing_result(result)]
@@ -141,12 +145,12 @@ def _results(incident: Incident) -> list[Event]:
 @per_incident
 def fence_requests(incident: Incident) -> dict[str, list[FenceRequest]]:
     """Return the requests to fence each node, in order of time."""
-    return {node: list(_requests(incident, node, lines)) for node, lines in _request_lines(incident).items()}
+    return {node: list(_group_requests(incident, node, lines)) for node, lines in _request_lines(incident).items()}
 
 
 @per_incident
 def _request_lines(incident: Incident) -> dict[str, list[Event]]:
-    return _by_node(event for event in events_of(incident, "fencing-requested") if not is_unfencing(event))
+    return _events_by_target(event for event in events_of(incident, "fencing-requested") if not is_unfencing(event))
 
 
 @per_incident
@@ -154,24 +158,24 @@ def _request_times(incident: Incident, node: str) -> list[int]:
     return [event.time_us or 0 for event in _request_lines(incident).get(node, ())]
 
 
-def _requests(incident: Incident, node: str, lines: list[Event]) -> Iterator[FenceRequest]:
-    results = (event for event in _results(incident) if event.node == node and event.time_us)
-    ends = sorted(
-        [*(event.time_us or 0 for event in results if fencing_succeeded(event)), *times_as_member(incident, node)]
-    )
+def _group_requests(incident: Incident, node: str, lines: list[Event]) -> Iterator[FenceRequest]:
+    results = (event for event in _result_events(incident) if event.node == node and event.time_us)
+    ends = sorted([*(event.time_us or 0 for event in results if fencing_succeeded(event)), *join_times(incident, node)])
 
     def is_repeat(run: list[Event], line: Event) -> bool:
         last_us, time_us = run[-1].time_us or 0, line.time_us or 0
         has_ended = time_us - last_us > ROUNDING and any_between(ends, last_us + 1, time_us)
-        return time_us - last_us <= FENCING_RETRIES and not has_ended
+        return time_us - last_us <= MAX_FENCING_RETRY_GAP and not has_ended
 
     for run in in_runs(lines, is_repeat):
         time_us = run[0].time_us or 0
         decisions = logged_about(incident, node, time_us - FENCING_PENDING, time_us + ROUNDING, "fencing-scheduled")
-        since = [listed for listed in decisions if not any_between(ends, (listed.time_us or 0) + ROUNDING, time_us - 1)]
-        decision = next((listed for listed in reversed(since) if listed.reason), None)
+        open_decisions = [
+            logged for logged in decisions if not any_between(ends, (logged.time_us or 0) + ROUNDING, time_us - 1)
+        ]
+        decision = next((logged for logged in reversed(open_decisions) if logged.reason), None)
         clients = {
-            listed.reason.partition(".")[0] for listed in run if listed.reason and "wants to fence" in listed.text
+            logged.reason.partition(".")[0] for logged in run if logged.reason and "wants to fence" in logged.text
         }
         clients.difference_update(_FENCERS)
         client = min(clients) if clients and clients.isdisjoint(_CLUSTER_CLIENTS) else None
@@ -180,11 +184,11 @@ def _requests(incident: Incident, node: str, lines: list[Event]) -> Iterator[Fen
 
 def fencings_while_away(incident: Incident, left_us: int, back_us: int | None) -> list[Fencing]:
     """Return the attempts to fence any node during an absence; later ones belong to another incident."""
-    return _by_time(incident).overlapping(left_us, END_OF_TIME if back_us is None else back_us + FENCING_PENDING)
+    return _fencing_index(incident).overlapping(left_us, END_OF_TIME if back_us is None else back_us + FENCING_PENDING)
 
 
 @per_incident
-def _by_time(incident: Incident) -> TimeIndex[Fencing]:
+def _fencing_index(incident: Incident) -> TimeIndex[Fencing]:
     return TimeIndex(fencings(incident), lambda fencing: (fencing.begin_us, fencing.end_us))
 
 
@@ -198,61 +202,65 @@ def _results_from_devices(incident: Incident) -> dict[str, list[Event]]:
     }
 
 
-def _by_node(events: Iterable[Event]) -> dict[str, list[Event]]:
+def _events_by_target(events: Iterable[Event]) -> dict[str, list[Event]]:
     """Return the events that have a time by their target, each once and in order."""
     timed = (event for event in distinct_events(events) if event.node and event.time_us is not None)
     return grouped(timed, lambda event: event.node or "")
 
 
-def _continues(incident: Incident, node: str, run: list[Event], event: Event) -> bool:
+def _continues_fencing(incident: Incident, node: str, run: list[Event], event: Event) -> bool:
     """Say whether a result continues the earlier attempts: the node has not rejoined, and this is not a new fencing."""
     last_us, time_us = run[-1].time_us or 0, event.time_us or 0
     if time_us - last_us <= ROUNDING:
         return True
-    if time_us - last_us > FENCING_RETRIES:
+    if time_us - last_us > MAX_FENCING_RETRY_GAP:
         return False
-    is_back = any_between(times_as_member(incident, node), last_us + ROUNDING, time_us - ROUNDING)
-    if not _has_worked(run):
-        return not is_back
+    has_rejoined = any_between(join_times(incident, node), last_us + ROUNDING, time_us - ROUNDING)
+    if not _ends_in_success(run):
+        return not has_rejoined
     requests = _request_times(incident, node)
-    is_new = any_between(requests, last_us + 1, time_us) if requests else not fencing_succeeded(event)
-    return not (is_new or is_back) or time_us - last_us <= ONE_MOMENT
+    is_new_fencing = any_between(requests, last_us + 1, time_us) if requests else not fencing_succeeded(event)
+    return not (is_new_fencing or has_rejoined) or time_us - last_us <= ONE_MOMENT
 
 
-def _has_worked(run: list[Event]) -> bool:
+def _ends_in_success(run: list[Event]) -> bool:
     """Say whether the attempts ended in a success; another request can report its failure in the same moment."""
     end_us = run[-1].time_us or 0
     return any(map(fencing_succeeded, between(run, end_us - ONE_MOMENT, end_us)))
 
 
-def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
+def _build_fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
     successes = [event for event in run if fencing_succeeded(event)]
     if successes:  # a failure after them only reports a request that the success had made needless
         run = between(run, 0, successes[-1].time_us or 0)
     begin, end = run[0].time_us or 0, run[-1].time_us or 0
     request = _request_of(incident, node, begin)
-    since_us = max(begin - FENCING_DEVICE, request.time_us - ROUNDING if request else 0)
-    near = between(events_of(incident, "fencing-device-result"), since_us, end + FENCING_RESULT)
+    since_us = max(begin - FENCE_DEVICE_TO_RESULT, request.time_us - ROUNDING if request else 0)
+    near = between(events_of(incident, "fencing-device-result"), since_us, end + FENCING_RESULT_SPREAD)
     devices = [event for event in distinct_events(near) if event.node == node]
     device_failures = [event for event in devices if not device_worked(event)]
     agent_messages = fence_agent_messages(incident)
     agent_lines = [
-        *between(agent_messages, begin - FENCING_DEVICE, end + ROUNDING),
+        *between(agent_messages, begin - FENCE_DEVICE_TO_RESULT, end + ROUNDING),
         *between(agent_messages, END_OF_TIME, END_OF_TIME),
     ]
     failed = [event for event in run if not fencing_succeeded(event)]
-    impossible = logged_about(incident, node, begin - FENCING_RESULT, end, "fencing-impossible")
+    impossible = logged_about(incident, node, begin - FENCING_RESULT_SPREAD, end, "fencing-impossible")
     abandoned = logged_about(incident, node, since_us, end, "fencing-abandoned")
-    clients = [found for event in run if (found := _CLIENT.search(event.text)) and found["program"] not in _FENCERS]
+    clients = [
+        client_match
+        for event in run
+        if (client_match := _CLIENT.search(event.text)) and client_match["program"] not in _FENCERS
+    ]
     is_external_client = bool(clients) and not any(match["program"] in _CLUSTER_CLIENTS for match in clients)
     done_us = _reset_us(incident, node, devices, since_us, end) or end if successes else end
-    by_hand = any(_BY_HAND in f"{event.value} {event.reason}" for event in successes)
+    by_hand = any(_MANUAL_CONFIRMER in f"{event.value} {event.reason}" for event in successes)
     return Fencing(
         node=node,
         begin_us=min(begin, done_us),
         end_us=done_us,
         done=bool(successes),
-        failed_tries=_attempts(failed),
+        failed_tries=_count_failed_attempts(failed),
         results=tuple(
             sorted(run, key=lambda event: (fencing_succeeded(event) != bool(successes), -(event.time_us or 0)))
         ),
@@ -272,7 +280,7 @@ def _fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
 def _reset_us(incident: Incident, node: str, devices: list[Event], since_us: int, result_us: int) -> int | None:
     """Return when a device reset a node, if the result came only after its boot, or waited for a new membership."""
     resets = [answer.time_us or 0 for answer in devices if device_worked(answer) and (answer.time_us or 0) < result_us]
-    boot = next_boot(incident, node, max(result_us - FENCING_DEVICE, since_us))
+    boot = next_boot(incident, node, max(result_us - FENCE_DEVICE_TO_RESULT, since_us))
     if boot and boot.time_us < result_us and resets and resets[0] < boot.time_us:
         return resets[0]
     is_late = resets and result_us - resets[-1] > ROUNDING and follows_new_membership(incident, result_us)
@@ -285,29 +293,29 @@ def follows_new_membership(incident: Incident, time_us: int) -> bool:
 
 
 def _request_of(incident: Incident, node: str, result_us: int) -> FenceRequest | None:
-    """Return the request that a result answers: the last one before it, unless that had an answer long before."""
+    """Return the last request before a result; None if its last repeat is older than FENCING_RETRIES."""
     requests = fence_requests(incident).get(node, [])
     until_us = result_us if result_us % ROUNDING else result_us + ROUNDING  # a time in whole seconds is rounded down
     index = bisect_right(requests, until_us, key=lambda request: request.time_us)
-    return requests[index - 1] if index and result_us - requests[index - 1].last_us <= FENCING_RETRIES else None
+    return requests[index - 1] if index and result_us - requests[index - 1].last_us <= MAX_FENCING_RETRY_GAP else None
 
 
 def _rejoined_us(incident: Incident, node: str, result_us: int) -> int | None:
     """Return when a node joined after the last request to fence it, which may have failed only afterwards."""
     request_times = _request_times(incident, node)
     index = bisect_right(request_times, result_us - ROUNDING)
-    is_recent = index and result_us - request_times[index - 1] <= FENCING_DEVICE
-    back_us = _next_as_member(incident, node, request_times[index - 1] + ROUNDING if is_recent else result_us)
+    is_recent = index and result_us - request_times[index - 1] <= FENCE_DEVICE_TO_RESULT
+    back_us = _next_join_us(incident, node, request_times[index - 1] + ROUNDING if is_recent else result_us)
     return back_us and max(back_us, result_us)
 
 
-def _next_as_member(incident: Incident, node: str, time_us: int) -> int | None:
-    times = times_as_member(incident, node)
+def _next_join_us(incident: Incident, node: str, time_us: int) -> int | None:
+    times = join_times(incident, node)
     index = bisect_right(times, time_us)
     return times[index] if index < len(times) else None
 
 
-def _attempts(failed: list[Event]) -> int:
+def _count_failed_attempts(failed: list[Event]) -> int:
     """Return how many attempts failed; every daemon on every node logs each attempt."""
     counts = Counter((event.writer, event.program, event.value, event.operation) for event in failed)
     return max(counts.values(), default=0)
@@ -319,10 +327,10 @@ def device_worked(answer: Event) -> bool:
 
 
 def _fenced_by(successes: list[Event]) -> str | None:
-    named = [event.value for event in successes if event.value and " " not in event.value]
-    named += [event.reason.split()[0] for event in successes if event.reason and " on behalf of " in event.reason]
-    return next(iter(named), None)
+    executors = [event.value for event in successes if event.value and " " not in event.value]
+    executors += [event.reason.split()[0] for event in successes if event.reason and " on behalf of " in event.reason]
+    return next(iter(executors), None)
 
 
-def _matches(event: Event, words: re.Pattern[str]) -> bool:
-    return any(words.search(text) for text in (event.status, event.reason, event.text) if text)
+def _matches(event: Event, pattern: re.Pattern[str]) -> bool:
+    return any(pattern.search(text) for text in (event.status, event.reason, event.text) if text)

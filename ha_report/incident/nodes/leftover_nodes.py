@@ -8,13 +8,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from ha_report.incident.canonical_names import aliases_among
-from ha_report.incident.cluster_config.lookups import node_list
+from ha_report.incident.cluster_config.lookups import corosync_node_list
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Evidence, NodeState, Snapshot, Source, has_name
 
-_LONGEST_STATUS = 400  # lines of a status in which the entry is searched
+_MAX_STATUS_LINES = 400  # lines of a status in which the entry is searched
 
 
 class LeftoverNode(NamedTuple):
@@ -26,7 +26,7 @@ class LeftoverNode(NamedTuple):
     lines: tuple[Evidence, ...]
 
 
-def without_leftovers(nodes: Sequence[NodeState]) -> tuple[list[NodeState], list[NodeState]]:
+def split_off_leftovers(nodes: Sequence[NodeState]) -> tuple[list[NodeState], list[NodeState]]:
     """Split `nodes` into current entries, and offline duplicates of active nodes."""
     active = {node.name for node in nodes if _is_active(node)}
     leftovers = [node for node in nodes if node.name in active and "offline" in (node.state or "").lower()]
@@ -42,7 +42,7 @@ def nodes_unknown_to_corosync(incident: Incident) -> dict[str, Source]:
 
     Debian's sample configuration leaves such a node, node1.  corosync.conf may have only the ids and addresses of nodes.
     """
-    members = node_list(incident)
+    members = corosync_node_list(incident)
     last = next(
         (snapshot for snapshot in reversed(incident.snapshots) if snapshot.shows_state and snapshot.nodes), None
     )
@@ -50,26 +50,28 @@ def nodes_unknown_to_corosync(incident: Incident) -> dict[str, Source]:
         return {}
     nodes = [node for node in last.nodes if {"remote", "guest"}.isdisjoint(node.roles)]
     ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}
-    words = {word for member in members for word in (member.name, str(member.id), *member.addresses) if word}
-    words |= aliases_among((node.name for node in nodes), words).keys()
-    listed = [node for node in nodes if _is_active(node) or not words.isdisjoint((node.name, ids.get(node.name)))]
-    if len(listed) < len(members):  # an unmatched entry of corosync.conf may be one of the offline nodes
+    identifiers = {word for member in members for word in (member.name, str(member.id), *member.addresses) if word}
+    identifiers |= aliases_among((node.name for node in nodes), identifiers).keys()
+    matched = [
+        node for node in nodes if _is_active(node) or not identifiers.isdisjoint((node.name, ids.get(node.name)))
+    ]
+    if len(matched) < len(members):  # an unmatched entry of corosync.conf may be one of the offline nodes
         return {}
     machines = {file.node for file in incident.inputs} | {file.node for file in incident.facts}
-    unlisted = (node for node in nodes if node not in listed and node.name not in machines)
+    unlisted = (node for node in nodes if node not in matched and node.name not in machines)
     return {node.name: Source(last.file, 1) for node in unlisted if node.state == "offline"}
 
 
 def leftover_nodes(incident: Incident) -> list[LeftoverNode]:
     """Return the old entries in the last status output and in the last list of `crm_node`, each name once."""
-    shown = [snapshot for snapshot in incident.snapshots if snapshot.nodes]
-    found = [*_in_status(incident, shown[-1:]), *_in_lists(incident)]
-    return list({node.name: node for node in reversed(found)}.values())
+    statuses = [snapshot for snapshot in incident.snapshots if snapshot.nodes]
+    leftovers = [*_leftovers_in_status(incident, statuses[-1:]), *_leftovers_in_crm_node(incident)]
+    return list({node.name: node for node in reversed(leftovers)}.values())
 
 
-def _in_status(incident: Incident, snapshots: Iterable[Snapshot]) -> Iterator[LeftoverNode]:
+def _leftovers_in_status(incident: Incident, snapshots: Iterable[Snapshot]) -> Iterator[LeftoverNode]:
     for snapshot in snapshots:
-        lines = incident.quotes.around(Source(snapshot.file, 1), 0, _LONGEST_STATUS) if snapshot.leftovers else []
+        lines = incident.quotes.around(Source(snapshot.file, 1), 0, _MAX_STATUS_LINES) if snapshot.leftovers else []
         for node in snapshot.leftovers:
             name = re.escape(node.name)
             entry = re.compile(
@@ -86,7 +88,7 @@ def _in_status(incident: Incident, snapshots: Iterable[Snapshot]) -> Iterator[Le
             yield LeftoverNode(node.name, node_id, node.state or "offline", proof)
 
 
-def _in_lists(incident: Incident) -> Iterator[LeftoverNode]:
+def _leftovers_in_crm_node(incident: Incident) -> Iterator[LeftoverNode]:
     """Yield the entries that `crm_node -l` lists as lost while it lists a member of the same name."""
     for file in incident.facts:
         facts = file.facts

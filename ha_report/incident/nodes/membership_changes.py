@@ -12,13 +12,13 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.node_network import ip_of
-from ha_report.incident.tolerances import CLOCK_SKEW, LOSS_NAMED, MEMBERSHIP_COMPLETE, ROUNDING
+from ha_report.incident.tolerances import CLOCK_SKEW, COROSYNC_TO_PACEMAKER_LOSS, MEMBERSHIP_COMPLETE, ROUNDING
 
 LOST_STATES, MEMBER_STATES = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
 _LEFT = lazy_compile(r"\bleft: ([\d ]+)")
 _JOINED = lazy_compile(r"\bjoined: ([\d ]+)")
-_ID = lazy_compile(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
-_FENCINGS = ("fencing-scheduled", "fencing-requested", "fencing-result")
+_NODE_ID = lazy_compile(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
+_FENCING_KINDS = ("fencing-scheduled", "fencing-requested", "fencing-result")
 
 
 def label_of(node_id: str) -> str:
@@ -32,20 +32,20 @@ def name_of(node: str) -> str | None:
 
 
 @per_incident
-def times_as_member(incident: Incident, node: str) -> list[int]:
+def join_times(incident: Incident, node: str) -> list[int]:
     """Return in order when other nodes reported that a node had become a member."""
-    reports = _joins(incident).get(node, ())
+    reports = _joins_by_node(incident).get(node, ())
     return [event.time_us for event in reports if event.time_us is not None and event.writer != node]
 
 
 @per_incident
-def _joins(incident: Incident) -> dict[str | None, list[Event]]:
+def _joins_by_node(incident: Incident) -> dict[str | None, list[Event]]:
     return grouped(
         (event for event in events_of(incident, "node-state") if event.value in MEMBER_STATES), lambda event: event.node
     )
 
 
-def changes_of_members(incident: Incident, reported: list[Event]) -> list[Event]:
+def corosync_only_changes(incident: Incident, reported: list[Event]) -> list[Event]:
     """Return the changes of membership that only corosync reports, as "node-state" events.
 
     `reported` are the states that Pacemaker logged, in order of time; they take precedence.
@@ -55,12 +55,12 @@ def changes_of_members(incident: Incident, reported: list[Event]) -> list[Event]
         event._replace(kind="node-state", node=names.get(node_id) or label_of(node_id), value=state)
         for event in events_of(incident, "membership", "node-left-unclean")
         if event.time_us is not None
-        for node_id, state in changes_in(event)
+        for node_id, state in member_changes_in(event)
     )
-    return [change for change in changes if not _is_reported(change, reported)]
+    return [change for change in changes if not _is_reported_by_pacemaker(change, reported)]
 
 
-def _is_reported(change: Event, reported: list[Event]) -> bool:
+def _is_reported_by_pacemaker(change: Event, reported: list[Event]) -> bool:
     """Say whether Pacemaker reports a change, too.  Without names in corosync.conf, it has none for a node that joins."""
     time_us = change.time_us or 0
     near = between(reported, time_us - ROUNDING, time_us + MEMBERSHIP_COMPLETE)
@@ -69,7 +69,7 @@ def _is_reported(change: Event, reported: list[Event]) -> bool:
     return bool(near)
 
 
-def changes_in(event: Event) -> Iterator[tuple[str, str]]:
+def member_changes_in(event: Event) -> Iterator[tuple[str, str]]:
     """Yield the ids that a line names, and the state that it gives them."""
     if event.kind == "node-left-unclean":
         yield from ((node_id, "lost") for node_id in (event.value or "").split())
@@ -93,9 +93,9 @@ def node_names(incident: Incident) -> dict[str, str]:
     names |= dict(_ids_and_names(incident))
     for file in incident.facts:
         if isinstance(file.facts, StackFacts):
-            listed = {str(member.id): member.name for member in file.facts.nodes if member.id and member.name}
+            names_in_file = {str(member.id): member.name for member in file.facts.nodes if member.id and member.name}
             # crm_report has corosync-quorumtool print addresses in place of names.
-            names |= {number: name for number, name in listed.items() if number not in names or not ip_of(name)}
+            names |= {number: name for number, name in names_in_file.items() if number not in names or not ip_of(name)}
     return names | (_name_of_fenced_node(incident, names) or _name_by_elimination(incident, names))
 
 
@@ -103,24 +103,26 @@ def _name_by_elimination(incident: Incident, names: dict[str, str]) -> dict[str,
     """Return the name of the only id that has none, if corosync and Pacemaker list the same members otherwise."""
     lists = (event.value or "" for event in events_of(incident, "membership") if "Members[" in event.text)
     ids = {node_id for members in lists for node_id in members.split()}
-    nodes = {node for node in _joins(incident) if node}
+    nodes = {node for node in _joins_by_node(incident) if node}
     unnamed, without_id = ids - names.keys(), nodes - set(names.values())
     return {unnamed.pop(): without_id.pop()} if len(ids) == len(nodes) and len(unnamed) == len(without_id) == 1 else {}
 
 
 def _name_of_fenced_node(incident: Incident, names: dict[str, str]) -> dict[str, str]:
     """Return the name of the only id that has none, if exactly one fenced node has no id: they are the same node."""
-    ids = {node_id for event in events_of(incident, "membership") for node_id, _ in changes_in(event)} - names.keys()
-    fenced = {event.node for event in events_of(incident, *_FENCINGS) if event.node} - set(names.values())
+    ids = {
+        node_id for event in events_of(incident, "membership") for node_id, _ in member_changes_in(event)
+    } - names.keys()
+    fenced = {event.node for event in events_of(incident, *_FENCING_KINDS) if event.node} - set(names.values())
     return {ids.pop(): fenced.pop()} if len(ids) == len(fenced) == 1 else {}
 
 
 def _name_of_lost_node(event: Event, states: list[Event]) -> dict[str, str]:
     """Return the name of the only member that a membership lost, if Pacemaker then reports exactly one lost node."""
-    ids = [node_id for node_id, state in changes_in(event) if state == "lost"]
+    ids = [node_id for node_id, state in member_changes_in(event) if state == "lost"]
     if len(ids) != 1 or event.time_us is None:
         return {}
-    near = between(states, event.time_us, event.time_us + LOSS_NAMED)
+    near = between(states, event.time_us, event.time_us + COROSYNC_TO_PACEMAKER_LOSS)
     lost = {report.node for report in near if report.value == "lost" and report.writer == event.writer and report.node}
     return {ids[0]: lost.pop()} if len(lost) == 1 else {}
 
@@ -135,7 +137,8 @@ def _joint_memberships(incident: Incident, node: str, other: str) -> list[Event]
         if event.time_us is not None
         and "new membership" in event.text
         and any(
-            same.value == event.value for same in between(others, event.time_us - ROUNDING, event.time_us + ROUNDING)
+            other_event.value == event.value
+            for other_event in between(others, event.time_us - ROUNDING, event.time_us + ROUNDING)
         )
     ]
 
@@ -157,7 +160,9 @@ def other_names(incident: Incident, node: str) -> frozenset[str]:
 def _ids_and_names(incident: Incident) -> list[tuple[str, str]]:
     """Return each id and name that Pacemaker logged together, in order of the last time that it did."""
     states = reversed(events_of(incident, "node-state"))
-    pairs = ((match[1] or match[2], event.node) for event in states if event.node and (match := _ID.search(event.text)))
+    pairs = (
+        (match[1] or match[2], event.node) for event in states if event.node and (match := _NODE_ID.search(event.text))
+    )
     return [*dict.fromkeys(pairs)][::-1]
 
 
@@ -167,9 +172,9 @@ def second_losses(reports: list[Event]) -> Iterator[Event]:
         reports, lambda report: (report.file, report.writer, report.program, report.node)
     ).values():
         for first, back, second in zip(daemon_reports, daemon_reports[1:], daemon_reports[2:], strict=False):
-            is_at_once = (second.time_us or 0) - (first.time_us or 0) <= CLOCK_SKEW
+            is_immediate = (second.time_us or 0) - (first.time_us or 0) <= CLOCK_SKEW
             if (
-                is_at_once
+                is_immediate
                 and first.value in LOST_STATES
                 and back.value in MEMBER_STATES
                 and second.value in LOST_STATES

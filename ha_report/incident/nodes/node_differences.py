@@ -8,14 +8,14 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Interface, VersionFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, routes_to_others
-from ha_report.incident.nodes.node_paths import has_fixed_content, is_log, is_volatile, rights_of, statuses_of
+from ha_report.incident.nodes.node_paths import has_fixed_content, is_log, is_volatile, owner_and_mode_of, statuses_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.results.finding import Finding
 from ha_report.translation import Phrase
 
 MISSING = Phrase("missing")
 _PRESENT = Phrase("present")
-_CHECKSUM_SHOWN = 8  # digits
+_CHECKSUM_DIGITS = 8  # digits
 # Sysctls that are node-specific or mere counters.
 _PER_NODE_SYSCTLS = lazy_compile(
     r"kernel\.(?:hostname|domainname|random\.|ns_last_pid|pty\.nr|sched_domain|perf_event_max_sample_rate)"
@@ -75,18 +75,22 @@ def _differences(incident: Incident) -> list[NodeDifference]:
     nodes = sorted({file.node for file in incident.facts if file.node})
     if len(nodes) <= 1:
         return []
-    found: list[NodeDifference] = []
+    differences: list[NodeDifference] = []
     for kind, (read, is_whole) in _READERS.items():
-        tables = {node: _table(node, read(incident, node)) for node in nodes}
-        found += _compared(kind, {node: table for node, table in tables.items() if table}, is_whole=is_whole)
-    return found
+        tables = {node: _values_by_name(node, read(incident, node)) for node in nodes}
+        differences += _compare_tables(
+            kind, {node: table for node, table in tables.items() if table}, is_whole=is_whole
+        )
+    return differences
 
 
-def _table(node: str, rows: _Rows) -> dict[str, NodeValue]:
+def _values_by_name(node: str, rows: _Rows) -> dict[str, NodeValue]:
     return {name: NodeValue(node, text, source) for name, text, source in rows}
 
 
-def _compared(kind: str, tables: Mapping[str, Mapping[str, NodeValue]], *, is_whole: bool) -> Iterator[NodeDifference]:
+def _compare_tables(
+    kind: str, tables: Mapping[str, Mapping[str, NodeValue]], *, is_whole: bool
+) -> Iterator[NodeDifference]:
     """Yield the names whose values differ.  A missing name counts only if the tables are complete (`is_whole`)."""
     for name in sorted({name for table in tables.values() for name in table}):
         values = tuple(
@@ -102,13 +106,13 @@ def _paths(incident: Incident, node: str) -> _Rows:
     for path, status in statuses_of(incident, node).items():
         is_made_by_service = is_volatile(path) or (is_log(path) and status.kind == "file")
         if not is_made_by_service:
-            yield path, (rights_of(status) or _PRESENT) if status.exists else MISSING, status.source
+            yield path, (owner_and_mode_of(status) or _PRESENT) if status.exists else MISSING, status.source
 
 
-def _contents(incident: Incident, node: str) -> _Rows:
+def _checksums(incident: Incident, node: str) -> _Rows:
     for path, status in statuses_of(incident, node).items():
         if status.checksum and has_fixed_content(path):
-            yield path, Phrase("checksum {digits}", digits=status.checksum[:_CHECKSUM_SHOWN]), status.source
+            yield path, Phrase("checksum {digits}", digits=status.checksum[:_CHECKSUM_DIGITS]), status.source
 
 
 def _accounts(incident: Incident, node: str) -> _Rows:
@@ -163,7 +167,7 @@ def _fstab(incident: Incident, node: str) -> _Rows:
     )
 
 
-def _system(incident: Incident, node: str) -> _Rows:
+def _os_versions(incident: Incident, node: str) -> _Rows:
     for file in incident.facts:
         if file.node == node and isinstance(file.facts, VersionFacts):
             versions = {Phrase("distribution"): file.facts.distribution, Phrase("kernel"): file.facts.kernel}
@@ -173,7 +177,7 @@ def _system(incident: Incident, node: str) -> _Rows:
 # In the order of the report's table.  The flag says whether the reader lists every item of its kind on a node.
 _READERS: dict[str, tuple[Callable[[Incident, str], _Rows], bool]] = {
     "path": (_paths, False),
-    "content": (_contents, False),
+    "content": (_checksums, False),
     "account": (_accounts, False),
     "agent": (_agents, False),
     "host name": (_host_names, True),
@@ -185,6 +189,6 @@ _READERS: dict[str, tuple[Callable[[Incident, str], _Rows], bool]] = {
     "unit": (lambda incident, node: system_of(incident, node).unit_files, False),
     "unit setting": (lambda incident, node: system_of(incident, node).unit_settings, False),
     "security": (lambda incident, node: system_of(incident, node).security_modes, False),
-    "system": (_system, False),
+    "system": (_os_versions, False),
     "package": (lambda incident, node: system_of(incident, node).packages, True),
 }

@@ -9,11 +9,11 @@ from ha_report.incident.model.node_system import Account, Agent, HostEntry, Moun
 from ha_report.incident.nodes.node_paths import is_below, path_ancestors, status_of
 from ha_report.incident.nodes.node_system import system_of
 
-READ, WRITE, ENTER = 4, 2, 1  # permission bits r, w and x
+READ, WRITE, EXECUTE = 4, 2, 1  # permission bits r, w and x
 _FULL_PERCENT = 100
 
 
-def first_missing(incident: Incident, node: str, path: str) -> PathStatus | None:
+def first_missing_ancestor(incident: Incident, node: str, path: str) -> PathStatus | None:
     """Return the first part of a path that is known not to exist."""
     statuses = (status_of(incident, node, part) for part in path_ancestors(path))
     return next((status for status in statuses if status and not status.exists), None)
@@ -36,12 +36,12 @@ def unit_of(incident: Incident, node: str, agent: str | None) -> UnitFile | None
     return next((row for row in reversed(units) if row.name in (name, f"{name}.service")), None)
 
 
-def is_allowed(account: Account, status: PathStatus, wanted: int) -> bool | None:
+def has_permission(account: Account, status: PathStatus, wanted: int) -> bool | None:
     """Say whether the mode of a path gives an account the `wanted` bits; access control lists are not gathered."""
     if status.mode is None or status.owner is None:
         return None
     if account.uid == 0:
-        return wanted != ENTER or status.kind == "directory" or status.mode & 0o111 != 0
+        return wanted != EXECUTE or status.kind == "directory" or status.mode & 0o111 != 0
     if status.owner == account.name:
         shift = 6
     elif status.group in (account.name, *account.groups):
@@ -74,12 +74,14 @@ def listener_on(incident: Incident, node: str, port: int) -> ListeningPort | Non
 
 def listeners_on(incident: Incident, node: str, port: int | None = None) -> list[ListeningPort]:
     """Return all sockets that listen on a port, or on any."""
-    return [row for facts in _machine(incident, node) for row in facts.ports if port in (None, row.port)]
+    return [row for facts in _machine_facts_of(incident, node) for row in facts.ports if port in (None, row.port)]
 
 
 def full_file_system(incident: Incident, node: str, path: str) -> FileSystem | None:
     """Return the file system that holds a path, if it has no space or no inodes left."""
-    rows = [row for facts in _machine(incident, node) for row in facts.file_systems if is_below(path, row.mount)]
+    rows = [
+        row for facts in _machine_facts_of(incident, node) for row in facts.file_systems if is_below(path, row.mount)
+    ]
     mount_point = max((row.mount for row in rows), key=len, default=None)
     return next((row for row in rows if row.mount == mount_point and row.used_percent >= _FULL_PERCENT), None)
 
@@ -91,5 +93,5 @@ def mount_of(incident: Incident, node: str, path: str) -> Mount | None:
 
 
 @per_incident
-def _machine(incident: Incident, node: str) -> list[MachineFacts]:
+def _machine_facts_of(incident: Incident, node: str) -> list[MachineFacts]:
     return [file.facts for file in incident.facts if file.node == node and isinstance(file.facts, MachineFacts)]

@@ -38,39 +38,43 @@ class NodeNetwork:
     def holds(self, address: str) -> Address | None:
         """Return the row for `address`, if the node has it."""
         ip = ip_of(address)
-        return next((known for known in self.addresses if ip is not None and ip_of(known.address) == ip), None)
+        return next((row for row in self.addresses if ip is not None and ip_of(row.address) == ip), None)
 
     def in_segment(self, address: str) -> list[tuple[str, Source]]:
         """Return the interfaces with a connected route to `address`, or with another address in its network."""
         ip = ip_of(address)
-        found = {
+        sources = {
             route.interface: route.source
             for route in self.routes
-            if route.interface and route.gateway is None and covers(route.destination, ip)
+            if route.interface and route.gateway is None and network_contains(route.destination, ip)
         }
         for local in self.addresses:
-            if ip_of(local.address) != ip and covers(f"{local.address}/{local.prefix}", ip):
-                found.setdefault(local.interface, local.source)
-        return list(found.items())
+            if ip_of(local.address) != ip and network_contains(f"{local.address}/{local.prefix}", ip):
+                sources.setdefault(local.interface, local.source)
+        return list(sources.items())
 
     def down_in_segment(self, address: str) -> list[tuple[str, Source]]:
-        """Return the interfaces in the segment of `address` with their sources if all of them were set down, else none."""
-        inside = dict.fromkeys(bare_name(name) for name, _ in self.in_segment(address))
-        known = {bare_name(interface.name): interface for interface in self.interfaces}
-        down = [known[name] for name in inside if name in known and known[name].up is False]
-        return [(bare_name(interface.name), interface.source) for interface in down] if len(down) == len(inside) else []
+        """Return the interfaces in the subnet of `address` if all are administratively down, else an empty list."""
+        names_in_segment = dict.fromkeys(bare_name(name) for name, _ in self.in_segment(address))
+        by_name = {bare_name(interface.name): interface for interface in self.interfaces}
+        down = [by_name[name] for name in names_in_segment if name in by_name and by_name[name].up is False]
+        return (
+            [(bare_name(interface.name), interface.source) for interface in down]
+            if len(down) == len(names_in_segment)
+            else []
+        )
 
     def segments(self) -> list[tuple[str, str, Source]]:
         """Return the networks of the node: interface, network, source; without lo."""
-        found: dict[tuple[str, str], Source] = {}
+        sources: dict[tuple[str, str], Source] = {}
         for route in self.routes:
-            if route.interface and route.gateway is None and _is_network(route.destination):
-                found.setdefault((route.interface, route.destination), route.source)
+            if route.interface and route.gateway is None and _is_shared_subnet(route.destination):
+                sources.setdefault((route.interface, route.destination), route.source)
         for address in self.addresses:
             network = network_of(address.address, address.prefix)
             if network is not None and address.scope in ("global", None):
-                found.setdefault((address.interface, str(network)), address.source)
-        return [(name, network, source) for (name, network), source in found.items() if name != "lo"]
+                sources.setdefault((address.interface, str(network)), address.source)
+        return [(name, network, source) for (name, network), source in sources.items() if name != "lo"]
 
 
 def bare_name(interface: str) -> str:
@@ -88,31 +92,31 @@ def ip_of(text: str | None) -> Ip | None:
 
 def canonical_form(address: str | None) -> str | None:
     """Return an IPv6 address as the kernel writes it (RFC 5952); None if it is already written so, or is not IPv6."""
-    known = ip_of(address)
-    return str(known) if address and ":" in address and known is not None and str(known) != address else None
+    ip = ip_of(address)
+    return str(ip) if address and ":" in address and ip is not None and str(ip) != address else None
 
 
 def network_of(address: str, prefix: int | str | None) -> Network | None:
     """Return the network that `address` is in; `prefix` in bits or, as old configurations have it, dotted."""
-    return _network(f"{address}/{prefix}")
+    return _parse_network(f"{address}/{prefix}")
 
 
-def _network(text: str) -> Network | None:
+def _parse_network(text: str) -> Network | None:
     try:
         return ipaddress.ip_network(text, strict=False)
     except ValueError:
         return None
 
 
-def covers(destination: str, ip: Ip | None) -> bool:
+def network_contains(destination: str, ip: Ip | None) -> bool:
     """Say whether `ip` is in the network `destination`; a default route (/0) does not count."""
-    network = _network(destination)
+    network = _parse_network(destination)
     return network is not None and network.prefixlen > 0 and ip is not None and ip in network
 
 
-def _is_network(destination: str) -> bool:
+def _is_shared_subnet(destination: str) -> bool:
     """Say whether `destination` is a subnet with other hosts: not a single address, multicast or link-local."""
-    network = _network(destination)
+    network = _parse_network(destination)
     return network is not None and network.num_addresses > 1 and not (network.is_link_local or network.is_multicast)
 
 
@@ -135,16 +139,16 @@ def networks_of(incident: Incident, node: str) -> list[NodeNetwork]:
         ]
         network.addresses += [new for new in file.facts.addresses if (new.interface, new.address) not in known]
         network.routes += file.facts.routes
-    found = [network for network in folders.values() if network.interfaces or network.addresses or network.routes]
-    return sorted(found, key=lambda network: (network.time_us is not None, network.time_us or 0))
+    networks = [network for network in folders.values() if network.interfaces or network.addresses or network.routes]
+    return sorted(networks, key=lambda network: (network.time_us is not None, network.time_us or 0))
 
 
 def network_at(incident: Incident, node: str | None, time_us: int | None) -> NodeNetwork | None:
     """Return the network of `node` nearest to `time_us`; if no time is known, the last one."""
-    found = networks_of(incident, node) if node is not None else []
-    timed = [network for network in found if network.time_us is not None]
+    networks = networks_of(incident, node) if node is not None else []
+    timed = [network for network in networks if network.time_us is not None]
     if time_us is None or not timed:
-        return found[-1] if found else None
+        return networks[-1] if networks else None
     return min(timed, key=lambda network: abs((network.time_us or 0) - time_us))
 
 
@@ -152,8 +156,8 @@ def network_at(incident: Incident, node: str | None, time_us: int | None) -> Nod
 def last_networks(incident: Incident) -> list[NodeNetwork]:
     """Return the last known network of each node."""
     names = dict.fromkeys(file.node for file in incident.facts if file.node and isinstance(file.facts, NetworkFacts))
-    found = [network_at(incident, name, None) for name in names]
-    return [network for network in found if network is not None]
+    networks = [network_at(incident, name, None) for name in names]
+    return [network for network in networks if network is not None]
 
 
 def routes_to_others(network: NodeNetwork) -> list[Route]:
@@ -162,7 +166,7 @@ def routes_to_others(network: NodeNetwork) -> list[Route]:
         route
         for route in network.routes
         if route.interface not in (None, "lo")
-        and (route.destination == "default" or _is_network(route.destination) or route.gateway is not None)
+        and (route.destination == "default" or _is_shared_subnet(route.destination) or route.gateway is not None)
     ]
 
 
@@ -172,7 +176,11 @@ def route_to(network: NodeNetwork, ip: Ip) -> Route | None:
     def prefix(route: Route) -> int:
         if route.destination == "default":
             return 0 if (":" in (route.gateway or "")) == (ip.version == _IPV6) else -1
-        return ipaddress.ip_network(route.destination, strict=False).prefixlen if covers(route.destination, ip) else -1
+        return (
+            ipaddress.ip_network(route.destination, strict=False).prefixlen
+            if network_contains(route.destination, ip)
+            else -1
+        )
 
     best = max(network.routes, key=prefix, default=None)
     return best if best is not None and prefix(best) >= 0 else None
@@ -180,5 +188,5 @@ def route_to(network: NodeNetwork, ip: Ip) -> Route | None:
 
 def are_gathered_together(times_us: Iterable[int | None]) -> bool:
     """Say whether outputs show the same moment, as far as their times are known."""
-    known = [time_us for time_us in times_us if time_us is not None]
-    return not known or max(known) - min(known) <= ONE_GATHERING
+    known_times = [time_us for time_us in times_us if time_us is not None]
+    return not known_times or max(known_times) - min(known_times) <= ONE_GATHERING

@@ -49,15 +49,15 @@ def _paths_created_by(incident: Incident, agent: str, parameter: str) -> frozens
     )
 
 
-def provider_of(incident: Incident, path: str, user: str | None) -> ConfiguredResource | None:
-    """Return the resource, other than `user`, that mounts the file system or activates the volume group of a path."""
-    configured, excluded = next(configurations(incident), None), resource_of(incident, user) if user else None
-    found = [
+def provider_of(incident: Incident, path: str, consumer: str | None) -> ConfiguredResource | None:
+    """Return the resource, other than `consumer`, that mounts the file system or activates the volume group of a path."""
+    configured, excluded = next(configurations(incident), None), resource_of(incident, consumer) if consumer else None
+    providers = [
         (length, resource)
         for resource in (configured.resources if configured else ())
         if (excluded is None or resource.id != excluded.id) and (length := _provided_length(resource, path))
     ]
-    return max(found, key=lambda pair: pair[0])[1] if found else None
+    return max(providers, key=lambda pair: pair[0])[1] if providers else None
 
 
 def _provided_length(resource: ConfiguredResource, path: str) -> int:
@@ -67,15 +67,15 @@ def _provided_length(resource: ConfiguredResource, path: str) -> int:
         return len(directory) if PurePosixPath(path).is_relative_to(directory) else 0
     if kind in ("LVM", "LVM-activate") and (group := values.get("vgname") or values.get("volgrpname")):
         volume, mapped = values.get("lvname", ""), f"/dev/mapper/{group.replace('-', '--')}-"
-        starts = (f"/dev/{group}/{volume}", mapped + volume.replace("-", "--"))
-        return len(path) if (path in starts if volume else path.startswith(starts)) else 0
+        device_prefixes = (f"/dev/{group}/{volume}", mapped + volume.replace("-", "--"))
+        return len(path) if (path in device_prefixes if volume else path.startswith(device_prefixes)) else 0
     return 0
 
 
 def path_ancestors(path: str) -> list[str]:
     """Return the ancestors of a path from the top down, without "/", and then the path itself."""
-    whole = PurePosixPath(path)
-    return [str(part) for part in (*reversed(whole.parents), whole)][1:]
+    full_path = PurePosixPath(path)
+    return [str(part) for part in (*reversed(full_path.parents), full_path)][1:]
 
 
 def is_below(path: str, *directories: str) -> bool:
@@ -103,7 +103,7 @@ def has_fixed_content(path: str) -> bool:
     return not (is_volatile(path) or is_log(path) or is_below(path, *_DATA_FOLDERS))
 
 
-def rights_of(status: PathStatus) -> str | None:
+def owner_and_mode_of(status: PathStatus) -> str | None:
     """Return owner, group and mode, such as "root:adm 640"."""
     if status.owner is None or status.mode is None:
         return None

@@ -7,7 +7,7 @@ from itertools import chain
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.model.node_system import PackageChange, PathStatus, SudoCommand, SystemFacts
-from ha_report.incident.tolerances import DENIAL, LONGEST_UPGRADE
+from ha_report.incident.tolerances import DENIAL_TO_FAILURE, LONGEST_UPGRADE
 from ha_report.times import SECOND
 
 
@@ -15,16 +15,20 @@ from ha_report.times import SECOND
 def system_of(incident: Incident, node: str) -> SystemFacts:
     """Return the rows of all files of a node, the newest file's last, without duplicate changes and commands."""
     files = [file.facts for file in incident.facts if file.node == node and isinstance(file.facts, SystemFacts)]
-    joined = SystemFacts(*(tuple(chain.from_iterable(rows)) for rows in zip(*files, strict=True)))
+    merged = SystemFacts(*(tuple(chain.from_iterable(rows)) for rows in zip(*files, strict=True)))
     key = _common_checksum_key(incident)
-    exact = {row.path for row in joined.paths if row.changed_us is not None}  # more detailed than a directory listing
-    paths = (row for row in joined.paths if row.changed_us is not None or not row.exists or row.path not in exact)
-    return joined._replace(
-        paths=tuple(row if _key_of(row) in ("", key) else row._replace(checksum=None) for row in paths),
-        accounts=tuple({row.name: row for row in joined.accounts}.values()),
-        packages=tuple({row.name: row for row in joined.packages}.values()),
-        package_changes=tuple(_distinct_changes(joined.package_changes)),
-        sudo_commands=tuple(sorted(_distinct_commands(joined.sudo_commands), key=lambda row: row.time_us or 0)),
+    paths_with_stat = {
+        row.path for row in merged.paths if row.changed_us is not None
+    }  # more detailed than a directory listing
+    paths = (
+        row for row in merged.paths if row.changed_us is not None or not row.exists or row.path not in paths_with_stat
+    )
+    return merged._replace(
+        paths=tuple(row if _checksum_key(row) in ("", key) else row._replace(checksum=None) for row in paths),
+        accounts=tuple({row.name: row for row in merged.accounts}.values()),
+        packages=tuple({row.name: row for row in merged.packages}.values()),
+        package_changes=tuple(_distinct_changes(merged.package_changes)),
+        sudo_commands=tuple(sorted(_distinct_commands(merged.sudo_commands), key=lambda row: row.time_us or 0)),
     )
 
 
@@ -32,20 +36,23 @@ def denials_near(incident: Incident, node: str | None, time_us: int | None) -> l
     """Return what auditd logged as denied on a node about that time."""
     if node is None or time_us is None:
         return []
-    near = (row for row in system_of(incident, node).denials if abs(row.time_us - time_us) <= DENIAL)
+    near = (row for row in system_of(incident, node).denials if abs(row.time_us - time_us) <= DENIAL_TO_FAILURE)
     return [Evidence(*row.source, row.text) for row in near]
 
 
 @per_incident
 def _common_checksum_key(incident: Incident) -> str:
-    """Return the id of the key behind most nodes' checksums.  Checksums of another collection cannot be compared."""
+    """Return the id of the hash key that most nodes' checksums use.
+
+    Each collection has a new key, so checksums with different keys cannot be compared.
+    """
     systems = ((file.node, file.facts) for file in incident.facts if isinstance(file.facts, SystemFacts))
-    keys = dict.fromkeys((node, _key_of(row)) for node, facts in systems for row in facts.paths if row.checksum)
+    keys = dict.fromkeys((node, _checksum_key(row)) for node, facts in systems for row in facts.paths if row.checksum)
     counts = Counter(key for _, key in keys)
     return max(counts, key=counts.__getitem__, default="")
 
 
-def _key_of(row: PathStatus) -> str:
+def _checksum_key(row: PathStatus) -> str:
     name, dash, _ = (row.checksum or "").partition("-")
     return name if dash else ""
 
@@ -68,8 +75,8 @@ def _is_repeat(earlier: PackageChange, later: PackageChange) -> bool:
 
 def _distinct_commands(commands: Iterable[SudoCommand]) -> Iterator[SudoCommand]:
     """Yield each command once, from the most complete source: the journal, syslog or the collector."""
-    seconds: dict[tuple[int, str, str], dict[str, list[SudoCommand]]] = defaultdict(lambda: defaultdict(list))
+    by_second: dict[tuple[int, str, str], dict[str, list[SudoCommand]]] = defaultdict(lambda: defaultdict(list))
     for row in commands:
-        seconds[(row.time_us or 0) // SECOND, row.user, row.command.partition(" ")[0]][row.source.file].append(row)
-    for by_file in seconds.values():
+        by_second[(row.time_us or 0) // SECOND, row.user, row.command.partition(" ")[0]][row.source.file].append(row)
+    for by_file in by_second.values():
         yield from max(by_file.values(), key=lambda rows: sum(len(row.command) for row in rows))

@@ -56,18 +56,20 @@ class View(NamedTuple):
 def last_views(incident: Incident) -> tuple[View, ...]:
     """Return the latest status output of each node within the last hour; outputs of no known node count as the DC's."""
     nodes = {file.path: file.node for file in incident.inputs}
-    printed = [snapshot for snapshot in incident.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes]
-    printed = printed or [cib for cib in incident.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state]
-    # Lists of nodes that were copied without the heading have no time: then all count as one.
-    shown = [snapshot for snapshot in printed if snapshot.time_us is not None] or printed
-    end = max((snapshot.time_us or 0 for snapshot in shown), default=0)
-    last = [snapshot for snapshot in shown if end - (snapshot.time_us or 0) <= GATHERING_BY_HAND]
+    outputs = [snapshot for snapshot in incident.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes]
+    outputs = outputs or [cib for cib in incident.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state]
+    # Lists of nodes that were copied without the heading have no time: then all count as simultaneous.
+    candidates = [snapshot for snapshot in outputs if snapshot.time_us is not None] or outputs
+    end = max((snapshot.time_us or 0 for snapshot in candidates), default=0)
+    last = [snapshot for snapshot in candidates if end - (snapshot.time_us or 0) <= GATHERING_BY_HAND]
     files = Counter(snapshot.file for snapshot in last)
-    owners = ((nodes.get(output.file) if files[output.file] == 1 else None) or _viewpoint(output) for output in last)
+    owners = (
+        (nodes.get(output.file) if files[output.file] == 1 else None) or _reporting_node(output) for output in last
+    )
     return tuple({node: View(node, snapshot) for node, snapshot in zip(owners, last, strict=True) if node}.values())
 
 
-def _viewpoint(snapshot: Snapshot) -> str | None:
+def _reporting_node(snapshot: Snapshot) -> str | None:
     """Return the node that printed an output: the DC, or the only node that is online."""
     online = [node.name for node in snapshot.nodes if "offline" not in (node.state or "").lower()]
     return snapshot.cluster.dc or (online[0] if len(online) == 1 else None)
@@ -81,10 +83,10 @@ class MembershipView(NamedTuple):
 
     def is_separate_from(self, other: "MembershipView") -> bool:
         """Say whether two nodes are in different memberships: each is alone, or no member of one is in the other."""
-        mine, others = self.seen.members, other.seen.members
-        if len(mine) == len(others) == 1:
+        members, others = self.seen.members, other.seen.members
+        if len(members) == len(others) == 1:
             return True
-        return _are_ids(mine) == _are_ids(others) and not set(mine) & set(others)
+        return _are_ids(members) == _are_ids(others) and not set(members) & set(others)
 
 
 def _are_ids(members: tuple[str, ...]) -> bool:
@@ -94,32 +96,32 @@ def _are_ids(members: tuple[str, ...]) -> bool:
 @per_incident
 def separate_memberships(incident: Incident) -> tuple[MembershipView, MembershipView] | None:
     """Return two nodes that run corosync but are not in the same membership; None if none are known."""
-    shown = next((snapshot.nodes for snapshot in reversed(incident.snapshots) if snapshot.nodes), [])
-    members = {node.name for node in shown if (node.state or "").lower().startswith(("online", "standby"))}
-    for view, other in combinations(_last_memberships(incident, [node.name for node in shown]), 2):
+    status_nodes = next((snapshot.nodes for snapshot in reversed(incident.snapshots) if snapshot.nodes), [])
+    members = {node.name for node in status_nodes if (node.state or "").lower().startswith(("online", "standby"))}
+    for view, other in combinations(_last_memberships(incident, [node.name for node in status_nodes]), 2):
         if view.is_separate_from(other) and not {view.node, other.node} <= members:
             return view, other
     return None
 
 
-def _last_memberships(incident: Incident, shown: list[str]) -> tuple[MembershipView, ...]:
+def _last_memberships(incident: Incident, status_names: list[str]) -> tuple[MembershipView, ...]:
     """Return the last output of each node whose name is known."""
-    names = list(dict.fromkeys([*shown, *known_nodes(incident)]))
+    names = list(dict.fromkeys([*status_names, *known_nodes(incident)]))
     views: dict[str, MembershipView] = {}
     for file in incident.facts:
         for seen in file.facts.members_seen if isinstance(file.facts, StackFacts) else ():
             if node := seen.host or file.node or seen.local_name:
-                name = _cluster_name(node, names)
+                name = _node_name_for_host(node, names)
                 views[name] = MembershipView(name, seen)
     return tuple(views.values())
 
 
 def may_be_same_node(incident: Incident, host: str | None, node: str | None) -> bool:
     """Say whether `host` can be `node`; it can if either is unknown."""
-    return host is None or node is None or _cluster_name(host, [*known_nodes(incident), node]) == node
+    return host is None or node is None or _node_name_for_host(host, [*known_nodes(incident), node]) == node
 
 
-def _cluster_name(host: str, names: list[str]) -> str:
+def _node_name_for_host(host: str, names: list[str]) -> str:
     """Return the name that the cluster has for a host, which a prompt shows without its domain."""
-    same = [name for name in names if name.partition(".")[0] == host.partition(".")[0]]
-    return host if host in names or len(same) != 1 else same[0]
+    matches = [name for name in names if name.partition(".")[0] == host.partition(".")[0]]
+    return host if host in names or len(matches) != 1 else matches[0]

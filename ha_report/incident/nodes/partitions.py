@@ -15,8 +15,8 @@ from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.membership_changes import node_names
 from ha_report.incident.nodes.remote_nodes import remote_nodes
 from ha_report.incident.tolerances import (
+    CAUSE_TO_SPLIT,
     CLOCK_SKEW,
-    LINKS_FIRST,
     LOSS_REPORTED,
     NEW_MEMBERSHIP,
     ONE_MOMENT,
@@ -47,12 +47,12 @@ class Partition(NamedTuple):
         return losers[0] if len(losers) == 1 and not self.lacks_nodes else ()
 
 
-def seen_only_by_cut_off(incident: Incident, departure: Departure) -> bool:
+def is_reported_only_by_cut_off_nodes(incident: Incident, departure: Departure) -> bool:
     """Say whether only nodes that were cut off themselves report a loss, which then is their view of the partition."""
     writers = {event.writer for event in departure.reports}
-    found, begin = partitions(incident), attrgetter("begin_us")
-    first = bisect_left(found, departure.time_us - LOSS_REPORTED, key=begin)
-    near = found[first : bisect_right(found, departure.time_us + LOSS_REPORTED, key=begin)]
+    all_partitions, begin = partitions(incident), attrgetter("begin_us")
+    first = bisect_left(all_partitions, departure.time_us - LOSS_REPORTED, key=begin)
+    near = all_partitions[first : bisect_right(all_partitions, departure.time_us + LOSS_REPORTED, key=begin)]
     return any(writers <= set(partition.cut_off) for partition in near)
 
 
@@ -73,23 +73,27 @@ def departures_of_absent(incident: Incident) -> list[Departure]:
 
     If only the log of the isolated node is available, its departure is inferred from its loss of all others.
     """
-    found = [
+    absent = [
         departure for departure in departures_from_cluster(incident) if not _is_lost_by_cut_off(incident, departure)
     ]
     for partition in partitions(incident):
         unreported = set(partition.cut_off) - {departure.node for departure in partition.departures}
-        found += (partition.departures[0]._replace(node=node) for node in sorted(unreported))
-    return sorted(found, key=attrgetter("time_us"))
+        absent += (partition.departures[0]._replace(node=node) for node in sorted(unreported))
+    return sorted(absent, key=attrgetter("time_us"))
 
 
 def _is_lost_by_cut_off(incident: Incident, departure: Departure) -> bool:
-    return departure.kind == "lost" and departure.back_us is not None and seen_only_by_cut_off(incident, departure)
+    return (
+        departure.kind == "lost"
+        and departure.back_us is not None
+        and is_reported_only_by_cut_off_nodes(incident, departure)
+    )
 
 
 def _fenced_side(incident: Incident, partition: Partition) -> tuple[str, ...]:
-    during = fencings_while_away(incident, partition.begin_us, partition.end_us)
+    fencings = fencings_while_away(incident, partition.begin_us, partition.end_us)
     fenced = {
-        fencing.node for fencing in during if fencing.done and fencing.end_us - partition.begin_us <= LOSS_REPORTED
+        fencing.node for fencing in fencings if fencing.done and fencing.end_us - partition.begin_us <= LOSS_REPORTED
     }
     sides = [side for side in partition.sides if fenced & set(side)]
     return sides[0] if len(sides) == 1 else ()
@@ -100,7 +104,7 @@ def partitions(incident: Incident) -> tuple[Partition, ...]:
     """Return the partitions in order of time."""
     cut_off = (departure for departure in departures(incident) if departure.kind == "cut off")
     groups = in_runs(cut_off, _is_same_partition)
-    return tuple(_partition(incident, tuple(group)) for group in groups)
+    return tuple(_build_partition(incident, tuple(group)) for group in groups)
 
 
 def _is_same_partition(group: list[Departure], departure: Departure) -> bool:
@@ -108,7 +112,7 @@ def _is_same_partition(group: list[Departure], departure: Departure) -> bool:
     return not has_ended and departure.time_us - group[0].time_us <= LOSS_REPORTED
 
 
-def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
+def _build_partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
     begin = min(departure.time_us for departure in group)
     return_times = [departure.back_us for departure in group if departure.back_us is not None]
     end = max(return_times) if return_times else None
@@ -122,7 +126,7 @@ def _partition(incident: Incident, group: tuple[Departure, ...]) -> Partition:
         sides=_sides(group, _nodes_on_reporters_side(incident, group)),
         begin_us=begin,
         end_us=end,
-        without_quorum=tuple(name for name in lost if not _regained_at_once(incident, name, begin)),
+        without_quorum=tuple(name for name in lost if not _regained_quorum_at_once(incident, name, begin)),
         active_twice_events=tuple(distinct_events(between(events_of(incident, "active-twice"), begin, until))),
         lacks_nodes=_away_times(incident).touches(begin, begin),
     )
@@ -135,7 +139,7 @@ def _away_times(incident: Incident) -> TimeIndex[Departure]:
     return TimeIndex(away, lambda each: (each.time_us + NEW_MEMBERSHIP, each.back_us or END_OF_TIME))
 
 
-def _regained_at_once(incident: Incident, node: str, begin_us: int) -> bool:
+def _regained_quorum_at_once(incident: Incident, node: str, begin_us: int) -> bool:
     """Say whether a node lost quorum only until the new membership was complete, as with Heartbeat."""
     last = logged_by(incident, node, begin_us - LOSS_REPORTED, begin_us + QUORUM_REGAINED, "quorum")[-1:]
     return any(event.value in ("(re)attained", "acquired", "primary") for event in last)
@@ -144,14 +148,16 @@ def _regained_at_once(incident: Incident, node: str, begin_us: int) -> bool:
 def _nodes_on_reporters_side(incident: Incident, group: tuple[Departure, ...]) -> dict[str, str]:
     """Map each node that corosync lists in the same membership as the reporter of a loss to that reporter."""
     names = node_names(incident)
-    found: dict[str, str] = {}
-    for writer, time_us in {report.writer: left.time_us for left in group for report in left.reports}.items():
+    reporter_by_node: dict[str, str] = {}
+    for writer, time_us in {
+        report.writer: departure.time_us for departure in group for report in departure.reports
+    }.items():
         near = logged_by(incident, writer, time_us - ONE_MOMENT, time_us + ROUNDING, "membership")
         lists = [event.value or "" for event in near if "Members[" in event.text]
-        found |= (
+        reporter_by_node |= (
             {names[node_id]: writer for node_id in lists[-1].split() if node_id in names} if writer and lists else {}
         )
-    return found
+    return reporter_by_node
 
 
 def _sides(group: tuple[Departure, ...], companions: dict[str, str]) -> tuple[tuple[str, ...], ...]:
@@ -184,7 +190,7 @@ def stops_without_quorum(incident: Incident) -> bool:
 
 def links_lost(incident: Incident, time_us: int) -> list[Event]:
     """Return the links that went down just before `time_us`."""
-    near = between(events_of(incident, "link-state", "nic-link"), time_us - LINKS_FIRST, time_us + ROUNDING)
+    near = between(events_of(incident, "link-state", "nic-link"), time_us - CAUSE_TO_SPLIT, time_us + ROUNDING)
     return [
         event
         for event in distinct_events(near)
@@ -194,7 +200,7 @@ def links_lost(incident: Incident, time_us: int) -> list[Event]:
 
 def is_blocked_by_lost_quorum(incident: Incident) -> bool:
     """Say whether the last state is a partition that starts nothing, because it has no quorum."""
-    return _has_quorum(incident) is False and not _ignores_quorum(incident) and not _is_together_again(incident)
+    return _has_quorum(incident) is False and not _ignores_quorum(incident) and not _has_partition_healed(incident)
 
 
 def is_quorum_known(incident: Incident) -> bool:
@@ -204,8 +210,8 @@ def is_quorum_known(incident: Incident) -> bool:
 
 def _has_quorum(incident: Incident) -> bool | None:
     """Say whether the last status output shows quorum; without one, corosync's own status counts."""
-    known = {file.facts.quorate for file in incident.facts if isinstance(file.facts, StackFacts)} - {None}
-    return True in known if incident.cluster.quorum is None and known else incident.cluster.quorum
+    quorate_values = {file.facts.quorate for file in incident.facts if isinstance(file.facts, StackFacts)} - {None}
+    return True in quorate_values if incident.cluster.quorum is None and quorate_values else incident.cluster.quorum
 
 
 def _ignores_quorum(incident: Incident) -> bool:
@@ -215,8 +221,8 @@ def _ignores_quorum(incident: Incident) -> bool:
     return policy == "ignore" if policy else bool(logged) and (logged[-1].value or "").lower().startswith("ignore")
 
 
-def _is_together_again(incident: Incident) -> bool:
-    """Say whether the last news of quorum is its loss in a partition that has since ended."""
+def _has_partition_healed(incident: Incident) -> bool:
+    """Say whether the last quorum event is from the cut-off side of a partition that has since ended."""
     if any(snapshot.cluster.quorum is not None for snapshot in incident.snapshots):
         return False
     losses = events_of(incident, "quorum")[-1:]

@@ -11,9 +11,9 @@ from ha_report.incident.nodes.node_views import may_be_same_node
 from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
-_MAX_NAMED = 3
+_MAX_NAMED_PROCESSES = 3
 # LVM's name for /dev/VOLUME_GROUP/VOLUME; a hyphen in either of them is doubled (build_dm_name() of LVM's libdm).
-_MAPPED = lazy_compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
+_MAPPER_PATH = lazy_compile(r"/dev/mapper/(?P<group>(?:[^-]|--)+)-(?P<volume>(?:[^-]|--)+)")
 
 
 def path_users(incident: Incident, resource: str | None, node: str | None, path: str) -> list[OpenFile]:
@@ -26,43 +26,47 @@ def path_users(incident: Incident, resource: str | None, node: str | None, path:
     running = resource_location(incident, resource).running if resource else ()
     if running and node in (None, *running):
         return []
-    paths = [_normalised(path), *_mounted_from(incident, _normalised(path))]
-    found: dict[tuple[str, int | None], OpenFile] = {}
+    paths = [_normalised(path), *_mount_points_of(incident, _normalised(path))]
+    by_process: dict[tuple[str, int | None], OpenFile] = {}
     for owner, facts in machine_facts(incident):
-        for used in facts.open_files:
-            if may_be_same_node(incident, used.host or owner, node) and any(
-                _is_in(used.path, directory) for directory in paths
+        for open_file in facts.open_files:
+            if may_be_same_node(incident, open_file.host or owner, node) and any(
+                _is_at_or_below(open_file.path, directory) for directory in paths
             ):
-                found.setdefault((used.process, used.pid), used)
-    return list(found.values())
+                by_process.setdefault((open_file.process, open_file.pid), open_file)
+    return list(by_process.values())
 
 
 def describe_processes(users: list[OpenFile]) -> str:
     """Return the processes as a list: "bash (pid 6127) and java (pid 812)"."""
     names = [
-        Phrase("{process} (pid {pid})", process=used.process, pid=used.pid) if used.pid else used.process
-        for used in users
+        Phrase("{process} (pid {pid})", process=user.process, pid=user.pid) if user.pid else user.process
+        for user in users
     ]
-    if len(names) <= _MAX_NAMED:
+    if len(names) <= _MAX_NAMED_PROCESSES:
         return listed(names)
-    return Phrase("{items} and {count} more", items=", ".join(names[:_MAX_NAMED]), count=len(names) - _MAX_NAMED)
+    return Phrase(
+        "{items} and {count} more",
+        items=", ".join(names[:_MAX_NAMED_PROCESSES]),
+        count=len(names) - _MAX_NAMED_PROCESSES,
+    )
 
 
-def _is_in(used: str, path: str) -> bool:
-    return f"{_normalised(used)}/".startswith(f"{path}/")
+def _is_at_or_below(open_path: str, path: str) -> bool:
+    return f"{_normalised(open_path)}/".startswith(f"{path}/")
 
 
 def _normalised(path: str) -> str:
     """Return a path without its trailing slash; /dev/mapper/VG-LV becomes /dev/VG/LV."""
-    mapped = _MAPPED.fullmatch(path)
+    mapped = _MAPPER_PATH.fullmatch(path)
     if mapped is None:
         return path.rstrip("/")
     return f"/dev/{mapped['group']}/{mapped['volume']}".replace("--", "-")
 
 
-def _mounted_from(incident: Incident, device: str) -> Iterator[str]:
+def _mount_points_of(incident: Incident, device: str) -> Iterator[str]:
     """Yield where the cluster mounts a device, or the volumes of a volume group."""
     for resource in configured_resources(incident) if device.startswith("/dev/") else ():
         source, directory = resource.parameters.get("device"), resource.parameters.get("directory")
-        if source and directory and _is_in(source, device):
+        if source and directory and _is_at_or_below(source, device):
             yield directory.rstrip("/")

@@ -10,18 +10,18 @@ _AGENTS = ("ping", "pingd")
 
 def ping_attributes(incident: Incident) -> dict[str, str | None]:
     """Return the attributes that ping resources set, with the hosts that they ping, if known."""
-    found: dict[str, str | None] = {}
+    configured: dict[str, str | None] = {}
     for resource in configured_resources(incident):
         if agent_type(resource.agent) in _AGENTS:
-            found.setdefault(resource.parameters.get("name", "pingd"), resource.parameters.get("host_list"))
-    named = {name for attributes in incident.attributes.values() for name in attributes if "ping" in name.lower()}
-    return {**dict.fromkeys(sorted(named)), **found}
+            configured.setdefault(resource.parameters.get("name", "pingd"), resource.parameters.get("host_list"))
+    in_status = {name for attributes in incident.attributes.values() for name in attributes if "ping" in name.lower()}
+    return {**dict.fromkeys(sorted(in_status)), **configured}
 
 
 def nodes_without_ping(incident: Incident) -> Iterator[tuple[str, list[str], list[str]]]:
     """Yield each ping attribute that is 0 on any node in the last status, the nodes with 0, and the other nodes."""
     for name in ping_attributes(incident):
         values = {node: attributes[name] for node, attributes in incident.attributes.items() if name in attributes}
-        lost = [node for node, value in values.items() if value == "0"]
-        if lost:
-            yield name, lost, [node for node in values if node not in lost]
+        failing_nodes = [node for node, value in values.items() if value == "0"]
+        if failing_nodes:
+            yield name, failing_nodes, [node for node in values if node not in failing_nodes]

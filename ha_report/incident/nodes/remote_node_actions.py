@@ -16,19 +16,21 @@ _Times = dict[tuple[_Action, str | None], list[int]]  # of lines about an action
 _RESULT_KINDS = ("action-confirmed", "action-failed")
 
 
-def name_remote_nodes(readings: Readings, ordered: list[Event]) -> None:
-    """Put the remote node into these lines, and into their records.  `ordered` are the events in order of time."""
-    requests = [event for event in ordered if event.kind == "action-requested" and event.resource]
+def correct_remote_node_names(readings: Readings, events_by_time: list[Event]) -> None:
+    """Replace the connection's host with the remote node in the DC's result events and records."""
+    requests = [event for event in events_by_time if event.kind == "action-requested" and event.resource]
     remotes = _remote_nodes(readings, requests)
     if not remotes:
         return
     request_times, result_times = (
-        _times(requests),
-        _times([listed for listed in ordered if listed.kind in ("operation-result", "fail-count")]),
+        _times_by_action_and_node(requests),
+        _times_by_action_and_node(
+            [listed for listed in events_by_time if listed.kind in ("operation-result", "fail-count")]
+        ),
     )
     nodes = {
         Source(event.file, event.line): node
-        for event in ordered
+        for event in events_by_time
         if event.kind in _RESULT_KINDS and (node := _remote_of(event, remotes, request_times, result_times))
     }
     readings.events = [
@@ -56,23 +58,25 @@ def _remote_of(result: Event, remotes: list[str], request_times: _Times, result_
     """Return the remote node that ran an action: one with a result at that time, or else the one asked last."""
     action, time_us = _action(result), result.time_us or 0
     nodes = (result.node, *remotes)
-    shown = [node for node in nodes if any_between(result_times[action, node], time_us - ROUNDING, time_us + ROUNDING)]
-    if shown:
-        return None if result.node in shown else shown[0]
-    last = {node: _last_us(request_times[action, node], time_us) for node in nodes}
-    remote = max(remotes, key=last.__getitem__)
-    return remote if last[remote] - last[result.node] > ONE_MOMENT else None
+    nodes_with_result = [
+        node for node in nodes if any_between(result_times[action, node], time_us - ROUNDING, time_us + ROUNDING)
+    ]
+    if nodes_with_result:
+        return None if result.node in nodes_with_result else nodes_with_result[0]
+    last_request_us = {node: _last_us(request_times[action, node], time_us) for node in nodes}
+    remote = max(remotes, key=last_request_us.__getitem__)
+    return remote if last_request_us[remote] - last_request_us[result.node] > ONE_MOMENT else None
 
 
 def _action(event: Event) -> _Action:
     return base_name(event.resource or ""), event.operation
 
 
-def _times(events: list[Event]) -> _Times:
-    found: _Times = defaultdict(list)
+def _times_by_action_and_node(events: list[Event]) -> _Times:
+    times: _Times = defaultdict(list)
     for event in events:
-        found[_action(event), event.node].append(event.time_us or 0)
-    return found
+        times[_action(event), event.node].append(event.time_us or 0)
+    return times
 
 
 def _last_us(times: list[int], until_us: int) -> int:

@@ -19,13 +19,13 @@ _CONTROLLERS = ("crmd", "pacemaker-controld", None)
 @per_incident
 def remote_nodes(incident: Incident) -> frozenset[str]:
     """Return the nodes that a status calls remote, or that have the name of a resource and run no controller."""
-    shown = (node for snapshot in incident.snapshots for node in snapshot.nodes)
-    found = {node.name for node in shown if not {"remote", "guest"}.isdisjoint(node.roles)}
-    found |= {event.node for event in events_of(incident, "remote-node-lost") if event.node}
+    status_nodes = (node for snapshot in incident.snapshots for node in snapshot.nodes)
+    names = {node.name for node in status_nodes if not {"remote", "guest"}.isdisjoint(node.roles)}
+    names |= {event.node for event in events_of(incident, "remote-node-lost") if event.node}
     for node in {event.node for event in events_of(incident, "node-state") if event.node}:
         if results_of(incident, node) and not written_by(incident, node, ("operation-result", "controller-state")):
-            found.add(node)
-    return frozenset(found)
+            names.add(node)
+    return frozenset(names)
 
 
 def states_of_remote(incident: Incident, node: str, reports: list[Event]) -> list[Event]:
@@ -49,7 +49,7 @@ def has_lost_connection(reports: Iterable[Event]) -> bool:
     return any(report.operation == "monitor" for report in reports)
 
 
-def last_good_check(incident: Incident, node: str, failed_us: int) -> int | None:
+def last_good_monitor_us(incident: Incident, node: str, failed_us: int) -> int | None:
     """Return a time at which a remote node still answered, if the monitor of its connection is configured."""
     connection = resource_of(incident, node)
     monitors = [operation for operation in (connection.operations if connection else ()) if operation.name == "monitor"]
@@ -65,9 +65,7 @@ def _is_real_loss(incident: Incident, report: Event, reports: list[Event]) -> bo
     """Say whether a node was really lost: it is also called lost while it connects, and by a new controller."""
     time_us = report.time_us or 0
     recent = between(reports, time_us - LOSS_REPORTED, time_us)
-    joins = [
-        listed.time_us or 0 for listed in recent if listed.writer == report.writer and listed.value not in LOST_STATES
-    ]
+    joins = [other.time_us or 0 for other in recent if other.writer == report.writer and other.value not in LOST_STATES]
     if joins and time_us - joins[-1] <= ONE_MOMENT:
         return False
     starts = between(written_by(incident, report.writer or "", ("stack-started",)), time_us - LOSS_REPORTED, time_us)

@@ -9,17 +9,17 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import SbdSlot
 
-_HARMLESS = ("clear", "test", "exit")
+_HARMLESS_MESSAGES = ("clear", "test", "exit")
 _START_MODE = lazy_compile(r"(?:^|\s)-S\s*(\d)")  # in SBD_OPTS
 
 
-def held_slots(incident: Incident) -> dict[str, list[SbdSlot]]:
+def uncleared_slots(incident: Incident) -> dict[str, list[SbdSlot]]:
     """Return by node the slots that still hold the message that fenced it."""
     slots = (slot for _, facts in machine_facts(incident) for slot in facts.sbd_slots)
-    return grouped((slot for slot in slots if slot.message not in _HARMLESS), lambda slot: slot.node)
+    return grouped((slot for slot in slots if slot.message not in _HARMLESS_MESSAGES), lambda slot: slot.node)
 
 
-def sbd_refuses(incident: Incident, node: str) -> bool | None:
+def sbd_refuses_to_start(incident: Incident, node: str) -> bool | None:
     """Say whether sbd refuses to start while its slot holds a message; None if its settings are not known."""
     values = {name: setting.value for name, setting in sbd_settings(incident, node).items()}
     if option := _START_MODE.search(values.get("SBD_OPTS", "")):

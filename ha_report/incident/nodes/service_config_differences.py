@@ -39,7 +39,7 @@ def differing_lines(incident: Incident, node: str, peer: str) -> tuple[LineDiffe
     Comments, spacing and order are ignored, and so is each node's own name or address.
     """
     peer_files = config_files(incident, peer)
-    found: list[LineDifference] = []
+    differences: list[LineDifference] = []
     for path, file in config_files(incident, node).items():
         if path in peer_files and file.is_whole and peer_files[path].is_whole:
             node_lines, peer_lines = (
@@ -48,13 +48,15 @@ def differing_lines(incident: Incident, node: str, peer: str) -> tuple[LineDiffe
             )
             if not are_comparable([*node_lines.values(), *peer_lines.values()]):
                 node_lines, peer_lines = _without_mask_numbers(node_lines), _without_mask_numbers(peer_lines)
-            found += _paired(path, _unmatched_lines(node_lines, peer_lines), _unmatched_lines(peer_lines, node_lines))
-    return tuple(found)
+            differences += _pair_by_key(
+                path, _unmatched_lines(node_lines, peer_lines), _unmatched_lines(peer_lines, node_lines)
+            )
+    return tuple(differences)
 
 
 def key_of(line: ConfigLine) -> str:
     """Return the name of the setting in a line: its first word."""
-    return _KEY.match(line.text)[0]  # type: ignore[index]  # it also matches nothing
+    return _KEY.match(line.text)[0]  # type: ignore[index]  # the pattern matches any text
 
 
 def _normalised_lines(incident: Incident, node: str, file: ConfigFile) -> dict[ConfigLine, str]:
@@ -96,12 +98,13 @@ def _subtract_texts(texts: dict[ConfigLine, str], available: Counter[str]) -> li
     return remaining
 
 
-def _paired(path: str, node_lines: list[ConfigLine], peer_lines: list[ConfigLine]) -> Iterator[LineDifference]:
+def _pair_by_key(path: str, node_lines: list[ConfigLine], peer_lines: list[ConfigLine]) -> Iterator[LineDifference]:
     """Yield the differences, pairing the lines that have the same key."""
     unpaired = grouped(reversed(peer_lines), key_of)
     for line in node_lines:
         same_key = unpaired.get(key_of(line))
         yield LineDifference(path, line, same_key.pop() if same_key else None)
     yield from (
-        LineDifference(path, None, line) for line in sorted(left for rest in unpaired.values() for left in rest)
+        LineDifference(path, None, line)
+        for line in sorted(peer_line for rest in unpaired.values() for peer_line in rest)
     )

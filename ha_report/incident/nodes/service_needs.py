@@ -24,11 +24,11 @@ _PROGRAMS = {"pgsql": ("postgres", "postmaster"), "mysql": ("mysqld", "mariadbd"
 
 def needs_of(incident: Incident, node: str, resource: str, *kinds: str) -> list[Need]:
     """Return the requirements of the given kinds that a node recorded for a resource."""
-    return [need for need in _by_resource(incident, node).get(resource, ()) if need.kind in kinds]
+    return [need for need in _needs_by_resource(incident, node).get(resource, ()) if need.kind in kinds]
 
 
 @per_incident
-def _by_resource(incident: Incident, node: str) -> dict[str, list[Need]]:
+def _needs_by_resource(incident: Incident, node: str) -> dict[str, list[Need]]:
     return grouped(system_of(incident, node).needs, lambda need: need.resource)
 
 
@@ -53,13 +53,13 @@ def ports_of(incident: Incident, node: str, resource: str) -> list[ListeningPort
         kind,
         *_PROGRAMS.get(kind, ()),
     }
-    numbers = {
+    configured_ports = {
         value for name, value in (configured.parameters if configured else {}).items() if name in ("port", "pgport")
     }
-    return [row for row in listeners_on(incident, node) if row.process in programs or str(row.port) in numbers]
+    return [row for row in listeners_on(incident, node) if row.process in programs or str(row.port) in configured_ports]
 
 
-def hosts_named(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int | None, Source]]:
+def possible_hosts(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int | None, Source]]:
     """Yield the words in the parameters and the configuration of a resource that may be hosts, each with its port."""
     configured = resource_of(incident, resource)
     texts = [(need.word(0), need.source) for need in needs_of(incident, node, resource, "host", "peer")]
@@ -73,12 +73,14 @@ def hosts_named(incident: Incident, node: str, resource: str) -> Iterator[tuple[
 def certificates_of(incident: Incident, node: str, resource: str) -> Iterator[tuple[str, int, Source]]:
     """Yield the path of each certificate of a resource, and when it expires."""
     for need in needs_of(incident, node, resource, "certificate"):
-        if found := re.fullmatch(r"(\d{1,11}) (/.*)", need.thing):
-            yield found[2], int(found[1]) * SECOND, need.source
+        if match := re.fullmatch(r"(\d{1,11}) (/.*)", need.thing):
+            yield match[2], int(match[1]) * SECOND, need.source
 
 
 def has_same_settings(incident: Incident, path: str, node: str, peer: str) -> bool:
     """Say whether a file is known to have the same settings on two nodes; not if it has masked values."""
     files = [config_files(incident, name).get(path) for name in (node, peer)]
-    is_known = all(file and file.is_whole and not any("******" in line.text for line in file.lines) for file in files)
-    return is_known and all(row.path != path for row in differing_lines(incident, node, peer))
+    is_comparable = all(
+        file and file.is_whole and not any("******" in line.text for line in file.lines) for file in files
+    )
+    return is_comparable and all(row.path != path for row in differing_lines(incident, node, peer))

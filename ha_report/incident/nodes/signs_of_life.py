@@ -13,37 +13,40 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.membership_changes import node_names
-from ha_report.incident.tolerances import CLOCK_SKEW, LONGEST_TOKEN, ROUNDING, TOKEN_WITH_HOLD
+from ha_report.incident.tolerances import CLOCK_SKEW, LONGEST_TOKEN, ROUNDING, TOKEN_HOLD_FACTOR
 from ha_report.times import MILLISECOND
 
-_WHILE_UP = (
+_SIGN_OF_LIFE_KINDS = (
     "operation-result", "node-state", "controller-state", "transition-ended", "membership", "dc-set", "attribute-changed",
     "link-state", "token-lost", "fencing-requested", "fail-count", "stack-stopping", "operation-requested",
 )  # fmt: skip
-_WAITED = lazy_compile(r"has not been received in (\d{1,9}) ms|token timed out \((\d{1,9})ms\)")
+_TOKEN_WAIT = lazy_compile(r"has not been received in (\d{1,9}) ms|token timed out \((\d{1,9})ms\)")
 
 
-def last_line(incident: Incident, node: str, until_us: int) -> Event | None:
+def last_sign_of_life(incident: Incident, node: str, until_us: int) -> Event | None:
     """Return the last line up to a time that shows a node alive: its own, or the DC's about an operation there."""
     candidates = (
-        _last(events, until_us)
-        for events in (written_by(incident, node, _WHILE_UP), _confirmed(incident).get(node, []))
+        _last_event_until(events, until_us)
+        for events in (
+            written_by(incident, node, _SIGN_OF_LIFE_KINDS),
+            _confirmed_actions_by_node(incident).get(node, []),
+        )
     )
     return max(filter(None, candidates), key=time_or_end, default=None)
 
 
-def last_own_line(incident: Incident, node: str, until_us: int) -> Event | None:
+def last_event_logged_by(incident: Incident, node: str, until_us: int) -> Event | None:
     """Return the last line up to a time that the cluster wrote on a node."""
-    return _last(written_by(incident, node, _WHILE_UP), until_us)
+    return _last_event_until(written_by(incident, node, _SIGN_OF_LIFE_KINDS), until_us)
 
 
-def _last(events: list[Event], until_us: int) -> Event | None:
+def _last_event_until(events: list[Event], until_us: int) -> Event | None:
     index = bisect_right(events, until_us, key=time_or_end)
     return events[index - 1] if index else None
 
 
 @per_incident
-def _confirmed(incident: Incident) -> dict[str | None, list[Event]]:
+def _confirmed_actions_by_node(incident: Incident) -> dict[str | None, list[Event]]:
     return grouped(
         (event for event in events_of(incident, "action-confirmed") if event.rc == 0), lambda event: event.node
     )
@@ -58,9 +61,9 @@ def silent_since(incident: Incident, departure: Departure) -> int:
 def in_ring_until(incident: Incident, departure: Departure) -> int | None:
     """Return a time at which a lost node still passed the token on, if another one logged how long it had waited for it."""
     times = [
-        (event.time_us or 0) - round(int(found[1] or found[2]) * MILLISECOND * TOKEN_WITH_HOLD)
+        (event.time_us or 0) - round(int(match[1] or match[2]) * MILLISECOND * TOKEN_HOLD_FACTOR)
         for event in _missing_tokens(incident, departure)
-        if (found := _WAITED.search(event.text))
+        if (match := _TOKEN_WAIT.search(event.text))
     ]
     return min(times, default=None)
 
@@ -69,14 +72,14 @@ def _lost_links(incident: Incident, departure: Departure) -> list[Event]:
     """Return each observer's line about losing its last link to the node, unless a link came up again."""
     ids = {node_id for node_id, name in node_names(incident).items() if name == departure.node}
     lost: dict[str | None, Event] = {}
-    has_started: set[str | None] = set()  # corosync reports every node as unreachable when it starts
-    for event in _before_loss(incident, departure, "link-lost", "link-state", "stack-started"):
+    just_started: set[str | None] = set()  # corosync reports every node as unreachable when it starts
+    for event in _observer_events_before_loss(incident, departure, "link-lost", "link-state", "stack-started"):
         if event.kind == "stack-started" and "Corosync" in event.text:
-            has_started.add(event.writer)
+            just_started.add(event.writer)
         elif event.kind == "link-state" and event.reason in ids:
-            has_started.discard(event.writer)
+            just_started.discard(event.writer)
             lost.pop(event.writer, None)
-        elif event.kind == "link-lost" and event.value in ids and event.writer not in has_started:
+        elif event.kind == "link-lost" and event.value in ids and event.writer not in just_started:
             lost.setdefault(event.writer, event)
     return list(lost.values())
 
@@ -84,7 +87,7 @@ def _lost_links(incident: Incident, departure: Departure) -> list[Event]:
 def _missing_tokens(incident: Incident, departure: Departure) -> list[Event]:
     """Return the lines about the lost token since the last membership: each node's last warning and timeout."""
     waiting: dict[str | None, list[Event]] = {}
-    for event in _before_loss(incident, departure, "token-lost", "membership"):
+    for event in _observer_events_before_loss(incident, departure, "token-lost", "membership"):
         if event.kind == "membership":
             if (event.time_us or 0) < departure.time_us - CLOCK_SKEW:
                 waiting.pop(event.writer, None)
@@ -93,20 +96,23 @@ def _missing_tokens(incident: Incident, departure: Departure) -> list[Event]:
         elif "processor failed" in event.text:
             waiting.setdefault(event.writer, []).append(event)
     return [
-        event for events in waiting.values() if "processor failed" in events[-1].text for event in _one_wait(events)
+        event
+        for events in waiting.values()
+        if "processor failed" in events[-1].text
+        for event in _without_stale_warning(events)
     ]
 
 
-def _one_wait(events: list[Event]) -> list[Event]:
-    """Return a timeout with the warning before it, if that was about the same wait."""
-    warning, found = events[0], _WAITED.search(events[0].text)
-    if len(events) > 1 and found and found[1]:
-        is_same = (events[1].time_us or 0) - (warning.time_us or 0) <= int(found[1]) * MILLISECOND + ROUNDING
-        return events if is_same else events[1:]
+def _without_stale_warning(events: list[Event]) -> list[Event]:
+    """Return the token events without the leading warning, if that belongs to an earlier wait for the token."""
+    warning, match = events[0], _TOKEN_WAIT.search(events[0].text)
+    if len(events) > 1 and match and match[1]:
+        is_same_wait = (events[1].time_us or 0) - (warning.time_us or 0) <= int(match[1]) * MILLISECOND + ROUNDING
+        return events if is_same_wait else events[1:]
     return events
 
 
-def _before_loss(incident: Incident, departure: Departure, *kinds: str) -> Iterator[Event]:
+def _observer_events_before_loss(incident: Incident, departure: Departure, *kinds: str) -> Iterator[Event]:
     begin_us = max(departure.since_us, departure.time_us - LONGEST_TOKEN)
     observers = {report.writer for report in departure.reports}
     return (

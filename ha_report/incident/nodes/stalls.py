@@ -5,15 +5,15 @@ Sources: corosync.conf(5), and exec/totemconfig.c of corosync 2.3 and 3.1 for th
 
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.lookups import node_list
+from ha_report.incident.cluster_config.lookups import corosync_node_list
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import Source
 from ha_report.translation import Phrase
 
 SECOND_MS = 1000
-LOWEST_DEFAULT_MS, DEFAULT_MS = 1000, 3000  # of token: before corosync 3.1, and since
-_PAIR = 2
+OLD_DEFAULT_TOKEN_MS, DEFAULT_TOKEN_MS = 1000, 3000  # before corosync 3.1, and since
+_TWO_NODES = 2
 
 
 class TokenTimeout(NamedTuple):
@@ -42,7 +42,7 @@ def token_timeout(incident: Incident, node: str | None) -> TokenTimeout | None:
         if not isinstance(facts := file.facts, StackFacts):
             continue
         if facts.token_ms:
-            source, grows = facts.sources.get("token_ms", facts.source), len(node_list(incident)) > _PAIR
+            source, grows = facts.sources.get("token_ms", facts.source), len(corosync_node_list(incident)) > _TWO_NODES
             return TokenTimeout(f"token: {facts.token_ms}", facts.token_ms, source, grows=grows)
         if facts.deadtime_s:
             length_ms, source = facts.deadtime_s * 1000, facts.sources.get("deadtime_s", facts.source)

@@ -23,15 +23,15 @@ MANAGED_DIRECTORIES = {
     "ConfigurationDirectory": "/etc",
 }
 _UNIT_FOLDERS = ("/etc", "/run", "/usr/lib", "/lib")  # the first that has a unit counts
-_TYPES = (".service", ".socket", ".mount", ".timer", ".path")
+_UNIT_SUFFIXES = (".service", ".socket", ".mount", ".timer", ".path")
 _Row = TypeVar("_Row", Setting, UnitSetting)
-_DEFAULTS = ("no", "0", "infinity")
-_COMMAND = lazy_compile(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
-_FILE = lazy_compile(r"(.*) \(ignore_errors=(yes|no)\)")
-_JOB = lazy_compile(
+_DEFAULT_VALUES = ("no", "0", "infinity")
+_EXEC_PROPERTY = lazy_compile(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
+_FILE_PROPERTY = lazy_compile(r"(.*) \(ignore_errors=(yes|no)\)")
+_JOB_MESSAGE = lazy_compile(
     r"(?P<verb>Start(?:ing|ed)|Stopp(?:ing|ed)|Finished|Failed to start|Dependency failed for) (?P<description>.{1,200}?)\.{1,3}"
 )
-_PROPERTIES = {"EnvironmentFile": "EnvironmentFiles", "LimitNOFILE": "LimitNOFILESoft"}
+_PROPERTY_BY_SETTING = {"EnvironmentFile": "EnvironmentFiles", "LimitNOFILE": "LimitNOFILESoft"}
 
 
 class Unit(NamedTuple):
@@ -43,12 +43,12 @@ class Unit(NamedTuple):
     is_whole: bool = False  # the unit file itself is among them, not only drop-ins
 
     @property
-    def own_folders(self) -> list[str]:
+    def managed_directories(self) -> list[str]:
         """The directories that systemd creates for it."""
         return [
-            f"{MANAGED_DIRECTORIES[listed.name]}/{name}"
-            for listed in self.all(*MANAGED_DIRECTORIES)
-            for name in listed.value.split()
+            f"{MANAGED_DIRECTORIES[setting.name]}/{name}"
+            for setting in self.all(*MANAGED_DIRECTORIES)
+            for name in setting.value.split()
         ]
 
     def shown(self, name: str) -> Setting | None:
@@ -61,28 +61,30 @@ class Unit(NamedTuple):
 
     def all(self, *names: str) -> list[UnitSetting]:
         """Return all effective assignments of the list settings `names`."""
-        return [setting for name in names for setting in self._all(name)]
+        return [setting for name in names for setting in self._assignments(name)]
 
     def get(self, *names: str) -> UnitSetting | None:
         """Return the effective assignment of the first of `names` that is set."""
-        return next((found[-1] for name in names if (found := self._all(name))), None)
+        return next((assignments[-1] for name in names if (assignments := self._assignments(name))), None)
 
-    def _all(self, name: str) -> list[UnitSetting]:
-        found: list[UnitSetting] = []
+    def _assignments(self, name: str) -> list[UnitSetting]:
+        in_files: list[UnitSetting] = []
         for line in self.lines:
             if line.name == name:
-                found = [*found, line] if line.value else []
-        has_specifier = any("%" in line.value for line in found)
-        if (found or self.is_whole) and not has_specifier:
-            return found
-        rows = self.properties.get(_PROPERTIES.get(name, "")) or self.properties.get(name.replace("Sec", "USec"), ())
-        path = found[-1].path if found else None
-        shown = [UnitSetting(name, _as_written(row.value), row.source, path) for row in rows]
-        return [setting for setting in shown if setting.value not in _DEFAULTS] or found
+                in_files = [*in_files, line] if line.value else []
+        has_specifier = any("%" in line.value for line in in_files)
+        if (in_files or self.is_whole) and not has_specifier:
+            return in_files
+        rows = self.properties.get(_PROPERTY_BY_SETTING.get(name, "")) or self.properties.get(
+            name.replace("Sec", "USec"), ()
+        )
+        path = in_files[-1].path if in_files else None
+        in_properties = [UnitSetting(name, _in_unit_file_syntax(row.value), row.source, path) for row in rows]
+        return [setting for setting in in_properties if setting.value not in _DEFAULT_VALUES] or in_files
 
 
-def _as_written(value: str) -> str:
-    match = _COMMAND.match(value) or _FILE.fullmatch(value)
+def _in_unit_file_syntax(value: str) -> str:
+    match = _EXEC_PROPERTY.match(value) or _FILE_PROPERTY.fullmatch(value)
     return ("-" if match[2] == "yes" else "") + match[1] if match else value
 
 
@@ -91,14 +93,14 @@ def unit_name(agent: str | None) -> str | None:
     standard, _, name = (agent or "").partition(":")
     if standard not in ("systemd", "service") or not name:
         return None
-    return name if name.endswith(_TYPES) else f"{name}.service"
+    return name if name.endswith(_UNIT_SUFFIXES) else f"{name}.service"
 
 
 @per_incident
 def unit_on(incident: Incident, node: str, name: str) -> Unit:
     """Return the settings of a unit on a node."""
-    unit = Unit(name, _properties(incident, node).get(name, {}))
-    files = _files(incident, node)
+    unit = Unit(name, _properties_by_unit(incident, node).get(name, {}))
+    files = _lines_by_file(incident, node)
     unit_files, drop_ins = unit.words("FragmentPath"), unit.words("DropInPaths")
     if not unit_files:  # systemd unloads a unit that is stopped, and sos then has only its files
         unit_files = [path for folder in _UNIT_FOLDERS if (path := f"{folder}/systemd/system/{name}") in files][:1]
@@ -109,23 +111,23 @@ def unit_on(incident: Incident, node: str, name: str) -> Unit:
 
 
 @per_incident
-def _properties(incident: Incident, node: str) -> dict[str, dict[str, list[Setting]]]:
-    found: dict[str, dict[str, list[Setting]]] = defaultdict(dict)
+def _properties_by_unit(incident: Incident, node: str) -> dict[str, dict[str, list[Setting]]]:
+    by_unit: dict[str, dict[str, list[Setting]]] = defaultdict(dict)
     for key, rows in grouped(system_of(incident, node).unit_properties, lambda row: row.name).items():
         unit, _, name = key.partition(" ")
-        found[unit][name] = _last_gathered(rows)
-    return found
+        by_unit[unit][name] = _last_gathered(rows)
+    return by_unit
 
 
 @per_incident
-def _files(incident: Incident, node: str) -> dict[str, list[UnitSetting]]:
+def _lines_by_file(incident: Incident, node: str) -> dict[str, list[UnitSetting]]:
     by_path = grouped(system_of(incident, node).unit_lines, lambda line: line.path or "")
     return {path: _last_gathered(lines) for path, lines in by_path.items()}
 
 
 def with_unit_name(incident: Incident, node: str, message: str) -> str:
     """Add the unit's name to systemd's message about a job: older versions log only the description."""
-    job = _JOB.fullmatch(message)
+    job = _JOB_MESSAGE.fullmatch(message)
     units = _units_by_description(incident, node).get(job["description"], ()) if job else ()
     if job is None or len(units) != 1:
         return message
@@ -135,11 +137,11 @@ def with_unit_name(incident: Incident, node: str, message: str) -> str:
 @per_incident
 def _units_by_description(incident: Incident, node: str) -> dict[str, set[str]]:
     units: dict[str, set[str]] = defaultdict(set)
-    for unit, properties in _properties(incident, node).items():
+    for unit, properties in _properties_by_unit(incident, node).items():
         for row in properties.get("Description", ()):
             units[row.value].add(unit)
     for line in system_of(incident, node).unit_lines:
-        if line.name == "Description" and line.path and line.path.endswith(_TYPES):
+        if line.name == "Description" and line.path and line.path.endswith(_UNIT_SUFFIXES):
             units[line.value].add(posixpath.basename(line.path))
     return units
 

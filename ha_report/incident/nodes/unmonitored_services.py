@@ -19,9 +19,9 @@ _PROGRAMS = {
     "apache": _APACHE, "apache2": _APACHE, "httpd": _APACHE, "nginx": "nginx", "mysql": _MYSQL, "mysqld": _MYSQL, "mariadb": _MYSQL,
     "pgsql": _POSTGRESQL, "pgsqlms": _POSTGRESQL, "postgresql": _POSTGRESQL, "named": "named", "squid": "squid", "haproxy": "haproxy",
 }  # fmt: skip
-_FILE = "/sysstats.txt"  # of crm report and of ha-report collect
-_HEADER = lazy_compile(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
-_MOST_LINES = 20_000
+_PROCESS_LIST_FILE = "/sysstats.txt"  # of crm report and of ha-report collect
+_PS_HEADER = lazy_compile(r"^\s*(?:USER\s+)?PID\s.*(?:COMMAND|CMD)\s*$")
+_MAX_LINES = 20_000
 
 
 class DeadService(NamedTuple):
@@ -43,21 +43,21 @@ def dead_services(incident: Incident) -> Iterator[DeadService]:
                 yield DeadService(base_name(state.id), state.node, (incident.quotes.evidence(active.source),))
             continue
         program = _PROGRAMS.get(agent_type(agent) or "")
-        lines = _processes(incident, state.node) if program else []
+        lines = _process_list_lines(incident, state.node) if program else []
         if lines and not any(re.search(rf"(?<![\w-])(?:{program})(?![\w-])", line.text) for line in lines):
             yield DeadService(base_name(state.id), state.node, tuple(lines[:1]))
 
 
-def _processes(incident: Incident, node: str) -> list[Evidence]:
+def _process_list_lines(incident: Incident, node: str) -> list[Evidence]:
     """Return the list of processes of a node, its header first; nothing if no file has it."""
     for entry in incident.inputs:
         if (
             entry.is_whole
-            and entry.path.endswith(_FILE)
-            and (entry.node == node or entry.path.endswith(f"{node}{_FILE}"))
+            and entry.path.endswith(_PROCESS_LIST_FILE)
+            and (entry.node == node or entry.path.endswith(f"{node}{_PROCESS_LIST_FILE}"))
         ):
-            lines = incident.quotes.around(Source(entry.path, 1), 0, _MOST_LINES)
-            header = next((number for number, line in enumerate(lines) if _HEADER.match(line.text)), None)
+            lines = incident.quotes.around(Source(entry.path, 1), 0, _MAX_LINES)
+            header = next((number for number, line in enumerate(lines) if _PS_HEADER.match(line.text)), None)
             if header is not None:
                 return list(lines[header:])
     return []

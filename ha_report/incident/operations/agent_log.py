@@ -9,7 +9,7 @@ from ha_report.incident.model.core import Evidence, FailedOperation, Source, bas
 from ha_report.incident.tolerances import LOG_LAG, UNKNOWN_TIMEOUT
 
 _LINES_BEFORE = 400  # how far above the result the agent's lines are searched for
-_LEVEL = lazy_compile(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
+_LEVEL_PREFIX = lazy_compile(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)
 _RUN_EVENTS = ("operation-started", "operation-requested", "operation-result")
 
 
@@ -31,14 +31,14 @@ def begin_of_run(incident: Incident, operation: FailedOperation, end_us: int) ->
 def agent_lines_before_result(incident: Incident, resource: str, result: Source) -> tuple[Evidence, ...]:
     """Return what the agent of `resource` logged before the line with the result, each text once, in order."""
     written_by_agent = re.compile(rf"\({re.escape(resource)}\)\[\d+\]: ")
-    found: dict[str, Evidence] = {}
+    by_message: dict[str, Evidence] = {}
     for line in incident.quotes.around(result, _LINES_BEFORE, 0):
-        if resource in line.text and written_by_agent.search(line.text) and (words := agent_line_message(line)):
-            found.pop(words, None)
-            found[words] = line
-    return tuple(found.values())
+        if resource in line.text and written_by_agent.search(line.text) and (message := agent_line_message(line)):
+            by_message.pop(message, None)
+            by_message[message] = line
+    return tuple(by_message.values())
 
 
 def agent_line_message(line: Evidence) -> str:
     """Return the message of an agent's line, without its header and level."""
-    return _LEVEL.sub("", line.text.partition("]: ")[2]).strip()
+    return _LEVEL_PREFIX.sub("", line.text.partition("]: ")[2]).strip()

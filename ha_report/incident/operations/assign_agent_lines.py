@@ -39,7 +39,7 @@ def _with_operation(event: Event, by_pid: _Runs, by_agent: _Runs) -> Event:
     same_pid = between(by_pid.get((event.node, str(event.pid)), []), *window)  # it is named at the start or at the end
     run = min(same_pid, key=lambda run: abs((run.time_us or 0) - time_us), default=None)
     if run is None and event.resource is None:
-        run = _started_last(between(by_agent.get((event.node, event.program), []), *window), event)
+        run = _last_started_run(between(by_agent.get((event.node, event.program), []), *window), event)
     if run is None or event.resource not in (None, run.resource):
         return event
     return event._replace(
@@ -47,8 +47,8 @@ def _with_operation(event: Event, by_pid: _Runs, by_agent: _Runs) -> Event:
     )
 
 
-def _started_last(runs: list[Event], event: Event) -> Event | None:
+def _last_started_run(runs: list[Event], event: Event) -> Event | None:
     """Return the run that was started last before the event: by the order of lines in one file, else by time."""
-    if before := [run for run in runs if run.file == event.file and run.line < event.line]:
-        return max(before, key=lambda run: run.line)
+    if earlier_runs := [run for run in runs if run.file == event.file and run.line < event.line]:
+        return max(earlier_runs, key=lambda run: run.line)
     return max(between(runs, 0, event.time_us or 0), key=time_or_end, default=None)

@@ -41,53 +41,55 @@ def jobs_before(incident: Incident, failure: Failure) -> list[list[ScheduledJob]
     """For each of the monitor's first failures, return the jobs that started since its previous run."""
     failure_times = [microseconds(run.time) for run in failure.operations if run.time is not None][:_MAX_FAILURES]
     lines = _job_lines(incident, failure)
-    return [list(_jobs(incident, failure, lines, time_us)) if lines else [] for time_us in failure_times]
+    return [list(_jobs_just_before(incident, failure, lines, time_us)) if lines else [] for time_us in failure_times]
 
 
-def _jobs(incident: Incident, failure: Failure, lines: list[Evidence], time_us: int) -> Iterator[ScheduledJob]:
+def _jobs_just_before(
+    incident: Incident, failure: Failure, lines: list[Evidence], time_us: int
+) -> Iterator[ScheduledJob]:
     interval_s = (failure.first.interval_ms or 10_000) // 1000
     look_back_s = min(interval_s + CLOCK_SKEW // SECOND, JOB_TO_MONITOR // SECOND)
     times_of_day_s = [(time_us // SECOND + zone_s) % DAY_S for zone_s in _utc_offsets_s(incident, failure)]
     days = {stamp_at(time_us, incident.zone).day, stamp_at(time_us).day, None}
     for line in lines:
-        stamp, found = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
-        if not (stamp and found and stamp.day in days) or _SYSSTAT.search(found["job"]):
+        stamp, match = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
+        if not (stamp and match and stamp.day in days) or _SYSSTAT.search(match["job"]):
             continue
-        ahead_s = [
+        lead_times_s = [
             (failed_s - stamp.second) % DAY_S
             for failed_s in times_of_day_s
             if stamp.is_near(PartialTimestamp(failed_s, None), look_back_s, 0)
         ]
-        if ahead_s:
+        if lead_times_s:
             yield ScheduledJob(
-                found["job"].strip().removesuffix(" ..."), (time_us // SECOND - ahead_s[0]) * SECOND, line
+                match["job"].strip().removesuffix(" ..."), (time_us // SECOND - lead_times_s[0]) * SECOND, line
             )
 
 
 def _utc_offsets_s(incident: Incident, failure: Failure) -> set[int]:
     """Return the possible UTC offsets of the logs of a failure."""
     trouble, step_s = from_failures.trouble_of_failure(incident, failure), ZONE_STEP // SECOND
-    ahead = (first.second - (trouble.time_us or 0) // SECOND for first in stamps_of(incident, trouble))
-    return {0, *(round(seconds / step_s) * step_s for seconds in ahead)}
+    offsets_s = (first.second - (trouble.time_us or 0) // SECOND for first in stamps_of(incident, trouble))
+    return {0, *(round(seconds / step_s) * step_s for seconds in offsets_s)}
 
 
 def _job_lines(incident: Incident, failure: Failure) -> list[Evidence]:
     """Return the lines about jobs: around the first failures, at the end of the system logs, and in jobs.txt."""
-    firsts = (dict(sorted(run.sources, reverse=True)) for run in failure.operations[:_MAX_FAILURES])  # line by file
-    places = (place for first in firsts for place in first.items())
+    first_lines_by_file = (dict(sorted(run.sources, reverse=True)) for run in failure.operations[:_MAX_FAILURES])
+    positions = (place for first in first_lines_by_file for place in first.items())
     has_timers = bool(_units_of_timers(incident, failure.node or ""))
-    ranges = [(file, line - NEARBY_LINES, line + NEARBY_LINES, has_timers) for file, line in places]
+    ranges = [(file, line - NEARBY_LINES, line + NEARBY_LINES, has_timers) for file, line in positions]
     for file in incident.inputs:
-        is_list = file.format == "system-jobs"
-        if file.node == failure.node and (is_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
-            ranges.append((file.path, file.lines - _MAX_JOB_LINES, file.lines, is_list or has_timers))
+        is_job_list = file.format == "system-jobs"
+        if file.node == failure.node and (is_job_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
+            ranges.append((file.path, file.lines - _MAX_JOB_LINES, file.lines, is_job_list or has_timers))
     lines = (line for line_range in ranges[-_MAX_RANGES:] for line in _job_lines_in(incident, *line_range))
-    lists = {file.path for file in incident.inputs if file.format == "system-jobs"}
+    list_files = {file.path for file in incident.inputs if file.format == "system-jobs"}
     node_lines = (line for line in dict.fromkeys(lines) if incident.fields_of(line.text).node in (None, failure.node))
-    return [line for line in node_lines if line.file in lists or _is_scheduled(incident, failure.node or "", line)]
+    return [line for line in node_lines if line.file in list_files or _is_job_line(incident, failure.node or "", line)]
 
 
-def _is_scheduled(incident: Incident, node: str, line: Evidence) -> bool:
+def _is_job_line(incident: Incident, node: str, line: Evidence) -> bool:
     """Say whether a system log line reports a cron job or a timer's unit."""
     if " CMD (" in line.text:
         return True
@@ -97,9 +99,9 @@ def _is_scheduled(incident: Incident, node: str, line: Evidence) -> bool:
 
 @per_incident
 def _units_of_timers(incident: Incident, node: str) -> set[str]:
-    """Return the units in the list of timers that sos saves; jobs.txt has their runs itself."""
-    lists = (file for file in incident.inputs if file.node == node and "list-timers" in file.path)
-    lines = (line for file in lists for line in incident.quotes.stretch(file.path, 1, _MAX_JOB_LINES))
+    """Return the services in the output of `systemctl list-timers`, which sos saves."""
+    list_files = (file for file in incident.inputs if file.node == node and "list-timers" in file.path)
+    lines = (line for file in list_files for line in incident.quotes.line_range(file.path, 1, _MAX_JOB_LINES))
     return {word for line in lines for word in line.text.split() if word.endswith(".service")}
 
 
@@ -107,5 +109,5 @@ def _units_of_timers(incident: Incident, node: str) -> set[str]:
 def _job_lines_in(incident: Incident, file: str, first: int, last: int, with_units: bool) -> list[Evidence]:
     if last > _MAX_JOB_LINES and incident.quotes.ranges_needing_full_read(file, [(first, last)]):
         return []
-    lines = incident.quotes.stretch(file, max(first, 1), last)
+    lines = incident.quotes.line_range(file, max(first, 1), last)
     return [line for line in lines if " CMD (" in line.text or (with_units and ": Starting " in line.text)]

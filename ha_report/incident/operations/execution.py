@@ -33,7 +33,7 @@ from ha_report.times import SECOND
 REPORTER_RANK = {"controller": 0, "cib": 1, "crm_mon": 2, "transition": 3, "executor": 4, "scheduler": 5, "agent": 6}
 SNAPSHOT_REPORTERS = {"cib", "crm_mon"}
 _NodeAndResource = tuple[str | None, str]  # node, and resource without instance number
-_ORDER = attrgetter("order")
+_SORT_KEY = attrgetter("sort_key")
 
 
 def record_rank(record: OperationRecord) -> tuple[int, int, bool, int]:
@@ -50,8 +50,8 @@ class Execution:
         self.records: list[OperationRecord] = []
         self.call: int | None = None
         self.time_us: int | None = None  # when the operation failed, by its most reliable reporter
-        self.order = 0, -number  # by that time; of equal times the first found is last
-        self.has_time = False  # any of its records has one
+        self.sort_key = 0, -number  # by time, then in reverse order of creation
+        self.has_time = False  # at least one record has a time
         self._best_rank = len(REPORTER_RANK), 0, False, 0
         self._names: set[str] = set()
         self._moments: set[str] = set()
@@ -82,7 +82,7 @@ class Execution:
     def _add_time(self, record: OperationRecord, time_us: int) -> None:
         rank, self.has_time = record_rank(record), True
         if record.reported_by != "agent" and rank < self._best_rank:
-            self._best_rank, self.time_us, self.order = rank, time_us, (time_us, -self.number)
+            self._best_rank, self.time_us, self.sort_key = rank, time_us, (time_us, -self.number)
         reporter = _reporter_key(record)
         if reporter is not None:
             first, last = self._spans.get(reporter, (time_us, time_us))
@@ -90,13 +90,13 @@ class Execution:
 
     def is_compatible(self, record: OperationRecord) -> bool:
         """Say whether `record` can belong to this execution: it has the same instance, and no conflicting field."""
-        return self._is_same_instance(record) and self._agrees(record)
+        return self._is_same_instance(record) and self._has_no_conflict(record)
 
     def _is_same_instance(self, record: OperationRecord) -> bool:
         """Say whether the names are equal, or one of them has no instance number."""
         return self._names == {record.resource} or base_name(record.resource) in self._names | {record.resource}
 
-    def _agrees(self, record: OperationRecord) -> bool:
+    def _has_no_conflict(self, record: OperationRecord) -> bool:
         if None not in (self.call, record.call) and self.call != record.call:
             return False
         if record.interval_ms is not None and not self._intervals <= {record.interval_ms}:
@@ -111,9 +111,9 @@ class Execution:
 
     def is_close_enough(self, record: OperationRecord, distance_us: int) -> bool:
         """Say whether `record` can belong to this execution if it is `distance_us` away from one of its records."""
-        return distance_us <= self._tolerance(record) or self._is_other_zone(record, distance_us)
+        return distance_us <= self._tolerance_us(record) or self._differs_by_time_zone(record, distance_us)
 
-    def _tolerance(self, record: OperationRecord) -> int:
+    def _tolerance_us(self, record: OperationRecord) -> int:
         if self._moments == {record.moment}:
             return LOG_LAG
         durations = [ms for ms in (self._duration_ms, record.exec_ms) if ms is not None]
@@ -121,13 +121,13 @@ class Execution:
             return SNAPSHOT_LAG + max(durations) * 1000
         return UNKNOWN_TIMEOUT if self._timed_out or record.status == TIMED_OUT else SNAPSHOT_LAG
 
-    def _is_other_zone(self, record: OperationRecord, distance_us: int) -> bool:
+    def _differs_by_time_zone(self, record: OperationRecord, distance_us: int) -> bool:
         """Say whether a snapshot and a log seem to have the same time, but in different time zones."""
         kinds = self._from_snapshot | {record.reported_by in SNAPSHOT_REPORTERS}
         if len(kinds) == 1 or record.call is None or self.call is None:
             return False
-        rest = min(distance_us % ZONE_STEP, ZONE_STEP - distance_us % ZONE_STEP)
-        return distance_us <= MAX_ZONE_OFFSET and rest <= RECORDS_ACROSS_ZONES
+        remainder_us = min(distance_us % ZONE_STEP, ZONE_STEP - distance_us % ZONE_STEP)
+        return distance_us <= MAX_ZONE_OFFSET and remainder_us <= RECORDS_ACROSS_ZONES
 
 
 def _reporter_key(record: OperationRecord) -> tuple[str, ...] | None:
@@ -171,9 +171,9 @@ def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
 def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> list[Execution]:
     """Sort the records of one node, resource and operation into executions."""
     max_distance_us, max_distance_with_call_us = _max_distances(records)
-    executions: list[Execution] = []  # in their `order`
-    by_time = _ByTime(max_distance_us)
-    by_call: dict[int, _ByTime] = defaultdict(lambda: _ByTime(max_distance_with_call_us))
+    executions: list[Execution] = []  # in their `sort_key`
+    by_time = _ExecutionIndex(max_distance_us)
+    by_call: dict[int, _ExecutionIndex] = defaultdict(lambda: _ExecutionIndex(max_distance_with_call_us))
     for record in sorted(records, key=_merge_order):
         if record.reported_by == "agent" or (record.call is None and record.moment != "reported"):
             execution = by_time.nearest(record)
@@ -182,12 +182,12 @@ def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> 
         else:
             execution = _repeated_execution(executions, record, recoveries)
         if execution is not None:
-            del executions[bisect_left(executions, execution.order, key=_ORDER)]
+            del executions[bisect_left(executions, execution.sort_key, key=_SORT_KEY)]
         elif record.reported_by == "agent":
             continue  # what an agent printed proves no failure by itself
         execution = execution or Execution(len(executions))
         execution.add(record)
-        insort(executions, execution, key=_ORDER)
+        insort(executions, execution, key=_SORT_KEY)
         by_time.add(execution, record)
         if execution.call is not None:
             by_call[execution.call].add(execution, record)
@@ -196,15 +196,15 @@ def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> 
 
 def _merge_order(record: OperationRecord) -> tuple[object, ...]:
     """Return a sort key: records with a call first, each kind by its reporter, and the agents' last."""
-    is_later = record.call is None or record.reported_by == "agent"
-    return is_later, REPORTER_RANK[record.reported_by], record.time_us is None, record.time_us or 0, record.source
+    is_merged_late = record.call is None or record.reported_by == "agent"
+    return is_merged_late, REPORTER_RANK[record.reported_by], record.time_us is None, record.time_us or 0, record.source
 
 
 def _repeated_execution(
     executions: list[Execution], record: OperationRecord, recoveries: RecoveryTimes
 ) -> Execution | None:
     """Return the failure that a scheduler's line repeats, as it does with the last one at each transition."""
-    end = bisect_right(executions, ((record.time_us or END_OF_TIME) + LOG_LAG, 0), key=_ORDER)
+    end = bisect_right(executions, ((record.time_us or END_OF_TIME) + LOG_LAG, 0), key=_SORT_KEY)
     latest = _first_compatible(record, map(executions.__getitem__, reversed(range(end))))
     return None if latest is None or recoveries.failed_again(record, latest.time_us) else latest
 
@@ -220,7 +220,7 @@ def _max_distances(records: list[OperationRecord]) -> tuple[int, int]:
     return max_distance_us, max(max_distance_us, MAX_ZONE_OFFSET) if len(kinds) > 1 else max_distance_us
 
 
-class _ByTime:
+class _ExecutionIndex:
     """An index of executions by the times of their records."""
 
     def __init__(self, max_distance_us: int) -> None:

@@ -11,7 +11,7 @@ from ha_report.incident.wording.phrases import alternatives, listed, shortened
 from ha_report.translation import Phrase
 
 NO_RESULT = Phrase("No line in these files shows how the operation ended.")
-_ATTEMPTED = {
+_FAILED_CLAUSES = {
     "start": Phrase("could not start"),
     "stop": Phrase("could not stop"),
     "promote": Phrase("could not be promoted"),
@@ -19,18 +19,18 @@ _ATTEMPTED = {
     "migrate_to": Phrase("could not migrate away"),
     "migrate_from": Phrase("could not be migrated to its target"),
 }
-_REPORTED = {
+_AGENT_ERROR_CLAUSES = {
     "start": Phrase("reported an error while starting"),
     "stop": Phrase("reported an error while stopping"),
     "monitor": Phrase("reported an error during a monitor"),
 }
 # Words that name a cause.  What an agent logs after that is mostly a consequence.
-_CAUSE = lazy_compile(
+_CAUSE_WORDS = lazy_compile(
     r"timed? ?out|[Nn]o such|[Nn]ot found|refused|denied|[Pp]ermission|[Uu]nable to connect|[Cc]annot connect|unreachable|already|[Ii]nvalid"
     r"|[Nn]o space|[Rr]ead-only|[Kk]ey verification|not installed|does ?n[o']t exist|missing|expired|corrupt|too (?:old|many)"
 )
 # Exit reasons that only say that the service failed.
-_RESTATING = lazy_compile(
+_ONLY_SAYS_FAILED = lazy_compile(
     r"^(?:\S+ ){0,4}?(?:[Ff]ailed to (?:start|stop|launch)|(?:start|stop) (?:of \S+ )?failed|could not be (?:started|stopped)|did not (?:start|stop))\W*$"
 )
 _WORD = lazy_compile(r"[^\W\d_]{2}")  # numbers and punctuation alone are not a reason
@@ -38,21 +38,21 @@ _UNINFORMATIVE = ("[findif] failed", "environment is invalid, resource considere
 _TIMEOUT_REASON = lazy_compile("did not complete within|Investigate reason for timeout")
 
 
-def attempted(failure: Failure) -> str:
+def failure_predicate(failure: Failure) -> str:
     """Return what failed: "could not start", "failed its monitor"."""
     if not failure.has_result:
-        return _REPORTED.get(failure.first.operation) or Phrase("reported an error")
+        return _AGENT_ERROR_CLAUSES.get(failure.first.operation) or Phrase("reported an error")
     if not failure.knows_operation:
         return Phrase("failed")
     if failure.is_probe:
         return Phrase("could not be probed")
-    return _ATTEMPTED.get(failure.operation) or Phrase("failed its {operation}", operation=failure.operation)
+    return _FAILED_CLAUSES.get(failure.operation) or Phrase("failed its {operation}", operation=failure.operation)
 
 
-def attempt_values(failure: Failure) -> dict[str, str | None]:
+def failure_predicate_values(failure: Failure) -> dict[str, str | None]:
     """Return the values for "{attempted}" in a title; `failed_operation` lets outputs replace those words."""
     is_confirmed = failure.has_result and failure.knows_operation and not failure.is_probe
-    return {"attempted": attempted(failure), "failed_operation": failure.operation if is_confirmed else None}
+    return {"attempted": failure_predicate(failure), "failed_operation": failure.operation if is_confirmed else None}
 
 
 def reported_reason(incident: Incident, failure: Failure) -> str | None:
@@ -61,19 +61,26 @@ def reported_reason(incident: Incident, failure: Failure) -> str | None:
     An exit reason that only says that the service failed gives way to an error that was logged before.
     """
     lines = lines_of_agent(incident, failure)
-    is_state = failure.reason in ("failed", "inactive")  # the state of a unit, which the executor gives as the reason
-    if failure.reason and not (is_state or _is_uninformative(failure.reason)):
+    is_unit_state = failure.reason in (
+        "failed",
+        "inactive",
+    )  # the state of a unit, which the executor gives as the reason
+    if failure.reason and not (is_unit_state or _is_uninformative(failure.reason)):
         errors = [agent_message(event) for event in lines if event.kind == "agent-error"]
-        informative = [message for message in errors if not _RESTATING.search(message)]
-        better = _clearest(informative) if _RESTATING.search(failure.reason) else None
-        return (shortened(better) if better else failure.reason).rstrip(".")
+        informative = [message for message in errors if not _ONLY_SAYS_FAILED.search(message)]
+        better_reason = _clearest_reason(informative) if _ONLY_SAYS_FAILED.search(failure.reason) else None
+        return (shortened(better_reason) if better_reason else failure.reason).rstrip(".")
     logged = [agent_message(event) for event in lines if event.kind != "agent-output"]
     printed = [agent_message(event) for event in lines if event.kind == "agent-output"]
-    reason = _clearest(logged) or _clearest(printed) or ("" if failure.timed_out or is_state else failure.reason or "")
+    reason = (
+        _clearest_reason(logged)
+        or _clearest_reason(printed)
+        or ("" if failure.timed_out or is_unit_state else failure.reason or "")
+    )
     return shortened(reason) or None
 
 
-def _clearest(messages: list[str]) -> str | None:
+def _clearest_reason(messages: list[str]) -> str | None:
     """Return the first message that names a cause, else the clearest that is not empty."""
     useful = [
         without_traceback(line) for text in messages for line in severe_lines(text) if not _is_uninformative(line)
@@ -83,7 +90,7 @@ def _clearest(messages: list[str]) -> str | None:
 
 def names_cause(text: str) -> bool:
     """Say whether a message names the cause of a failure."""
-    return _CAUSE.search(text) is not None
+    return _CAUSE_WORDS.search(text) is not None
 
 
 def _is_uninformative(text: str) -> bool:
@@ -109,31 +116,31 @@ def failure_title(failures: list[Failure], why: str) -> Phrase:
     return Phrase(
         "{resource} {attempted}{where}: {why}",
         resource=first.resource,
-        **attempt_values(first),
-        where=where_attempted([failure for failure in failures if failure.operation == first.operation]),
+        **failure_predicate_values(first),
+        where=failure_nodes_phrase([failure for failure in failures if failure.operation == first.operation]),
         why=why,
     )
 
 
-def where_attempted(failures: list[Failure]) -> str:
-    """Return the place that follows `attempted`; after "could not", English joins the nodes with "or"."""
+def failure_nodes_phrase(failures: list[Failure]) -> str:
+    """Return the place that follows `failure_predicate`; after "could not", English joins the nodes with "or"."""
     if not _is_failed_attempt(failures[0]):
-        return where(failures)
+        return on_nodes_phrase(failures)
     nodes = alternatives(failure.node for failure in failures if failure.node)
     return Phrase(" on {nodes}", nodes=nodes) if nodes else ""
 
 
 def _is_failed_attempt(failure: Failure) -> bool:
-    """Say whether a probe or an action is known to have failed, which `attempted` words as a negation."""
-    return failure.has_result and failure.knows_operation and (failure.is_probe or failure.operation in _ATTEMPTED)
+    """Say whether a probe or an action is known to have failed, which `failure_predicate` words as a negation."""
+    return failure.has_result and failure.knows_operation and (failure.is_probe or failure.operation in _FAILED_CLAUSES)
 
 
-def where(failures: list[Failure]) -> str:
+def on_nodes_phrase(failures: list[Failure]) -> str:
     """Return " on node02", or "" if no line names a node."""
     nodes = listed(failure.node for failure in failures if failure.node)
     return Phrase(" on {nodes}", nodes=nodes) if nodes else ""
 
 
-def exited_with(status: object) -> Phrase:
+def exit_status_clause(status: object) -> Phrase:
     """Return the clause for a service that left nothing but its exit status."""
     return Phrase("it exited with status {status}", status=status)

@@ -22,11 +22,11 @@ def decision_to_fence(incident: Incident, failure: Failure) -> Event | None:
     """Return the scheduler's line that the node will be fenced because of this failure."""
     if failure.node is None or failure.time_us is None:
         return None
-    return next(iter(events_since(_decisions(incident).get(failure, []), failure.time_us)), None)
+    return next(iter(events_since(_decisions_by_failure(incident).get(failure, []), failure.time_us)), None)
 
 
 @per_incident
-def _decisions(incident: Incident) -> dict[Failure | None, list[Event]]:
+def _decisions_by_failure(incident: Incident) -> dict[Failure | None, list[Event]]:
     """Return the decisions to fence by the failure that each names, in order of time."""
     return grouped(
         events_of(incident, "fencing-scheduled", "fencing-planned"), lambda decision: blamed_failure(incident, decision)
@@ -46,11 +46,14 @@ def _failed_runs(incident: Incident, node: str | None, resource: str | None) -> 
 
 
 def blamed_failure(incident: Incident, decision: Event) -> Failure | None:
-    """Return the failure that a decision to fence names: the last one before it, as a failed monitor is followed by a stop."""
+    """Return the failure that a decision to fence names.
+
+    The last matching failure before the decision counts, as a failed monitor may be followed by a failed stop.
+    """
     reason, time_us = decision.reason or "", decision.time_us
     if time_us is None or not (reason.endswith(_FAILED_THERE) or reason.startswith(_ANY_RESOURCE)):
         return None
     name = base_name(reason.removesuffix(_FAILED_THERE)) if reason.endswith(_FAILED_THERE) else None
     candidates = _failed_runs(incident, decision.node, name)
-    before = bisect_right(candidates, time_us + SECOND, key=itemgetter(0))
-    return candidates[before - 1][1] if before else None
+    index = bisect_right(candidates, time_us + SECOND, key=itemgetter(0))
+    return candidates[index - 1][1] if index else None

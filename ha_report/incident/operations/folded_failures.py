@@ -26,7 +26,7 @@ from ha_report.incident.model.core import (
 )
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.reported_failures import has_result, reported_operations
+from ha_report.incident.operations.reported_failures import has_result, inferred_failed_operations
 from ha_report.incident.tolerances import (
     FAILURES_APART,
     OUTPUT_AFTER_RESULT,
@@ -44,15 +44,15 @@ _NOISE = lazy_compile(
 )
 _TIMESTAMP = lazy_compile(r"^\d{4}-\d\d-\d\d [\d:,]+ \w+: (?:Failed: )?")
 # All lines of a Python traceback but the last, and what fence agents print after each error.
-_TRACE = lazy_compile(r"^\s|^Traceback|Please use '-h' for usage|^[\s^~]*$|DeprecationWarning")
-_DEVICE_LINES = ("fence-agent-output", "unexplained")
-_AGENT_LINES = ("agent-error", "agent-warning", "agent-output")
+_FENCE_AGENT_NOISE = lazy_compile(r"^\s|^Traceback|Please use '-h' for usage|^[\s^~]*$|DeprecationWarning")
+_FENCE_DEVICE_KINDS = ("fence-agent-output", "unexplained")
+_AGENT_KINDS = ("agent-error", "agent-warning", "agent-output")
 # What ha_log() of resource-agents prints to stderr where no log is set: "2016/11/21_10:19:35  CRIT: the message".
 _PRINTED_LINE = lazy_compile(
     r"^(?:(?:\d{4}/\d\d/\d\d_|\w{3} [ \d]\d )[\d:]{8}\s+)?(DEBUG|INFO|NOTICE|WARNING|ERROR|CRIT): *(.*)$"
 )
 # The output of an operation that crm_resource ran by hand (tools/crm_resource_runtime.c), below its result.
-_BY_HAND = lazy_compile(r"Operation \w+ for \S+ \(")
+_MANUAL_RUN_RESULT = lazy_compile(r"Operation \w+ for \S+ \(")
 _PRINTED_PREFIX = lazy_compile(r"^\s*>?\s*(?:std(?:err|out): )?")
 _END_OF_OUTPUT = lazy_compile(
     r"Operation \w+ for \S+ \(|^[\w\[][^#$]{1,60}[#$] |^#|^(?:Cluster|Online|Full|Stack|Resources?)\b"
@@ -60,38 +60,40 @@ _END_OF_OUTPUT = lazy_compile(
 _TRACE_OF_SHELL = lazy_compile(r"^(?:\++ |[A-Za-z_]\w*=)")  # the commands of the agent, and its environment
 _WORDS = lazy_compile(r"[^\W\d_]{2}")
 _EXIT_REASON = "ocf-exit-reason:"
-_KINDS = dict.fromkeys(("CRIT", "ERROR"), "agent-error") | {"WARNING": "agent-warning"}
-_KINDS |= dict.fromkeys(("DEBUG", "INFO", "NOTICE"), "agent-progress")  # these never say why it failed
+_KIND_BY_LEVEL = dict.fromkeys(("CRIT", "ERROR"), "agent-error") | {"WARNING": "agent-warning"}
+_KIND_BY_LEVEL |= dict.fromkeys(("DEBUG", "INFO", "NOTICE"), "agent-progress")  # these never say why it failed
 _PATH = lazy_compile(r"(?<!\S)/[\w./-]*[\w-]")
-_SAME_MOMENT = 10_000  # microseconds: the controller logs the output right after the result
+_OUTPUT_LAG_US = 10_000  # microseconds: the controller logs the output right after the result
 
 
 @per_incident
 def failures(incident: Incident) -> tuple[Failure, ...]:
     """Return the failures, repeats folded, in order of the first time, those without a time last."""
-    operations = (*filterfalse(_has_no_result, incident.failed_operations), *reported_operations(incident))
+    operations = (*filterfalse(_was_interrupted, incident.failed_operations), *inferred_failed_operations(incident))
     nodes = {event.node for event in events_of(incident, "node-state", "remote-node-lost")} | set(known_nodes(incident))
     nodes |= {state.node for state in incident.resources}  # a status does not list a guest node that is down
-    found = [
+    folded = [
         Failure(
             tuple(run),
             agent_of(incident, run[0].resource, run[0].agent),
             run[0].resource in nodes,
             has_result(incident, run[0]),
         )
-        for equal in grouped(operations, _outcome).values()
+        for equal in grouped(operations, _outcome_key).values()
         for run in in_runs(equal, _is_repeat)
     ]
-    return tuple(sorted(found, key=lambda failure: (_begin(failure), failure.resource)))
+    return tuple(sorted(folded, key=lambda failure: (_begin_us(failure), failure.resource)))
 
 
 def failures_between(incident: Incident, begin_us: int, end_us: int) -> tuple[Failure, ...]:
     """Return the failures that began from `begin_us` to `end_us`."""
-    found = failures(incident)
-    return found[bisect_left(found, begin_us, key=_begin) : bisect_right(found, end_us, key=_begin)]
+    all_failures = failures(incident)
+    return all_failures[
+        bisect_left(all_failures, begin_us, key=_begin_us) : bisect_right(all_failures, end_us, key=_begin_us)
+    ]
 
 
-def _begin(failure: Failure) -> int:
+def _begin_us(failure: Failure) -> int:
     return END_OF_TIME if failure.time_us is None else failure.time_us
 
 
@@ -115,7 +117,7 @@ def _failures_by_resource_and_node(incident: Incident) -> dict[tuple[str, str | 
     return grouped(failures(incident), lambda failure: (failure.resource, failure.node))
 
 
-def _has_no_result(operation: FailedOperation) -> bool:
+def _was_interrupted(operation: FailedOperation) -> bool:
     """Say whether a clean-up or the executor's exit interrupted the operation, so that the agent never answered.
 
     Source: daemons/controld/controld_execd_state.c of Pacemaker.  The cluster tries again.
@@ -125,7 +127,7 @@ def _has_no_result(operation: FailedOperation) -> bool:
     return operation.status == "Internal communication failure" and operation.exit_reason in (None, "No such device")
 
 
-def _outcome(operation: FailedOperation) -> tuple[object, ...]:
+def _outcome_key(operation: FailedOperation) -> tuple[object, ...]:
     """Return what equal failures have in common; the return code of a timeout means nothing."""
     result = TIMED_OUT if operation.status == TIMED_OUT else operation.rc
     return base_name(operation.resource), operation.node, operation.operation, operation.interval_ms, result
@@ -145,19 +147,19 @@ def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     if failure.timed_out:
         began = begin_of_run(incident, failure.first, failure.time_us)
         begin = begin if began is None else began - SECOND  # the agent's times have no fraction
-    kinds = (*_AGENT_LINES, *_DEVICE_LINES) if failure.is_fence_device else _AGENT_LINES
+    kinds = (*_AGENT_KINDS, *_FENCE_DEVICE_KINDS) if failure.is_fence_device else _AGENT_KINDS
     lines = map(_with_printed_level, between(events_of(incident, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
     near = [event for event in lines if not _is_noise(event)]
     events = [event for event in near if _may_belong_to(event, failure)]
     events += _lines_on_same_path(near, events, failure)
-    known = any(event.operation is not None and event.kind == "agent-error" for event in events)
-    attributed = [event for event in events if event.operation is not None] if known else []
+    has_attributed_error = any(event.operation is not None and event.kind == "agent-error" for event in events)
+    attributed = [event for event in events if event.operation is not None] if has_attributed_error else []
     ordered = sorted(attributed or events, key=lambda event: (file_rank(event.file), event.file, event.line))
     by_message: dict[str, Event] = {}
     for event in ordered:
         by_message.setdefault(agent_message(event), event)
-    found = tuple(sorted(by_message.values(), key=lambda event: (event.file, event.line)))
-    return found or _pasted_agent_lines(incident, failure)
+    distinct = tuple(sorted(by_message.values(), key=lambda event: (event.file, event.line)))
+    return distinct or _pasted_agent_lines(incident, failure)
 
 
 def _pasted_agent_lines(incident: Incident, failure: Failure) -> tuple[Event, ...]:
@@ -166,27 +168,27 @@ def _pasted_agent_lines(incident: Incident, failure: Failure) -> tuple[Event, ..
     People paste a status and some lines of the log, which are often of another attempt.
     """
     failed_us, events = failure.time_us, _pasted_by_resource(incident).get(failure.resource, [])
-    if failed_us is not None and is_logged(incident, failure):
+    if failed_us is not None and is_result_logged(incident, failure):
         events = [
             *between(events, failed_us - OUTPUT_BEFORE_TIMEOUT, failed_us + OUTPUT_AFTER_RESULT),
             *between(events, END_OF_TIME, END_OF_TIME),
         ]
-    found = tuple(event for event in events if _may_belong_to(event, failure))
-    return found or _lines_of_renamed(incident, failure)
+    matching = tuple(event for event in events if _may_belong_to(event, failure))
+    return matching or _output_under_other_name(incident, failure)
 
 
 @per_incident
 def _pasted_by_resource(incident: Incident) -> dict[str, list[Event]]:
-    named = (event for event in events_of(incident, *_AGENT_LINES) if event.resource)
-    return grouped(_pasted(incident, named), lambda event: base_name(event.resource or ""))
+    named = (event for event in events_of(incident, *_AGENT_KINDS) if event.resource)
+    return grouped(_only_pasted(incident, named), lambda event: base_name(event.resource or ""))
 
 
-def _pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
+def _only_pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
     pasted = (_with_printed_level(event) for event in lines if event.file not in incident.gathered)
     return [event for event in pasted if not _is_noise(event)]
 
 
-def is_logged(incident: Incident, failure: Failure) -> bool:
+def is_result_logged(incident: Incident, failure: Failure) -> bool:
     """Say whether a log has the result of the operation; a status has only its start time, often in another zone."""
     failed_us = failure.time_us
     results = (
@@ -202,32 +204,32 @@ def is_logged(incident: Incident, failure: Failure) -> bool:
 def _agent_lines_by_position(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """For a failure without a time, return the agent's lines at or just above the lines that report it."""
     sources = failure.sources
-    last = dict(sorted(sources))  # the last line in each file
+    last_lines = dict(sorted(sources))  # the last line in each file
     before = tuple(
         event
-        for event in map(_with_printed_level, events_of(incident, *_AGENT_LINES))
-        if event.file in last
-        and (Source(event.file, event.line) in sources or 0 <= last[event.file] - event.line <= _LINES_BEFORE)
+        for event in map(_with_printed_level, events_of(incident, *_AGENT_KINDS))
+        if event.file in last_lines
+        and (Source(event.file, event.line) in sources or 0 <= last_lines[event.file] - event.line <= _LINES_BEFORE)
         and _may_belong_to(event, failure)
         and not _is_noise(event)
     )
-    return (*before, *_printed_below(incident, last))
+    return (*before, *_manual_run_output(incident, last_lines))
 
 
-def _printed_below(incident: Incident, last: dict[str, int]) -> Iterator[Event]:
+def _manual_run_output(incident: Incident, last_lines: dict[str, int]) -> Iterator[Event]:
     """Yield what an agent printed below the result of an operation that was run by hand, up to the next result or prompt."""
-    results = [event for event in events_of(incident, "operation-result") if event.line == last.get(event.file)]
+    results = [event for event in events_of(incident, "operation-result") if event.line == last_lines.get(event.file)]
     for result in results:
-        if _BY_HAND.search(result.text) is None:
+        if _MANUAL_RUN_RESULT.search(result.text) is None:
             continue
         for line in incident.quotes.around(Source(result.file, result.line), 0, _LINES_BEFORE)[1:]:
             if _END_OF_OUTPUT.search(line.text):
                 break
-            if event := _printed(result, _PRINTED_PREFIX.sub("", line.text), line.line):
+            if event := _event_from_output(result, _PRINTED_PREFIX.sub("", line.text), line.line):
                 yield event
 
 
-def _printed(result: Event, text: str, number: int) -> Event | None:
+def _event_from_output(result: Event, text: str, number: int) -> Event | None:
     """Return a printed line as an event of the agent; None for a trace of its shell and for mere progress."""
     line = result._replace(kind="agent-output", program=None, reason=None, value=text, text=text, line=number, rc=None)
     if text.startswith(_EXIT_REASON):
@@ -240,7 +242,7 @@ def _printed(result: Event, text: str, number: int) -> Event | None:
 def _with_printed_level(event: Event) -> Event:
     """Reclassify an agent's output by the level printed in it: without a log, agents print their messages."""
     match = _PRINTED_LINE.match(event.value or "") if event.kind == "agent-output" else None
-    return event if match is None else event._replace(kind=_KINDS[match[1]], value=match[2], program=None)
+    return event if match is None else event._replace(kind=_KIND_BY_LEVEL[match[1]], value=match[2], program=None)
 
 
 def _may_belong_to(event: Event, failure: Failure) -> bool:
@@ -271,7 +273,7 @@ def _is_noise(event: Event) -> bool:
     ):
         return True
     if event.kind == "fence-agent-output":
-        return not join_escaped_lines(event.reason or "") or _TRACE.search(event.reason or "") is not None
+        return not join_escaped_lines(event.reason or "") or _FENCE_AGENT_NOISE.search(event.reason or "") is not None
     return _NOISE.search(event.value or "") is not None or not agent_message(event)
 
 
@@ -282,9 +284,9 @@ def agent_message(event: Event) -> str:
 
 def result_lines(incident: Incident, failure: Failure) -> tuple[Evidence, ...]:
     """Return the line that proves the failure best: the result in the node's own log, if it is there."""
-    found = quotes(incident, sources_of(failure)[:12])
-    results = [line for line in found if _has_result(line.text, failure)]
-    return tuple((results or list(found))[:1])
+    evidence = quotes(incident, sources_of(failure)[:12])
+    results = [line for line in evidence if _is_result_line(line.text, failure)]
+    return tuple((results or list(evidence))[:1])
 
 
 def sources_of(failure: Failure) -> list[Source]:
@@ -293,13 +295,13 @@ def sources_of(failure: Failure) -> list[Source]:
     return sorted(failure.first.sources, key=lambda source: (node_folder not in source.file, file_rank(source.file)))
 
 
-def _has_result(text: str, failure: Failure) -> bool:
+def _is_result_line(text: str, failure: Failure) -> bool:
     """Say whether a line has the result, rather than what the agent printed."""
     words = ("Result of ", "LRM operation ", "Operation ", "returned '", "(node=", "on_node=", " on ")
     return failure.resource in text and any(word in text for word in words) and "output [" not in text
 
 
-def is_complete(failure: Failure) -> bool:
+def agent_answered(failure: Failure) -> bool:
     """Say whether the agent answered at all."""
     return failure.first.status in (COMPLETE, None)
 
@@ -309,12 +311,16 @@ def runs_elsewhere(incident: Incident, failure: Failure) -> bool:
 
     That is normal where nodes have different tasks.
     """
-    missed = failure.is_probe and (failure.rc == OcfRc.NOT_INSTALLED or (failure.first.status or "") == "Not installed")
-    if not missed:
+    is_not_installed = failure.is_probe and (
+        failure.rc == OcfRc.NOT_INSTALLED or (failure.first.status or "") == "Not installed"
+    )
+    if not is_not_installed:
         return False
-    shown = states_of(incident, failure.resource)
-    up = {instance.node for instance in shown if instance.role in RUNNING and instance.node and not instance.failed}
-    return bool(up) and failure.node not in up
+    instances = states_of(incident, failure.resource)
+    running_nodes = {
+        instance.node for instance in instances if instance.role in RUNNING and instance.node and not instance.failed
+    }
+    return bool(running_nodes) and failure.node not in running_nodes
 
 
 def events_since(events: list[Event], time_us: int | None) -> list[Event]:
@@ -338,18 +344,18 @@ def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Fail
     ]  # fmt: skip
 
 
-def _lines_of_renamed(incident: Incident, failure: Failure) -> tuple[Event, ...]:
+def _output_under_other_name(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return output that was logged together with the result, but for a resource that has no results.
 
     People rename resources in what they paste, and miss a line.
     """
     failed_us = failure.time_us
     output = (
-        () if failed_us is None else between(events_of(incident, "agent-output"), failed_us, failed_us + _SAME_MOMENT)
+        () if failed_us is None else between(events_of(incident, "agent-output"), failed_us, failed_us + _OUTPUT_LAG_US)
     )
     near = [
         event
-        for event in _pasted(incident, output)
+        for event in _only_pasted(incident, output)
         if event.kind == "agent-output" and event.resource and event.operation == failure.operation
         and failure.node in (event.node, event.writer) and base_name(event.resource) != failure.resource
         and not results_of(incident, base_name(event.resource))

@@ -18,7 +18,7 @@ from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.tolerances import PROBE_AND_DECISION
 from ha_report.times import SECOND
 
-_UP = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
+_RUNNING_RCS = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
 _CREATED = lazy_compile(r"(?:primitive|group|clone|master)\.(\S+) 'create'")
 
 
@@ -38,43 +38,48 @@ class FoundRunning(NamedTuple):
 
 
 def found_running(incident: Incident) -> Iterator[FoundRunning]:
-    """Yield such resources if they were new or ran on several nodes, unless a partition or a dead daemon explains it."""
+    """Yield the resources found running that were newly configured or active on several nodes.
+
+    Yields nothing if a partition or a dead daemon may be the explanation.
+    """
     if partitions(incident) or separated_nodes(incident) is not None or daemon_deaths(incident):
         return
     names = dict.fromkeys(base_name(event.resource) for event in events_of(incident, "probe-found", "operation-result")
                           if event.resource and _is_probe_finding_it_active(event))  # fmt: skip
     for name in names:
-        found = _found_by_probes(incident, name)
-        if found is not None and (found.created is not None or found.twice is not None or found.on_several):
-            yield found
+        candidate = _found_by_probes(incident, name)
+        if candidate is not None and (
+            candidate.created is not None or candidate.twice is not None or candidate.on_several
+        ):
+            yield candidate
 
 
 def _is_probe_finding_it_active(event: Event) -> bool:
-    return event.operation == "monitor" and event.interval_ms == 0 and event.rc in _UP
+    return event.operation == "monitor" and event.interval_ms == 0 and event.rc in _RUNNING_RCS
 
 
 def _found_by_probes(incident: Incident, name: str) -> FoundRunning | None:
     probes: dict[str, Event] = {}
-    started: dict[str, int] = {}
+    start_times: dict[str, int] = {}
     for event in sorted(results_of(incident, name), key=lambda event: (event.time_us or 0, file_rank(event.file))):
         if event.node is None:
             continue
         if event.operation in ("start", "promote", "migrate_from") and event.rc == OcfRc.OK:
-            started[event.node] = event.time_us or 0
-        elif _is_probe_finding_it_active(event) and not _was_started(incident, event, started.get(event.node)):
+            start_times[event.node] = event.time_us or 0
+        elif _is_probe_finding_it_active(event) and not _was_started(incident, event, start_times.get(event.node)):
             probes.setdefault(event.node, event)
     if not probes:
         return None
     first, last = next(iter(probes.values())), [*probes.values()][-1]
-    is_known = any(time_us < (first.time_us or 0) for time_us in started.values())
-    is_elsewhere = len(probes) > 1 or bool(started.keys() - probes.keys())
-    is_single = clone_of(incident, name) == name
+    was_started_before = any(time_us < (first.time_us or 0) for time_us in start_times.values())
+    has_other_nodes = len(probes) > 1 or bool(start_times.keys() - probes.keys())
+    is_uncloned = clone_of(incident, name) == name
     return FoundRunning(
         name,
         tuple(probes.values()),
-        None if is_known else _created(incident, name, first.time_us or 0),
-        _active_twice(incident, name, last.time_us or 0) if is_elsewhere and is_single else None,
-        on_several=is_single and not is_known and len(probes) > 1,
+        None if was_started_before else _creation_event(incident, name, first.time_us or 0),
+        _active_twice_event(incident, name, last.time_us or 0) if has_other_nodes and is_uncloned else None,
+        on_several=is_uncloned and not was_started_before and len(probes) > 1,
     )
 
 
@@ -82,11 +87,11 @@ def _was_started(incident: Incident, probe: Event, started_us: int | None) -> bo
     """Say whether the cluster had started the resource on that node since the node's cluster last started."""
     if started_us is None:
         return False
-    began = between(events_of(incident, "stack-started"), started_us, probe.time_us or 0)
-    return not any(event.writer == probe.node for event in began)
+    stack_starts = between(events_of(incident, "stack-started"), started_us, probe.time_us or 0)
+    return not any(event.writer == probe.node for event in stack_starts)
 
 
-def _created(incident: Incident, name: str, time_us: int) -> Event | None:
+def _creation_event(incident: Incident, name: str, time_us: int) -> Event | None:
     """Return the line that shows that the resource, its group or clone had just been configured."""
     names = {name, *(resource.id for resource in parents_of(incident, name))}
     for event in between(events_of(incident, "transition-aborted"), time_us - PROBE_AND_DECISION, time_us):
@@ -96,6 +101,6 @@ def _created(incident: Incident, name: str, time_us: int) -> Event | None:
     return None
 
 
-def _active_twice(incident: Incident, name: str, time_us: int) -> Event | None:
+def _active_twice_event(incident: Incident, name: str, time_us: int) -> Event | None:
     near = between(events_of(incident, "active-twice"), time_us - SECOND, time_us + PROBE_AND_DECISION)
     return next((event for event in near if base_name((event.resource or "").rpartition(":")[2]) == name), None)

@@ -15,8 +15,8 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.tolerances import ONE_AGENT_RUN
 
 _TARGET = lazy_compile(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
-_GIVEN_UP = lazy_compile(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")
-_NEAR_LINES = 5  # between an agent's errors and the result, if the lines have no time
+_FAILED_SCRIPT = lazy_compile(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")
+_MAX_LINES_APART = 5  # between an agent's errors and the result, if the lines have no time
 
 
 class FailedScript(NamedTuple):
@@ -53,7 +53,7 @@ def failed_scripts(incident: Incident) -> list[FailedScript]:
     ordered = sorted([*lines, *results], key=lambda event: (event.time_us or 0, event.file, event.line))
     scripts = grouped(ordered, lambda event: (_script_of(event, by_line), event.writer))
     return [
-        _failed(incident, name, node, run)
+        _build_failed_script(incident, name, node, run)
         for (name, node), events in scripts.items()
         if name is not None
         for run in in_runs(events, lambda run, event: (event.time_us or 0) - (run[-1].time_us or 0) <= ONE_AGENT_RUN)
@@ -64,37 +64,39 @@ def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | Non
     if event.kind == "agent-error":
         return event.program
     if event.kind == "daemon-warning":
-        below = (results.get((event.file, event.line + step + 1)) for step in range(_NEAR_LINES))
+        below = (results.get((event.file, event.line + step + 1)) for step in range(_MAX_LINES_APART))
         following = next(filter(None, below), None)
         return following and _script_of(following, results)
-    if found := _GIVEN_UP.search(event.value or ""):
-        return found["script"]
+    if match := _FAILED_SCRIPT.search(event.value or ""):
+        return match["script"]
     if event.kind == "resource-script-not-compliant":
         return (event.value or "").partition("::")[0] or None
     return None if event.kind != "resource-script-failed" else (event.value or "").rpartition("/")[2] or None
 
 
-def _operation(incident: Incident, name: str, results: tuple[Event, ...]) -> str | None:
+def _requested_operation(incident: Incident, name: str, results: tuple[Event, ...]) -> str | None:
     """Return what the script was last asked to do before its first result."""
     first = next((event for event in results if event.kind == "resource-script-failed"), None)
-    asked = [
+    requests = [
         event
         for event in events_of(incident, "resource-script")
         if first is not None and event.file == first.file and event.line < first.line
         and (event.value or "").partition(" ")[0] == name
     ]  # fmt: skip
-    return asked[-1].operation if asked else None
+    return requests[-1].operation if requests else None
 
 
-def _failed(incident: Incident, name: str, node: str | None, run: list[Event]) -> FailedScript:
+def _build_failed_script(incident: Incident, name: str, node: str | None, run: list[Event]) -> FailedScript:
     complaints = tuple(event for event in run if event.kind in ("agent-error", "daemon-warning"))
     results = tuple(event for event in run if event not in complaints)
-    return FailedScript(name, next(_targets(run), None), node, complaints, results, _operation(incident, name, results))
+    return FailedScript(
+        name, next(_targets(run), None), node, complaints, results, _requested_operation(incident, name, results)
+    )
 
 
 def _targets(run: list[Event]) -> Iterator[str]:
     for event in run:
-        if event.resource and (named := _TARGET.search(event.resource)):
-            yield named["target"]
-        if (found := _GIVEN_UP.search(event.value or "")) and found["arguments"]:
-            yield found["arguments"].split("::")[0]
+        if event.resource and (target_match := _TARGET.search(event.resource)):
+            yield target_match["target"]
+        if (match := _FAILED_SCRIPT.search(event.value or "")) and match["arguments"]:
+            yield match["arguments"].split("::")[0]

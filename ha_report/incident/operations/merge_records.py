@@ -27,15 +27,15 @@ def failed_operations(
     """
     # crm_mon of Pacemaker 2.0 also lists operations that have not ended yet.
     records = [record for record in records if record.rc not in NO_RESULT_YET]
-    found = [
+    merged = [
         _failed_operation(execution, agents)
-        for group in _groups(records)
+        for group in _group_records(records)
         for execution in executions_of(group, recoveries or RecoveryTimes())
     ]
-    return sorted(found, key=lambda operation: (operation.time is None, operation.time, operation.resource))
+    return sorted(merged, key=lambda operation: (operation.time is None, operation.time, operation.resource))
 
 
-def _groups(records: Iterable[OperationRecord]) -> Iterator[list[OperationRecord]]:
+def _group_records(records: Iterable[OperationRecord]) -> Iterator[list[OperationRecord]]:
     """Yield the records of each node, resource and operation.
 
     A record that names no node goes to the only node of the others, or to the node with the record nearest in time.
@@ -54,14 +54,14 @@ def _add_to_nearest(without_node: list[OperationRecord], by_node: dict[str | Non
         for node, records in by_node.items()
     }
     for record in without_node:
-        distances = {node: _distance(record.time_us, node_times) for node, node_times in times.items()}
+        distances = {node: _distance_to_nearest(record.time_us, node_times) for node, node_times in times.items()}
         nearest = min(distances, key=distances.__getitem__)
         by_node[nearest].append(record)
         if record.time_us is not None:
             insort(times[nearest], record.time_us)
 
 
-def _distance(time_us: int | None, times: list[int]) -> int:
+def _distance_to_nearest(time_us: int | None, times: list[int]) -> int:
     """Return the distance to the nearest of the sorted `times`; END_OF_TIME if it is unknown."""
     if time_us is None or not times:
         return END_OF_TIME
@@ -77,11 +77,11 @@ def _failed_operation(execution: Execution, agents: Mapping[str, str]) -> Failed
         resource=best.resource,
         agent=agents.get(best.resource) or agents.get(base_name(best.resource)),
         operation=best.operation,
-        interval_ms=_first(record.interval_ms for record in records),
-        node=_first(record.node for record in records),
+        interval_ms=_first_known(record.interval_ms for record in records),
+        node=_first_known(record.node for record in records),
         call=execution.call,
-        rc=_first(record.rc for record in records),
-        rc_text=_first(record.rc_text for record in records),
+        rc=_first_known(record.rc for record in records),
+        rc_text=_first_known(record.rc_text for record in records),
         status=_status(records),
         exit_reason=_exit_reason(records),
         time=utc(execution.time_us),
@@ -89,20 +89,20 @@ def _failed_operation(execution: Execution, agents: Mapping[str, str]) -> Failed
     )
 
 
-def _first(values: Iterable[_T | None]) -> _T | None:
+def _first_known(values: Iterable[_T | None]) -> _T | None:
     return next((value for value in values if value is not None), None)
 
 
 def _status(records: list[OperationRecord]) -> str | None:
-    """Return the execution status; any other comes before "complete", which some reporters only assume."""
+    """Return the execution status.  "complete" has the lowest priority, as some reporters only assume it."""
     statuses = [record.status for record in records if record.status is not None and record.reported_by != "agent"]
     return next((status for status in statuses if status != COMPLETE), statuses[0] if statuses else None)
 
 
 def _exit_reason(records: list[OperationRecord]) -> str | None:
     """Return the exit reason; if only the agent's output has it, the last line that the agent printed."""
-    reason = _first(record.exit_reason for record in records if record.reported_by != "agent")
-    printed = [record for record in records if record.reported_by == "agent"]
-    if reason is None and printed:
-        return max(printed, key=lambda record: (record.time_us or 0, record.source)).exit_reason
+    reason = _first_known(record.exit_reason for record in records if record.reported_by != "agent")
+    agent_records = [record for record in records if record.reported_by == "agent"]
+    if reason is None and agent_records:
+        return max(agent_records, key=lambda record: (record.time_us or 0, record.source)).exit_reason
     return reason

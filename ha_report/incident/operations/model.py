@@ -40,7 +40,7 @@ class Failure:
 
     @property
     def operation(self) -> str:
-        """Return the operation; if no line names it, the likeliest: "start".  Sentences then do not name it."""
+        """Return the operation, or "start" as the likeliest if no line names it.  See `knows_operation`."""
         return self.first.operation or "start"
 
     @property

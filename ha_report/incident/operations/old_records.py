@@ -12,8 +12,8 @@ from ha_report.incident.tolerances import FAILURE_HANDLED, ONE_SCHEDULER_RUN
 from ha_report.times import SECOND, microseconds
 
 _HAS_TIME = lazy_compile(r" at [A-Z][a-z]{2} +\d+ \d\d:")
-_REPEATED = ("operation-failed", "restart-prevented")
-_LASTING = ("banned-by-failures", "restart-prevented", "cannot-run")
+_REPEAT_KINDS = ("operation-failed", "restart-prevented")
+_BAN_KINDS = ("banned-by-failures", "restart-prevented", "cannot-run")
 
 
 def may_be_recovered(incident: Incident, failed: FailedOperation) -> bool:
@@ -24,7 +24,7 @@ def may_be_recovered(incident: Incident, failed: FailedOperation) -> bool:
     return (
         failed.operation == "monitor"
         and failed.rc == OcfRc.NOT_RUNNING
-        and _is_only_repeated(incident, failed)
+        and _has_only_later_records(incident, failed)
         and not _is_kept_stopped(incident, failed)
     )
 
@@ -35,7 +35,7 @@ def may_all_be_recovered(incident: Incident, resource: str) -> bool:
     return bool(failures) and all(may_be_recovered(incident, failed) for failed in failures)
 
 
-def _is_only_repeated(incident: Incident, failed: FailedOperation) -> bool:
+def _has_only_later_records(incident: Incident, failed: FailedOperation) -> bool:
     if failed.time is None or not failed.sources:
         return False
     begin = microseconds(failed.time)
@@ -44,19 +44,21 @@ def _is_only_repeated(incident: Incident, failed: FailedOperation) -> bool:
         time_us = times.get(source, times.get(Source(source.file, 0)))
         if time_us is None:
             return False
-        if time_us - begin < FAILURE_HANDLED and (source not in undated or _is_reacted_to(incident, failed, time_us)):
+        if time_us - begin < FAILURE_HANDLED and (
+            source not in undated or _has_planned_action(incident, failed, time_us)
+        ):
             return False
     return True
 
 
-def _is_reacted_to(incident: Incident, failed: FailedOperation, time_us: int) -> bool:
-    """Say whether the scheduler plans an action for the resource in the run that repeats a failure: then it is a new one."""
+def _has_planned_action(incident: Incident, failed: FailedOperation, time_us: int) -> bool:
+    """Say whether the scheduler planned an action for the resource at `time_us`, which means that the failure is new."""
     near = between(events_of(incident, "action-planned"), time_us - SECOND, time_us + ONE_SCHEDULER_RUN)
     return any(event.resource and base_name(event.resource) == base_name(failed.resource) for event in near)
 
 
 def _is_kept_stopped(incident: Incident, failed: FailedOperation) -> bool:
-    reasons = events_about(incident, [base_name(failed.resource)], *_LASTING)
+    reasons = events_about(incident, [base_name(failed.resource)], *_BAN_KINDS)
     return any(
         event.node == failed.node or event.kind == "cannot-run" or event.value == "anywhere" for event in reasons
     )
@@ -65,13 +67,13 @@ def _is_kept_stopped(incident: Incident, failed: FailedOperation) -> bool:
 @per_incident
 def _undated_records(incident: Incident) -> frozenset[Source]:
     """Return the lines of the scheduler that do not have the time of the failure: those of Pacemaker before 2.0.3."""
-    events = events_of(incident, *_REPEATED)
+    events = events_of(incident, *_REPEAT_KINDS)
     return frozenset(Source(event.file, event.line) for event in events if not _HAS_TIME.search(event.text))
 
 
 @per_incident
 def _times_of_records(incident: Incident) -> dict[Source, int]:
     """Return when each line was written that repeats a failure; line 0 stands for all lines of a status output."""
-    found = {Source(event.file, event.line): event.time_us for event in events_of(incident, *_REPEATED)}
-    found |= {Source(snapshot.file, 0): snapshot.time_us for snapshot in incident.snapshots if snapshot.time_us}
-    return {source: time_us for source, time_us in found.items() if time_us is not None}
+    times = {Source(event.file, event.line): event.time_us for event in events_of(incident, *_REPEAT_KINDS)}
+    times |= {Source(snapshot.file, 0): snapshot.time_us for snapshot in incident.snapshots if snapshot.time_us}
+    return {source: time_us for source, time_us in times.items() if time_us is not None}

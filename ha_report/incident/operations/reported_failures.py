@@ -15,20 +15,20 @@ from ha_report.incident.tolerances import ONE_AGENT_RUN
 from ha_report.times import utc
 
 UNKNOWN_OPERATION = ""  # the agent's line does not name its operation
-_ENDED = ("operation-result", "operation-ended", "operation-failed", "action-failed")
+_RESULT_KINDS = ("operation-result", "operation-ended", "operation-failed", "action-failed")
 _FAILURE_SIGNS = ("agent-error", "agent-output", "agent-exited", "agent-timeout", "fail-count")
-_CONTROLLER_KINDS = (*_ENDED, "action-requested", "action-planned")
+_CONTROLLER_KINDS = (*_RESULT_KINDS, "action-requested", "action-planned")
 
 
-def reported_operations(incident: Incident) -> Iterator[FailedOperation]:
+def inferred_failed_operations(incident: Incident) -> Iterator[FailedOperation]:
     """Yield a failed operation for each run that is known only from the agent's errors."""
-    results = events_with_results(incident)
+    results = controller_operation_events(incident)
     nodes_with_reports = {event.node or event.writer for event in results}
-    nodes_with_results = {event.node or event.writer for event in results if event.kind in _ENDED}
-    unfinished = _unfinished(results)
+    nodes_with_results = {event.node or event.writer for event in results if event.kind in _RESULT_KINDS}
+    unfinished = _unanswered_requests(results)
     recorded = failed_by_resource(incident)
     lines = (event for event in events_of(incident, *_FAILURE_SIGNS) if event.resource and _is_failure_sign(event))
-    for run in _runs(event for event in lines if base_name(event.resource or "") not in recorded):
+    for run in _group_into_runs(event for event in lines if base_name(event.resource or "") not in recorded):
         name, node = _resource_and_node(run)
         timed_out = node not in nodes_with_results and any(event.kind == "agent-timeout" for event in run)
         if (
@@ -37,7 +37,7 @@ def reported_operations(incident: Incident) -> Iterator[FailedOperation]:
             or _has_error_after(run, unfinished.get(name))
             or any(map(_raises_fail_count, run))
         ):
-            yield _operation(run)
+            yield _operation_from_lines(run)
 
 
 def has_result(incident: Incident, operation: FailedOperation) -> bool:
@@ -50,26 +50,26 @@ def has_result(incident: Incident, operation: FailedOperation) -> bool:
     )
 
 
-def _has_error_after(run: list[Event], begun: Event | None) -> bool:
+def _has_error_after(run: list[Event], request: Event | None) -> bool:
     """Say whether an agent logged an error after its operation was begun, by their order in the log."""
     errors = [event for event in run if event.kind == "agent-error"]
-    return begun is not None and any(event.file == begun.file and event.line > begun.line for event in errors)
+    return request is not None and any(event.file == request.file and event.line > request.line for event in errors)
 
 
-def _unfinished(results: list[Event]) -> dict[str, Event]:
+def _unanswered_requests(results: list[Event]) -> dict[str, Event]:
     """Return the request for each resource's last operation, if the log ends before its result."""
-    begun: dict[str, Event] = {}
+    requests: dict[str, Event] = {}
     for event in sorted(results, key=lambda event: event.time_us or 0):
         name = base_name(event.resource or "")
         if event.kind == "action-requested" and event.operation not in ("monitor", "notify"):
-            begun[name] = event
-        elif event.kind in _ENDED:
-            begun.pop(name, None)
-    return begun
+            requests[name] = event
+        elif event.kind in _RESULT_KINDS:
+            requests.pop(name, None)
+    return requests
 
 
-def events_with_results(incident: Incident) -> list[Event]:
-    """Return the controller's reports on operations; a log with these would also have the failure."""
+def controller_operation_events(incident: Incident) -> list[Event]:
+    """Return the events about planned, requested and finished operations."""
     return events_of(incident, *_CONTROLLER_KINDS)
 
 
@@ -93,10 +93,10 @@ def _raises_fail_count(event: Event) -> bool:
     return event.kind == "fail-count" and (event.rc is not None or event.value not in (None, "0", "(unset)", "(null)"))
 
 
-def _runs(events: Iterable[Event]) -> Iterator[list[Event]]:
+def _group_into_runs(events: Iterable[Event]) -> Iterator[list[Event]]:
     """Yield the lines of each run: same resource, node and operation, with no long pause."""
     open_runs: dict[tuple[str | None, ...], list[Event]] = {}
-    done: list[list[Event]] = []
+    runs: list[list[Event]] = []
     for event in events:
         key = (base_name(event.resource or ""), event.node or event.writer, event.operation)
         run = open_runs.get(key)
@@ -104,14 +104,14 @@ def _runs(events: Iterable[Event]) -> Iterator[list[Event]]:
             run.append(event)
         else:
             open_runs[key] = [event]
-            done.append(open_runs[key])
-    yield from _without_duplicates(done)
+            runs.append(open_runs[key])
+    yield from _without_duplicates(runs)
 
 
 def _without_duplicates(runs: list[list[Event]]) -> Iterator[list[Event]]:
     """Yield the runs, without those of no known operation that are near a run with a known one."""
-    known = grouped((run for run in runs if run[0].operation is not None), _resource_and_node)
-    begins = {key: sorted(run[0].time_us or 0 for run in same_runs) for key, same_runs in known.items()}
+    with_operation = grouped((run for run in runs if run[0].operation is not None), _resource_and_node)
+    begins = {key: sorted(run[0].time_us or 0 for run in same_runs) for key, same_runs in with_operation.items()}
     for run in runs:
         begin_us = run[0].time_us or 0
         if run[0].operation is not None or not any_between(
@@ -124,7 +124,7 @@ def _resource_and_node(run: list[Event]) -> tuple[str, str | None]:
     return base_name(run[0].resource or ""), run[0].node or run[0].writer
 
 
-def _operation(run: list[Event]) -> FailedOperation:
+def _operation_from_lines(run: list[Event]) -> FailedOperation:
     first = run[0]
     return FailedOperation(
         resource=first.resource or "",

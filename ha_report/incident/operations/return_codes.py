@@ -24,20 +24,26 @@ RC_OF_TEXT = {
 }  # fmt: skip
 
 # Execution status in the spelling of any version -> the spelling in reports.
-_STATUS = {"done": COMPLETE, "complete": COMPLETE, "timed out": TIMED_OUT, "cancelled": CANCELLED, "pending": PENDING}
+_STATUS_SPELLINGS = {
+    "done": COMPLETE,
+    "complete": COMPLETE,
+    "timed out": TIMED_OUT,
+    "cancelled": CANCELLED,
+    "pending": PENDING,
+}
 
 _HARMLESS_RC = {OcfRc.OK, OcfRc.DEGRADED, OcfRc.DEGRADED_PROMOTED}
 NO_RESULT_YET = {OcfRc.UNKNOWN, OcfRc.PENDING, OcfRc.CANCELLED}
-_FOUND_BY_PROBE = {OcfRc.OK, OcfRc.NOT_RUNNING, OcfRc.RUNNING_PROMOTED}
-_NEVER_FAILS = {"notify", "meta-data", "validate-all", "cancel", "delete"}  # the cluster ignores their result
+_NORMAL_PROBE_RCS = {OcfRc.OK, OcfRc.NOT_RUNNING, OcfRc.RUNNING_PROMOTED}
+_IGNORED_OPERATIONS = {"notify", "meta-data", "validate-all", "cancel", "delete"}  # the cluster ignores their result
 
 
-def status_of(text: str | None) -> str | None:
+def normalised_status(text: str | None) -> str | None:
     """Return the execution status in the report's spelling; an unknown status stays unchanged."""
-    return None if text is None else _STATUS.get(text.lower(), text)
+    return None if text is None else _STATUS_SPELLINGS.get(text.lower(), text)
 
 
-def failed(
+def is_failed_result(
     operation: str, interval_ms: int | None, rc: int | None, status: str | None, expected_rc: int | None = None
 ) -> bool:
     """Say whether an operation with this outcome failed.
@@ -46,15 +52,15 @@ def failed(
     in the line) is a recurring one, since Pacemaker writes "probe" for probes where it omits the interval.
     `expected_rc` is the target in the transition key, None if no line has it.
     """
-    if operation in _NEVER_FAILS or status in (CANCELLED, PENDING) or rc in NO_RESULT_YET:
+    if operation in _IGNORED_OPERATIONS or status in (CANCELLED, PENDING) or rc in NO_RESULT_YET:
         return False
     if status not in (None, COMPLETE):
         return True
     if rc is None or rc == expected_rc:
         return False
-    probe = operation == "monitor" and interval_ms == 0
-    if probe:
-        return rc not in _FOUND_BY_PROBE and rc not in _HARMLESS_RC
+    is_probe = operation == "monitor" and interval_ms == 0
+    if is_probe:
+        return rc not in _NORMAL_PROBE_RCS and rc not in _HARMLESS_RC
     if operation == "monitor" and rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED):
         return expected_rc is not None
     return rc not in _HARMLESS_RC

@@ -7,7 +7,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_periods import period_of
-from ha_report.incident.tolerances import LONGEST_OPERATION, ONE_MOMENT, PERIODIC_REPORT, STATUS_CATCHES_UP
+from ha_report.incident.tolerances import LONGEST_OPERATION, ONE_MOMENT, PERIODIC_REPORT, STATUS_UPDATE_DELAY
 from ha_report.times import SECOND
 
 
@@ -24,11 +24,11 @@ def logged_for_run(incident: Incident, failure: Failure, *kinds: str) -> list[Ev
     return logged_by(incident, failure.node, period.begin_us - PERIODIC_REPORT, period.end_us + PERIODIC_REPORT, *kinds)
 
 
-def timeouts_from(incident: Incident, failure: Failure) -> list[Event]:
+def timeout_events_of(incident: Incident, failure: Failure) -> list[Event]:
     """Return the executor's timeout lines that may belong to this run.  A status dates a run by its start."""
     if (time_us := failure.time_us) is None:
         return []
-    return between(events_of(incident, "agent-timeout"), time_us - STATUS_CATCHES_UP, time_us + LONGEST_OPERATION)
+    return between(events_of(incident, "agent-timeout"), time_us - STATUS_UPDATE_DELAY, time_us + LONGEST_OPERATION)
 
 
 def results_before(incident: Incident, failure: Failure) -> Iterator[Event]:

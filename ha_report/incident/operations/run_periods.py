@@ -14,8 +14,8 @@ from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import (
+    BASELINE_LOOK_BACK,
     DEFAULT_TIMEOUT,
-    HEALTHY_BEFORE,
     LONGEST_MONITOR_INTERVAL,
     START_SETTLED,
     TROUBLE_ONSET,
@@ -34,11 +34,11 @@ def period_of(incident: Incident, failure: Failure) -> TimeRange | None:
     """Return the period of the first failed run; for a recurring monitor, since the previous run or the start."""
     if (end_us := failure.time_us) is None:
         return None
-    usual = _timeout_us(incident, failure) if failure.timed_out else DEFAULT_TIMEOUT
+    duration_us = _timeout_us(incident, failure) if failure.timed_out else DEFAULT_TIMEOUT
     if failure.operation != "monitor" or failure.is_probe:
-        return TimeRange(begin_of_run(incident, failure.first, end_us) or end_us - usual, end_us)
-    begin_us = end_us - usual - min((failure.first.interval_ms or 0) * 1000, LONGEST_MONITOR_INTERVAL)
-    starts = _starts(incident, failure.resource, failure.node)
+        return TimeRange(begin_of_run(incident, failure.first, end_us) or end_us - duration_us, end_us)
+    begin_us = end_us - duration_us - min((failure.first.interval_ms or 0) * 1000, LONGEST_MONITOR_INTERVAL)
+    starts = _start_times(incident, failure.resource, failure.node)
     if index := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start_period(incident, failure, failure.node, starts[index - 1]).begin_us)
     return TimeRange(begin_us, end_us)
@@ -56,8 +56,8 @@ def _timeout_us(incident: Incident, failure: Failure) -> int:
 
 def timeout_ms_in(text: str) -> int | None:
     """Return the timeout that a message about an operation names."""
-    found = _TIMEOUT.search(text)
-    amounts = _AMOUNT.findall(found[1]) if found else ()
+    match = _TIMEOUT.search(text)
+    amounts = _AMOUNT.findall(match[1]) if match else ()
     return round(sum(float(number) * _UNITS_MS[unit] for number, unit in amounts)) or None
 
 
@@ -65,14 +65,14 @@ def good_periods(incident: Incident, failure: Failure) -> list[tuple[str | None,
     """Return a good start of the resource on each node, and the minutes before the trouble on the node of the failure."""
     if (period := period_of(incident, failure)) is None:
         return []
-    found = [
+    periods = [
         (node, _start_period(incident, failure, node, started_us))
         for node, started_us in _good_starts(incident, failure.resource)
     ]
-    failed = _failure_times(incident).get(failure.resource, [])
-    if not any_between(failed, period.begin_us - HEALTHY_BEFORE, period.begin_us - 1):
-        found.append((failure.node, baseline_period(period.begin_us)))
-    return found
+    failure_times = _failure_times(incident).get(failure.resource, [])
+    if not any_between(failure_times, period.begin_us - BASELINE_LOOK_BACK, period.begin_us - 1):
+        periods.append((failure.node, baseline_period(period.begin_us)))
+    return periods
 
 
 def last_good_run(incident: Incident, resource: str, node: str | None, before_us: int | None) -> RunInterval | None:
@@ -93,11 +93,11 @@ def _good_runs(incident: Incident, resource: str, node: str | None) -> list[RunI
     return [
         interval
         for interval in run_intervals_of(incident, resource)
-        if node in (None, interval.node) and not _failed_soon(interval)
+        if node in (None, interval.node) and not _failed_soon_after_start(interval)
     ]
 
 
-def _failed_soon(interval: RunInterval) -> bool:
+def _failed_soon_after_start(interval: RunInterval) -> bool:
     is_short = (
         interval.first.is_exact and interval.end_us is not None and interval.end_us - interval.begin_us < START_SETTLED
     )
@@ -106,7 +106,7 @@ def _failed_soon(interval: RunInterval) -> bool:
 
 def baseline_period(trouble_us: int) -> TimeRange:
     """Return the period that shows normal behaviour: the minutes before a failure, except the last two."""
-    return TimeRange(trouble_us - HEALTHY_BEFORE, trouble_us - TROUBLE_ONSET)
+    return TimeRange(trouble_us - BASELINE_LOOK_BACK, trouble_us - TROUBLE_ONSET)
 
 
 def _start_period(incident: Incident, failure: Failure, node: str | None, end_us: int) -> TimeRange:
@@ -115,7 +115,7 @@ def _start_period(incident: Incident, failure: Failure, node: str | None, end_us
 
 
 @per_incident
-def _starts(incident: Incident, resource: str, node: str | None) -> list[int]:
+def _start_times(incident: Incident, resource: str, node: str | None) -> list[int]:
     """Return the times of the successful starts on a node, in order."""
     starts = (event for event in results_of(incident, resource) if event.operation == "start" and event.node == node)
     return [event.time_us for event in starts if event.rc == OcfRc.OK and event.time_us is not None]
@@ -131,7 +131,7 @@ def _good_starts(incident: Incident, resource: str) -> list[tuple[str | None, in
 @per_incident
 def _failure_times(incident: Incident) -> dict[str, list[int]]:
     """Return when each resource failed, in order."""
-    found: dict[str, list[int]] = defaultdict(list)
+    by_resource: dict[str, list[int]] = defaultdict(list)
     for failure in failures(incident):
-        found[failure.resource] += [microseconds(run.time) for run in failure.operations if run.time is not None]
-    return {resource: sorted(times) for resource, times in found.items()}
+        by_resource[failure.resource] += [microseconds(run.time) for run in failure.operations if run.time is not None]
+    return {resource: sorted(times) for resource, times in by_resource.items()}

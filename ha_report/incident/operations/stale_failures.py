@@ -16,7 +16,7 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import STALE_FAILURE, STATUSES_OF_ALL_NODES
 
-_OVER_ONCE_IT_RUNS = ("start", "monitor", "reload", "reload-agent")  # not "stop": that may fail again
+_RECOVERED_BY_RESTART = ("start", "monitor", "reload", "reload-agent")  # not "stop": that may fail again
 
 
 class StaleFailure(NamedTuple):
@@ -31,16 +31,18 @@ class StaleFailure(NamedTuple):
 
 def stale_failures(incident: Incident) -> Iterator[StaleFailure]:
     """Yield the old failures that are over but still listed by the last crm_mon."""
-    shown = {record.source: record for snapshot in _latest_statuses(incident) for record in _old_records(snapshot)}
+    old_records = {
+        record.source: record for snapshot in _latest_statuses(incident) for record in _old_records(snapshot)
+    }
     files = {snapshot.file for snapshot in incident.snapshots}
     for failure in failures(incident):
-        place = min(failure.sources & shown.keys(), default=None)
-        if place is None or not _runs_again(incident, failure):
+        status_line = min(failure.sources & old_records.keys(), default=None)
+        if status_line is None or not _runs_again(incident, failure):
             continue
-        since = next_start(incident, failure.resource, failure.node, shown[place].time_us or 0)
-        if since is not None or _is_over(incident, failure):
+        since = next_start(incident, failure.resource, failure.node, old_records[status_line].time_us or 0)
+        if since is not None or _running_proves_recovery(incident, failure):
             only_shown = all(source.file in files for source in failure.sources)
-            yield StaleFailure(failure, place, shown[place].time_us, since, only_shown)
+            yield StaleFailure(failure, status_line, old_records[status_line].time_us, since, only_shown)
 
 
 def _latest_statuses(incident: Incident) -> list[Snapshot]:
@@ -68,10 +70,13 @@ def _runs_again(incident: Incident, failure: Failure) -> bool:
     )
 
 
-def _is_over(incident: Incident, failure: Failure) -> bool:
-    """Say whether a running resource proves a restart: not with on-fail=ignore, with which it is never restarted."""
+def _running_proves_recovery(incident: Incident, failure: Failure) -> bool:
+    """Say whether the resource must have recovered if it runs now.
+
+    With on-fail=ignore it is shown as running without ever being restarted.
+    """
     resource = resource_of(incident, failure.resource)
-    ignored = resource is not None and any(
+    is_ignored = resource is not None and any(
         operation.name == failure.operation and operation.on_fail == "ignore" for operation in resource.operations
     )
-    return failure.operation in _OVER_ONCE_IT_RUNS and not ignored
+    return failure.operation in _RECOVERED_BY_RESTART and not is_ignored

@@ -176,5 +176,5 @@ class Audit(NamedTuple):
 
 def worst(levels: Iterable[CheckLevel | None]) -> CheckLevel | None:
     """Return the worst of some levels; None if there is none."""
-    found = set(levels)
-    return next((level for level in CheckLevel if level in found), None)
+    present = set(levels)
+    return next((level for level in CheckLevel if level in present), None)

@@ -11,7 +11,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.story.model import KINDS_OF_ENDS, FactStep, kind_of_begin
+from ha_report.incident.story.model import END_STEP_KINDS, FactStep, start_step_kind
 from ha_report.incident.story.selection import FactBoundary, boundaries
 from ha_report.incident.tolerances import APPROXIMATE_TIME
 from ha_report.incident.wording.statements import (
@@ -33,40 +33,46 @@ def steps(incident: Incident) -> list[FactStep]:
     story: list[FactStep] = []
     for (kind, is_end), run in groupby(boundaries(incident), lambda item: (item.fact.kind, item.is_end)):
         facts = [boundary.fact for boundary in run]
-        found = _restarts(incident, facts) if kind is FactKind.RESTARTED else _steps(incident, facts, is_end=is_end)
-        story += sorted(found, key=lambda step: (step.time_us is None, step.time_us or 0))
+        new_steps = (
+            _restart_steps(incident, facts)
+            if kind is FactKind.RESTARTED
+            else _boundary_steps(incident, facts, is_end=is_end)
+        )
+        story += sorted(new_steps, key=lambda step: (step.time_us is None, step.time_us or 0))
     return story
 
 
-def _restarts(incident: Incident, facts: Sequence[Fact]) -> Iterator[FactStep]:
+def _restart_steps(incident: Incident, facts: Sequence[Fact]) -> Iterator[FactStep]:
     """Yield one step for a resource that was restarted again and again, and the usual ones for the others."""
     by_resource_and_node = grouped(facts, lambda fact: (fact.resource, fact.node))
-    for same in by_resource_and_node.values():
-        if len(same) > _MAX_RESTARTS:
+    for similar in by_resource_and_node.values():
+        if len(similar) > _MAX_RESTARTS:
             yield FactStep(
-                displayed_time(same[0]).time_us,
+                displayed_time(similar[0]).time_us,
                 "restarted",
-                tuple(same),
-                describe_recurrence(same, time_formatter(incident)),
+                tuple(similar),
+                describe_recurrence(similar, time_formatter(incident)),
             )
-    rare = [fact for fact in facts if len(by_resource_and_node[fact.resource, fact.node]) <= _MAX_RESTARTS]
-    yield from _steps(incident, rare, is_end=False)
+    infrequent = [fact for fact in facts if len(by_resource_and_node[fact.resource, fact.node]) <= _MAX_RESTARTS]
+    yield from _boundary_steps(incident, infrequent, is_end=False)
 
 
-def _steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterator[FactStep]:
+def _boundary_steps(incident: Incident, facts: Sequence[Fact], *, is_end: bool) -> Iterator[FactStep]:
     """Yield the steps for the starts or ends of `facts`.  Outputs show each step's time, so sentences omit exact ones."""
-    for same in group_similar(facts, by_end=is_end):
-        times = [FactBoundary(fact, is_end).time for fact in same]
-        first, time = same[0], times[0]
+    for similar in group_similar(facts, by_end=is_end):
+        times = [FactBoundary(fact, is_end).time for fact in similar]
+        first, time = similar[0], times[0]
         is_exact = all(
             bounds.width_us is not None and bounds.width_us <= APPROXIMATE_TIME for bounds in times
         ) and not are_apart(times)
-        clock = None if is_exact and first.occurrences == 1 else time_formatter(incident)
+        formatter = None if is_exact and first.occurrences == 1 else time_formatter(incident)
         if not is_end:
-            statement = describe_start(incident, [_without_end(fact) for fact in same], clock)
-            yield FactStep(time.time_us, kind_of_begin(first), tuple(same), statement, common_reason(incident, same))
-        elif end := describe_end(same, clock):
-            yield FactStep(time.time_us, KINDS_OF_ENDS[first.kind], tuple(same), end)
+            statement = describe_start(incident, [_without_end(fact) for fact in similar], formatter)
+            yield FactStep(
+                time.time_us, start_step_kind(first), tuple(similar), statement, common_reason(incident, similar)
+            )
+        elif end := describe_end(similar, formatter):
+            yield FactStep(time.time_us, END_STEP_KINDS[first.kind], tuple(similar), end)
 
 
 def _without_end(fact: Fact) -> Fact:

@@ -41,26 +41,28 @@ def change_steps(incident: Incident) -> list[FactStep]:
     """Return the steps of the changes in order of time."""
     batches = _batches(changes_of(incident))
     single = [change for batch in batches if len(batch.changes) <= _MAX_SEPARATE_STEPS for change in batch.changes]
-    summarised = ((batch.changes, _summary(batch)) for batch in batches if len(batch.changes) > _MAX_SEPARATE_STEPS)
-    found = [
-        FactStep(changes[0].time_us, "changed", facts, statement_of(_with_time(changes[0], sentence), facts))
-        for changes, sentence in (*_across_nodes(single), *summarised)
-        if (facts := tuple(fact for change in changes for fact in _facts(incident, change)))
+    summarised = (
+        (batch.changes, _summary_sentence(batch)) for batch in batches if len(batch.changes) > _MAX_SEPARATE_STEPS
+    )
+    steps = [
+        FactStep(changes[0].time_us, "changed", facts, statement_of(_with_earliest_time(changes[0], sentence), facts))
+        for changes, sentence in (*_merge_across_nodes(single), *summarised)
+        if (facts := tuple(fact for change in changes for fact in _facts_of_change(incident, change)))
     ]
-    return sorted(found, key=lambda step: step.time_us or 0)
+    return sorted(steps, key=lambda step: step.time_us or 0)
 
 
-def _across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phrase]]:
+def _merge_across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phrase]]:
     """Yield each change with its sentence; the same change on several nodes at once shares one sentence."""
-    for same in grouped(
+    for equal_changes in grouped(
         changes, lambda change: change.what if change.kind in (FILE, PACKAGE, COMMAND) else change
     ).values():
-        for run in in_runs(same, lambda run, change: abs(change.time_us - run[0].time_us) <= APPROXIMATE_TIME):
+        for run in in_runs(equal_changes, lambda run, change: abs(change.time_us - run[0].time_us) <= APPROXIMATE_TIME):
             nodes = listed(change.node for change in run if change.node)
             yield run, describe_change(run[0], nodes) if run[1:] else run[0].sentence
 
 
-def _facts(incident: Incident, change: Change) -> list[Fact]:
+def _facts_of_change(incident: Incident, change: Change) -> list[Fact]:
     """Return the fact for a change; for a reboot, its BOOTED fact."""
     if change in change_facts(incident):
         return [change_facts(incident)[change]]
@@ -86,24 +88,24 @@ def _batches(changes: Sequence[Change]) -> list[_Batch]:
     return batches
 
 
-def _summary(batch: _Batch) -> Phrase:
+def _summary_sentence(batch: _Batch) -> Phrase:
     first = batch.changes[0]
     names = [*dict.fromkeys(change.subject or (change.name or "").rpartition(" ")[2] for change in batch.changes)]
-    named = listed(names)
+    name_list = listed(names)
     if len(names) > _MAX_NAMED:
         first_names = Phrase.joined(names[:_MAX_NAMED], ", ")
-        named = Phrase("{items} and {count} more", items=first_names, count=f"{len(names) - _MAX_NAMED:,}")
-    words = {"user": first.user, "names": named, "node": first.node}
+        name_list = Phrase("{items} and {count} more", items=first_names, count=f"{len(names) - _MAX_NAMED:,}")
+    arguments = {"user": first.user, "names": name_list, "node": first.node}
     if batch.kind == PACKAGE:
-        what = Phrase("{user|Someone} changed the packages {names} on {node}", **words)
+        what = Phrase("{user|Someone} changed the packages {names} on {node}", **arguments)
     elif batch.kind == FILE:
-        what = Phrase("The files {names} were changed on {node}", **words)
+        what = Phrase("The files {names} were changed on {node}", **arguments)
     else:
-        what = Phrase("{user|Someone} changed the configuration of {names}", **words)
+        what = Phrase("{user|Someone} changed the configuration of {names}", **arguments)
     return what
 
 
-def _with_time(change: Change, sentence: Phrase) -> Phrase:
+def _with_earliest_time(change: Change, sentence: Phrase) -> Phrase:
     if change.since_us is None or change.kind not in (*CONFIGURATION_KINDS, "ticket"):
         return sentence
     return Phrase("{change}, at some time since {time}", change=sentence, time=format_date_time(change.since_us))

@@ -25,7 +25,7 @@ class Chapter(NamedTuple):
 def chapters(incident: Incident, findings: Iterable[Finding]) -> tuple[Chapter, ...]:
     """Return the errors among the findings in chapters, in order of time; those without a time are in none."""
     errors = [finding for finding in findings if finding.severity == "error" and finding.time is not None]
-    ends = _ends_by_line(incident) if len(errors) > 1 else {}
+    ends = _last_failure_time_by_line(incident) if len(errors) > 1 else {}
     spans = [(*_span(finding, ends), number) for number, finding in enumerate(errors)]
     groups: list[tuple[int, int, list[int]]] = []
     for begin, end, number in sorted(spans):
@@ -42,13 +42,13 @@ def chapters(incident: Incident, findings: Iterable[Finding]) -> tuple[Chapter, 
 
 
 def _end_of_outage(incident: Incident, begin_us: int, end_us: int) -> int:
-    """Return when the last resource runs again that stopped during a chapter; at least the end of the chapter."""
-    gaps = downtime_from(incident, begin_us - OUTAGE_OF_FAILURE, end_us + OUTAGE_OF_FAILURE)
-    return max(end_us, *(gap.end_us or 0 for gap in gaps), 0)
+    """Return when the last outage that began in a chapter ended, but no time before `end_us`."""
+    downtimes = downtime_from(incident, begin_us - OUTAGE_OF_FAILURE, end_us + OUTAGE_OF_FAILURE)
+    return max(end_us, *(gap.end_us or 0 for gap in downtimes), 0)
 
 
-def _ends_by_line(incident: Incident) -> dict[Source, int]:
-    """Return for each line that reports a failed operation when it failed for the last time in a row."""
+def _last_failure_time_by_line(incident: Incident) -> dict[Source, int]:
+    """Map each line that reports a failure to the time of that failure's last repeat."""
     return {
         source: microseconds(end)
         for failure in failures(incident)
@@ -71,8 +71,8 @@ def is_older_than_logs(incident: Incident, time_us: int) -> bool:
 
 @per_incident
 def _begin_of_logs(incident: Incident) -> int | None:
-    shown = {snapshot.file for snapshot in incident.snapshots}
-    logs = (entry for entry in incident.inputs if entry.path not in shown)
+    status_files = {snapshot.file for snapshot in incident.snapshots}
+    logs = (entry for entry in incident.inputs if entry.path not in status_files)
     return min((entry.first_time_us for entry in logs if entry.first_time_us is not None), default=None)
 
 

@@ -14,20 +14,20 @@ _ERROR_KINDS = frozenset({
     "ping-lost", "fencing-notified",
 })  # fmt: skip
 _RECOVERY_KINDS = frozenset({"started", "restarted", "promoted", "back", "whole", "fenced", "link-up", "ping-back"})
-_KINDS_OF_ABSENCES = {
+_ABSENCE_STEP_KINDS = {
     Onset.REQUEST: "shutdown",
     Onset.FENCED: "fenced-alive",
     Onset.CUT_OFF: "cut-off",
     Onset.UNKNOWN: "left",
 }
-_KINDS_OF_STARTS = {
+_START_STEP_KINDS = {
     FactKind.RAN: "started",
     FactKind.UNSEEN: "not-seen",
     FactKind.RAN_TWICE: "double",
     FactKind.BANNED: "barred",
     FactKind.CLEANED_UP: "cleaned",
 }
-KINDS_OF_ENDS = {
+END_STEP_KINDS = {
     FactKind.RAN: "stopped",
     FactKind.PROMOTED: "demoted",
     FactKind.ABSENT: "back",
@@ -73,17 +73,17 @@ class FactStep(NamedTuple):
         return Phrase("{what} ({why})", what=text, why=self.reason) if self.reason else text
 
 
-def kind_of_begin(fact: Fact) -> str:
+def start_step_kind(fact: Fact) -> str:
     """Return the kind of the step in which a fact begins."""
-    often = "-often" if fact.occurrences > 1 else ""
+    suffix = "-often" if fact.occurrences > 1 else ""
     if fact.kind is FactKind.FAILED:
-        return {"timed out": "timed-out", "reported": "agent-error"}.get(fact.how or "", f"failed{often}")
+        return {"timed out": "timed-out", "reported": "agent-error"}.get(fact.how or "", f"failed{suffix}")
     if fact.kind is FactKind.FENCING_FAILED:
-        return f"not-fenced{often}"
+        return f"not-fenced{suffix}"
     if fact.kind is FactKind.ABSENT:
-        return fact.detail or _KINDS_OF_ABSENCES.get(Onset(fact.how), fact.how or "")
+        return fact.detail or _ABSENCE_STEP_KINDS.get(Onset(fact.how), fact.how or "")
     if fact.kind is FactKind.DOWN and fact.lasts:
         return "down-for-good"
     if fact.kind is FactKind.MOVED and fact.how == "found":
         return "seen-elsewhere"
-    return _KINDS_OF_STARTS.get(fact.kind, fact.kind.value)
+    return _START_STEP_KINDS.get(fact.kind, fact.kind.value)

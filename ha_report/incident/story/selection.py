@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.facts.all_facts import fact_with_id, facts_following, facts_of
-from ha_report.incident.facts.effects import ON_PURPOSE, TRANSFERS, is_recovery
+from ha_report.incident.facts.effects import INTENDED_DOWNTIME, TRANSFERS, is_recovery
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.model import PeriodCause
@@ -16,7 +16,7 @@ from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.incident.wording.statements import displayed_time
 
 # Within one instant, causes come before their effects.
-_ORDER = (
+_KIND_ORDER = (
     FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.CLEANED_UP, FactKind.FENCING_NOTIFIED, FactKind.DAEMON_DIED,
     FactKind.PING_LOST, FactKind.LINK_DOWN, FactKind.SPLIT, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.FAILED,
     FactKind.BANNED, FactKind.HELD, FactKind.DOWN, FactKind.UNSEEN, FactKind.DC, FactKind.FENCING_REQUESTED, FactKind.DEVICE_TRIED, FactKind.FENCING_FAILED,
@@ -28,24 +28,24 @@ _ALWAYS_INCLUDED = (
     FactKind.FENCING_CONFIRMED,
 )  # fmt: skip
 _OFTEN_ROUTINE = (FactKind.DEVICE_TRIED, FactKind.CLEANED_UP, FactKind.HELD, FactKind.BANNED, FactKind.DC)
-_STARTS = (FactKind.RAN, *TRANSFERS)
+_START_KINDS = (FactKind.RAN, *TRANSFERS)
 
 
 class FactBoundary(NamedTuple):
-    """The begin or the end of a fact."""
+    """The start or the end of a fact."""
 
     fact: Fact
     is_end: bool = False
 
     @property
     def time(self) -> Bounds:
-        """When it was."""
+        """The bounds of its time."""
         return self.fact.end if self.is_end and self.fact.end else displayed_time(self.fact)
 
 
 def boundaries(incident: Incident) -> list[FactBoundary]:
     """Return the boundaries that the story includes, in order of time; those without a time come last."""
-    found = [
+    selected = [
         *map(FactBoundary, facts_of(incident, *_ALWAYS_INCLUDED)),
         *map(FactBoundary, filter(_is_notable, facts_of(incident, *_OFTEN_ROUTINE))),
         *(
@@ -57,25 +57,25 @@ def boundaries(incident: Incident) -> list[FactBoundary]:
         *_ping_boundaries(incident),
         *_mode_boundaries(incident),
     ]
-    failures = {
+    failure_lines = {
         (fact.time_us, source.file): source.line
         for fact in facts_of(incident, FactKind.FAILED)
         for source in fact.sources
     }
-    return sorted(found, key=lambda boundary: _sort_key(incident, boundary, failures))
+    return sorted(selected, key=lambda boundary: _sort_key(incident, boundary, failure_lines))
 
 
 def _sort_key(
-    incident: Incident, boundary: FactBoundary, failures: dict[tuple[int | None, str], int]
+    incident: Incident, boundary: FactBoundary, failure_lines: dict[tuple[int | None, str], int]
 ) -> tuple[int, int]:
     """Return the sort key.  Many logs have no fractions of a second, so the line decides whether a start preceded a failure."""
     fact, time_us = boundary.fact, boundary.time.time_us
-    rank = _ORDER.index(fact.kind)
-    is_start = fact.kind in _STARTS and not boundary.is_end
-    if is_start and any(source.line < failures.get((time_us, source.file), 0) for source in fact.sources[:1]):
-        rank = _ORDER.index(FactKind.FAILED) - 1
+    rank = _KIND_ORDER.index(fact.kind)
+    is_start = fact.kind in _START_KINDS and not boundary.is_end
+    if is_start and any(source.line < failure_lines.get((time_us, source.file), 0) for source in fact.sources[:1]):
+        rank = _KIND_ORDER.index(FactKind.FAILED) - 1
     elif boundary.is_end and fact.kind in (FactKind.RAN, FactKind.PROMOTED) and fact.time_us != time_us:
-        rank = _ORDER.index(FactKind.DOWN)
+        rank = _KIND_ORDER.index(FactKind.DOWN)
     elif fact.kind is FactKind.BANNED and fact.follows and time_us is not None:
         time_us = max(time_us, fact_with_id(incident, fact.follows).time_us or 0)
     return END_OF_TIME if time_us is None else time_us, rank
@@ -111,7 +111,7 @@ def _resource_boundaries(incident: Incident) -> Iterator[FactBoundary]:
 
 def _needs_step(incident: Incident, outage: Fact) -> bool:
     """Say whether the start of an outage gets a step: not if the resource may never have run, or just moved."""
-    if outage.node is None or outage.time_us is None or outage.how in ON_PURPOSE:
+    if outage.node is None or outage.time_us is None or outage.how in INTENDED_DOWNTIME:
         return False
     if outage.kind is FactKind.UNSEEN:
         return outage.lasts and outage.how in (PeriodCause.FAILURE.value, PeriodCause.LOST_NODE.value)
@@ -126,10 +126,10 @@ def _node_boundaries(incident: Incident) -> Iterator[FactBoundary]:
         is_fenced = fact.how in (Onset.FENCED.value, Onset.UNKNOWN.value) and facts_following(
             incident, fact, FactKind.FENCED
         )
-        is_unseen = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
-        if not (fact.kind is FactKind.SPLIT or is_fenced or is_unseen):
+        is_departure_unknown = fact.how == Onset.UNKNOWN.value and fact.begin.earliest_us is None
+        if not (fact.kind is FactKind.SPLIT or is_fenced or is_departure_unknown):
             yield FactBoundary(fact)
-        if is_recovery(incident, fact) and not is_unseen:
+        if is_recovery(incident, fact) and not is_departure_unknown:
             yield FactBoundary(fact, is_end=True)
 
 
@@ -144,11 +144,11 @@ def _ping_boundaries(incident: Incident) -> Iterator[FactBoundary]:
 
 def _mode_boundaries(incident: Incident) -> Iterator[FactBoundary]:
     """Yield when standby and maintenance mode began and ended, unless a change says who did that."""
-    changed = {fact.time_us for fact in facts_of(incident, FactKind.CHANGED)}
+    change_times = {fact.time_us for fact in facts_of(incident, FactKind.CHANGED)}
     statuses = {snapshot.file for snapshot in incident.snapshots}
     for fact in facts_of(incident, FactKind.STANDBY, FactKind.MAINTENANCE):
         is_logged = any(source.file not in statuses for source in fact.sources[:1])
-        if fact.time_us not in changed and (is_logged or fact.begin.earliest_us):
+        if fact.time_us not in change_times and (is_logged or fact.begin.earliest_us):
             yield FactBoundary(fact)
-        if fact.end and fact.end.time_us not in changed:
+        if fact.end and fact.end.time_us not in change_times:
             yield FactBoundary(fact, is_end=True)

@@ -20,7 +20,7 @@ from ha_report.incident.wording.phrases import format_time
 from ha_report.times import microseconds
 
 UNKNOWN_FENCE_AGENT = "stonith:fence_unknown"
-_SCRIPT = lazy_compile(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
+_AGENT_SCRIPT = lazy_compile(r"/resource\.d/+[\w.-]+/+([\w.-]+)")
 
 
 @per_incident
@@ -50,9 +50,9 @@ def trouble_of_failure(incident: Incident, failure: Failure) -> Trouble:
 
 def _agent_in(lines: Iterable[Event]) -> str | None:
     """Return the agent that the lines name: as their program, or by the path of its script in an error of the shell."""
-    named = [line.program for line in lines if line.kind == "agent-error" and line.program]
-    scripts = [match[1] for line in lines if (match := _SCRIPT.search(line.text))]
-    return next(iter((*named, *scripts)), None)
+    programs = [line.program for line in lines if line.kind == "agent-error" and line.program]
+    scripts = [match[1] for line in lines if (match := _AGENT_SCRIPT.search(line.text))]
+    return next(iter((*programs, *scripts)), None)
 
 
 def _is_ongoing(incident: Incident, failure: Failure) -> bool:
@@ -104,7 +104,7 @@ def trouble_of_reports(
     """Return the trouble that a daemon, systemd or a script reports.  systemd's lines count as those of the unit."""
     first, *_ = lines = tuple(reports)
     unit = (first.value or "").removesuffix(".service") if first.program == "systemd" else ""
-    is_over = cluster_recovered_after(incident, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
+    has_recovered = cluster_recovered_after(incident, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
     return Trouble(
         kind,
         None,
@@ -115,5 +115,5 @@ def trouble_of_reports(
         frozenset(filter(None, [(unit or agent or first.program or "").lower()])),
         reports=lines,
         named={"time": format_time(first.time_us), **named},
-        lasts=False if is_over else None,
+        lasts=False if has_recovered else None,
     )

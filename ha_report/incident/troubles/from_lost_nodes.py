@@ -6,7 +6,7 @@ from ha_report.incident.facts.episodes import Episode, shutdown_of
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownRequest
 from ha_report.incident.incident import Incident
-from ha_report.incident.tolerances import LINK_PINGS, LOSS_NAMED
+from ha_report.incident.tolerances import COROSYNC_TO_PACEMAKER_LOSS, LINK_DETECTION_TIME
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 
 _SBD = "sbd"  # logs its reason before it resets a node
@@ -31,7 +31,7 @@ def trouble_of_episode(incident: Incident, episode: Episode) -> NodeTrouble:
         None,
         episode.node,
         noticed_us,
-        TimeRange(silent_us - LINK_PINGS, noticed_us + LOSS_NAMED),
+        TimeRange(silent_us - LINK_DETECTION_TIME, noticed_us + COROSYNC_TO_PACEMAKER_LOSS),
         _SBD,
         frozenset({_SBD}),
         lasts=episode.fact.lasts,

@@ -21,7 +21,7 @@ class TroubleKind(Enum):
     """What went wrong."""
 
     OPERATION = "operation"  # of a resource, or a script of haresources
-    DAEMON = "daemon"  # or a unit: it ended, or reports a fault
+    DAEMON = "daemon"  # a daemon or a unit exited, or reports a fault
     FENCING = "fencing"  # a fence device, or an attempt to fence a node
     LOST_NODE = "lost node"
     MESSAGE = "message"  # an error without context
@@ -38,7 +38,7 @@ class Trouble:
     period: TimeRange | None = None  # from the last sign of health to the end of the failure; None: it has no time
     agent: str | None = None  # selects the symptoms that can explain its messages
     speakers: frozenset[str] = frozenset()  # the names under which its service or daemon may log
-    reasons: tuple[str, ...] = ()  # that the cluster recorded, such as an exit reason
+    reasons: tuple[str, ...] = ()  # texts that the cluster recorded, such as an exit reason
     reports: tuple[Event, ...] = ()  # what its agent or daemon logged about it
     named: Mapping[str, str] = field(default_factory=dict)  # its parameters, and values for the texts of symptoms
     lasts: bool | None = None  # whether it is ongoing at the end of the files; None: unknown

@@ -2,13 +2,13 @@
 
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.wording.of_resources import repeated
+from ha_report.incident.wording.of_resources import with_count_and_time
 from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.translation import Phrase
 
 
-def _went_away(slots: Slots) -> Phrase:
+def _describe_departure(slots: Slots) -> Phrase:
     onset, words = Onset(slots.fact.how), slots.words
     if onset is Onset.REQUEST and slots.fact.detail == "reboot":
         return Phrase.counted(
@@ -36,7 +36,7 @@ def _went_away(slots: Slots) -> Phrase:
     }[onset]
 
 
-def _came_back(slots: Slots) -> Phrase | None:
+def _describe_rejoin(slots: Slots) -> Phrase | None:
     return (
         Phrase("{node} rejoined the cluster {when|}", **slots.words)
         if slots.fact.end and slots.fact.end.latest_us
@@ -44,7 +44,7 @@ def _came_back(slots: Slots) -> Phrase | None:
     )
 
 
-def _is_away(slots: Slots) -> Phrase:
+def _describe_ongoing_absence(slots: Slots) -> Phrase:
     if slots.since:
         return Phrase.counted(
             "{node} has been out of the cluster {since}",
@@ -57,7 +57,7 @@ def _is_away(slots: Slots) -> Phrase:
     )
 
 
-def _standby(slots: Slots) -> Phrase:
+def _describe_standby(slots: Slots) -> Phrase:
     if slots.fact.how == "on-fail":
         return Phrase("on-fail=standby put {node} in standby {when|}", **slots.words)
     return Phrase.counted(
@@ -65,7 +65,7 @@ def _standby(slots: Slots) -> Phrase:
     )
 
 
-def _is_in_standby(slots: Slots) -> Phrase:
+def _describe_ongoing_standby(slots: Slots) -> Phrase:
     if slots.fact.how == "on-fail":
         return Phrase("on-fail=standby keeps {node} in standby until the failure is cleared", **slots.words)
     if slots.since:
@@ -77,79 +77,81 @@ def _is_in_standby(slots: Slots) -> Phrase:
     return Phrase("{node} are in standby", **slots.words)
 
 
-def _is_in_maintenance(slots: Slots) -> Phrase:
+def _describe_ongoing_maintenance(slots: Slots) -> Phrase:
     if slots.since:
         return Phrase("{node|The cluster} has been in maintenance mode {since}", **slots.words)
     return Phrase("{node|The cluster} is in maintenance mode", **slots.words)
 
 
-def _link(slots: Slots) -> Phrase:
+def _link_name(slots: Slots) -> Phrase:
     fact = slots.fact
     if fact.others:
         return Phrase("Link {detail} between {node|this node} and {peer}", peer=fact.others[0], **slots.words)
     return Phrase("Ring {detail} of {node|this node}", **slots.words)
 
 
-def _sides(slots: Slots) -> str:
+def _format_sides(slots: Slots) -> str:
     return Phrase.joined([listed(side) for side in slots.fact.sides], " / ")
 
 
-def _split(slots: Slots) -> Phrase:
+def _describe_split(slots: Slots) -> Phrase:
     sides = slots.fact.sides
     if all(len(side) == 1 for side in sides):
         return Phrase("{nodes} lost contact {when|}", nodes=listed(side[0] for side in sides), **slots.words)
-    return Phrase("The cluster split {when|} ({sides})", sides=_sides(slots), **slots.words)
+    return Phrase("The cluster split {when|} ({sides})", sides=_format_sides(slots), **slots.words)
 
 
-def _quorum_lost(slots: Slots) -> Phrase:
+def _describe_quorum_loss(slots: Slots) -> Phrase:
     return Phrase("{nodes|The cluster} lost quorum {when|}", nodes=listed(slots.fact.others), **slots.words)
 
 
-def _has_no_quorum(slots: Slots) -> Phrase:
+def _describe_ongoing_quorum_loss(slots: Slots) -> Phrase:
     nodes = slots.fact.others
     return Phrase.counted(
         "{nodes|The cluster} has no quorum", "{nodes} have no quorum", len(nodes) or 1, nodes=listed(nodes)
     )
 
 
-def _requested(slots: Slots) -> Phrase:
+def _describe_fence_request(slots: Slots) -> Phrase:
     return Phrase("{detail|The cluster} asked for {node} to be fenced {when|}", **slots.words)
 
 
-def _device_tried(slots: Slots) -> Phrase:
+def _describe_device_attempt(slots: Slots) -> Phrase:
     if slots.fact.how == "succeeded":
         return Phrase("The device {detail} fenced {node} {when|}", **slots.words)
-    return repeated(Phrase("The device {detail} failed to fence {node}", **slots.words), slots)
+    return with_count_and_time(Phrase("The device {detail} failed to fence {node}", **slots.words), slots)
 
 
-def _fenced(slots: Slots) -> Phrase:
+def _describe_fencing(slots: Slots) -> Phrase:
     if slots.fact.others:
         return Phrase("{node} was fenced by {by} {when|}", by=listed(slots.fact.others), **slots.words)
     return Phrase("{node} was fenced {when|}", **slots.words)
 
 
-def _fencing_failed(slots: Slots) -> Phrase:
-    return repeated(Phrase("The fencing of {node} failed", **slots.words), slots._replace(last=""))
+def _describe_failed_fencing(slots: Slots) -> Phrase:
+    return with_count_and_time(Phrase("The fencing of {node} failed", **slots.words), slots._replace(last=""))
 
 
-def stall_length(stall: Fact) -> Phrase:
+def stall_duration_phrase(stall: Fact) -> Phrase:
     """Return how long a stall lasted, as in "for 14.3 s"."""
     return Phrase("for {seconds} s", seconds=stall.detail)
 
 
-def _stalled(slots: Slots) -> Phrase:
-    return Phrase("{node|The host} was frozen {duration} {when|}", duration=stall_length(slots.fact), **slots.words)
+def _describe_stall(slots: Slots) -> Phrase:
+    return Phrase(
+        "{node|The host} was frozen {duration} {when|}", duration=stall_duration_phrase(slots.fact), **slots.words
+    )
 
 
-def _daemon_died(slots: Slots) -> Phrase:
+def _describe_daemon_death(slots: Slots) -> Phrase:
     if slots.fact.how == "stopped":
         return Phrase("corosync on {node|this node} was stopped {when|} while Pacemaker was running", **slots.words)
     if slots.fact.how == "signal":
         return Phrase("{detail|A daemon} on {node|a node} died with signal {reason} {when|}", **slots.words)
-    return repeated(Phrase("{detail|A daemon} on {node|a node} died", **slots.words), slots)
+    return with_count_and_time(Phrase("{detail|A daemon} on {node|a node} died", **slots.words), slots)
 
 
-def _has_no_ping(slots: Slots) -> Phrase:
+def _describe_ongoing_ping_loss(slots: Slots) -> Phrase:
     return Phrase.counted(
         "{node} cannot reach its ping target",
         "{node} cannot reach their ping target",
@@ -158,7 +160,7 @@ def _has_no_ping(slots: Slots) -> Phrase:
     )
 
 
-def _fencing_notified(slots: Slots) -> Phrase:
+def _describe_fencing_notification(slots: Slots) -> Phrase:
     if slots.fact.how == "after boot":
         return Phrase(
             "{node} was back before its fencing was confirmed, and stopped its cluster services {when|}", **slots.words
@@ -174,25 +176,25 @@ def _fencing_notified(slots: Slots) -> Phrase:
     )
 
 
-BEGAN: dict[FactKind, Wording] = {
+START_WORDINGS: dict[FactKind, Wording] = {
     FactKind.MEMBER: lambda slots: Phrase("{node} was a member {when|}", **slots.words),
-    FactKind.ABSENT: _went_away,
-    FactKind.STANDBY: _standby,
+    FactKind.ABSENT: _describe_departure,
+    FactKind.STANDBY: _describe_standby,
     FactKind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} was put in maintenance mode {when|}", **slots.words),
     FactKind.BOOTED: lambda slots: Phrase("{node} booted {when|}", **slots.words),
     FactKind.DC: lambda slots: Phrase("{node} became the DC {when|}", **slots.words),
-    FactKind.LINK_DOWN: lambda slots: Phrase("{link} went down {when|}", link=_link(slots), **slots.words),
-    FactKind.STALLED: _stalled,
+    FactKind.LINK_DOWN: lambda slots: Phrase("{link} went down {when|}", link=_link_name(slots), **slots.words),
+    FactKind.STALLED: _describe_stall,
     FactKind.HUNG: lambda slots: Phrase("{node} hung {when|}", **slots.words),
-    FactKind.DAEMON_DIED: _daemon_died,
+    FactKind.DAEMON_DIED: _describe_daemon_death,
     FactKind.PING_LOST: lambda slots: Phrase("{node} lost its connection to the ping target {when|}", **slots.words),
-    FactKind.FENCING_NOTIFIED: _fencing_notified,
-    FactKind.SPLIT: _split,
-    FactKind.NO_QUORUM: _quorum_lost,
-    FactKind.FENCING_REQUESTED: _requested,
-    FactKind.DEVICE_TRIED: _device_tried,
-    FactKind.FENCED: _fenced,
-    FactKind.FENCING_FAILED: _fencing_failed,
+    FactKind.FENCING_NOTIFIED: _describe_fencing_notification,
+    FactKind.SPLIT: _describe_split,
+    FactKind.NO_QUORUM: _describe_quorum_loss,
+    FactKind.FENCING_REQUESTED: _describe_fence_request,
+    FactKind.DEVICE_TRIED: _describe_device_attempt,
+    FactKind.FENCED: _describe_fencing,
+    FactKind.FENCING_FAILED: _describe_failed_fencing,
     FactKind.FENCING_CONFIRMED: lambda slots: Phrase(
         "Someone confirmed by hand {when|} that {node} is off", **slots.words
     ),
@@ -200,27 +202,27 @@ BEGAN: dict[FactKind, Wording] = {
     FactKind.CHANGED: lambda slots: Phrase("{detail} {when|}", **slots.words),
     FactKind.JOB: lambda slots: Phrase("The scheduled job {detail} ran on {node} {when|}", **slots.words),
 }
-ENDED: dict[FactKind, Wording] = {
+END_WORDINGS: dict[FactKind, Wording] = {
     FactKind.PING_LOST: lambda slots: Phrase("{node} reached its ping target again {when|}", **slots.words),
-    FactKind.ABSENT: _came_back,
+    FactKind.ABSENT: _describe_rejoin,
     FactKind.STANDBY: lambda slots: Phrase("{node} left standby {when|}", **slots.words),
     FactKind.MAINTENANCE: lambda slots: Phrase("{node|The cluster} left maintenance mode {when|}", **slots.words),
-    FactKind.LINK_DOWN: lambda slots: Phrase("{link} came up again {when|}", link=_link(slots), **slots.words),
+    FactKind.LINK_DOWN: lambda slots: Phrase("{link} came up again {when|}", link=_link_name(slots), **slots.words),
     FactKind.NO_QUORUM: lambda slots: Phrase(
         "{nodes} regained quorum {when|}", nodes=listed(slots.fact.others), **slots.words
     ),
     FactKind.SPLIT: lambda slots: Phrase("The nodes regained contact {when|}", **slots.words),
 }
-HOLDS: dict[FactKind, Wording] = {
+STATE_WORDINGS: dict[FactKind, Wording] = {
     FactKind.MEMBER: lambda slots: Phrase("{node} is a member", **slots.words),
-    FactKind.ABSENT: _is_away,
-    FactKind.STANDBY: _is_in_standby,
-    FactKind.MAINTENANCE: _is_in_maintenance,
+    FactKind.ABSENT: _describe_ongoing_absence,
+    FactKind.STANDBY: _describe_ongoing_standby,
+    FactKind.MAINTENANCE: _describe_ongoing_maintenance,
     FactKind.DC: lambda slots: Phrase("{node} is the DC", **slots.words),
-    FactKind.LINK_DOWN: lambda slots: Phrase("{link} is down", link=_link(slots)),
-    FactKind.SPLIT: lambda slots: Phrase("The nodes cannot see each other ({sides})", sides=_sides(slots)),
-    FactKind.NO_QUORUM: _has_no_quorum,
-    FactKind.PING_LOST: _has_no_ping,
+    FactKind.LINK_DOWN: lambda slots: Phrase("{link} is down", link=_link_name(slots)),
+    FactKind.SPLIT: lambda slots: Phrase("The nodes cannot see each other ({sides})", sides=_format_sides(slots)),
+    FactKind.NO_QUORUM: _describe_ongoing_quorum_loss,
+    FactKind.PING_LOST: _describe_ongoing_ping_loss,
     FactKind.FENCING_FAILED: lambda slots: Phrase("The fencing of {node} has not succeeded", **slots.words),
     FactKind.TICKET: lambda slots: Phrase("The ticket {detail} is granted", **slots.words),
 }

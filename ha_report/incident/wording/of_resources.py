@@ -5,7 +5,7 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.translation import Phrase
 
-_OPERATIONS = {
+_OPERATION_NOUNS = {
     "monitor": Phrase("health check"),
     "promote": Phrase("promotion"),
     "demote": Phrase("demotion"),
@@ -15,7 +15,7 @@ _OPERATIONS = {
 UNPROMOTED_RUN = "unpromoted"  # the `detail` of a run that is reported while no instance is promoted
 
 
-def _started(slots: Slots) -> Phrase:
+def _describe_start(slots: Slots) -> Phrase:
     if slots.fact.how == "started":
         return Phrase("{resources} started on {node|a node} {when|}", **slots.words)
     return Phrase.counted(
@@ -26,12 +26,12 @@ def _started(slots: Slots) -> Phrase:
     )
 
 
-def _stopped(slots: Slots) -> Phrase | None:
-    is_known = slots.fact.end is not None and slots.fact.end.latest_us is not None
-    return Phrase("{resources} stopped on {node|a node} {when|}", **slots.words) if is_known else None
+def _describe_stop(slots: Slots) -> Phrase | None:
+    is_end_known = slots.fact.end is not None and slots.fact.end.latest_us is not None
+    return Phrase("{resources} stopped on {node|a node} {when|}", **slots.words) if is_end_known else None
 
 
-def _runs(slots: Slots) -> Phrase:
+def _describe_ongoing_run(slots: Slots) -> Phrase:
     if slots.fact.detail == UNPROMOTED_RUN:
         return Phrase("The unpromoted instance of {resources} on {node} has not taken over", **slots.words)
     return Phrase.counted(
@@ -39,7 +39,7 @@ def _runs(slots: Slots) -> Phrase:
     )
 
 
-def _promoted(slots: Slots) -> Phrase:
+def _describe_promotion(slots: Slots) -> Phrase:
     return Phrase.counted(
         "{resources} was promoted on {node} {when|}",
         "{resources} were promoted on {node} {when|}",
@@ -48,19 +48,19 @@ def _promoted(slots: Slots) -> Phrase:
     )
 
 
-def _demoted(slots: Slots) -> Phrase:
+def _describe_demotion(slots: Slots) -> Phrase:
     return Phrase("{resources} lost the promoted role on {node} {when|}", **slots.words)
 
 
-def _is_promoted(slots: Slots) -> Phrase:
+def _describe_promoted_state(slots: Slots) -> Phrase:
     return Phrase.counted(
         "{resources} is promoted on {node}", "{resources} are promoted on {node}", slots.number, **slots.words
     )
 
 
-def _failed(slots: Slots) -> Phrase:
+def _describe_failure(slots: Slots) -> Phrase:
     fact, words = slots.fact, slots.words | {"node": slots.words["node"] or Phrase("its node")}
-    operation = _OPERATIONS.get(fact.detail or "", fact.detail)
+    operation = _OPERATION_NOUNS.get(fact.detail or "", fact.detail)
     if fact.how == "reported":
         what = Phrase("The agent of {resources} reported an error on {node}", **words)
     elif operation is None:
@@ -75,7 +75,7 @@ def _failed(slots: Slots) -> Phrase:
         what = Phrase("{resources} failed to stop on {node}", **words)
     else:
         what = Phrase("The {operation} of {resources} failed on {node}", operation=operation, **words)
-    return repeated(what, slots)
+    return with_count_and_time(what, slots)
 
 
 def how_often(count: int) -> Phrase:
@@ -83,7 +83,7 @@ def how_often(count: int) -> Phrase:
     return {2: Phrase("twice")}.get(count) or Phrase("{count} times", count=f"{count:,}")
 
 
-def repeated(what: Phrase, slots: Slots) -> Phrase:
+def with_count_and_time(what: Phrase, slots: Slots) -> Phrase:
     """Return what happened with its time, and how often if that was more than once."""
     words = {"what": what, "often": how_often(slots.fact.occurrences), "when": slots.when, "last": slots.last}
     if slots.fact.occurrences == 1:
@@ -95,7 +95,7 @@ def repeated(what: Phrase, slots: Slots) -> Phrase:
     return Phrase("{what} {often} {when|}", **words)
 
 
-def _went_down(slots: Slots) -> Phrase:
+def _describe_outage(slots: Slots) -> Phrase:
     if slots.length:
         return Phrase.counted(
             "{resources} was down {length}", "{resources} were down {length}", slots.number, **slots.words
@@ -107,20 +107,22 @@ def _went_down(slots: Slots) -> Phrase:
     return Phrase("{resources} went down {when|}", **slots.words)
 
 
-def was_down(slots: Slots) -> Phrase:
+def describe_total_downtime(slots: Slots) -> Phrase:
     """Return the sentence on the total downtime; `slots.fact` is the last of the outages."""
     if not (slots.length or slots.fact.lasts):
         return Phrase("The records do not show the length of the outage of {resources}", **slots.words)
     if slots.fact.occurrences > 1:
-        return Phrase("{what}, in {count} interruptions", what=_went_down(slots), count=f"{slots.fact.occurrences:,}")
+        return Phrase(
+            "{what}, in {count} interruptions", what=_describe_outage(slots), count=f"{slots.fact.occurrences:,}"
+        )
     if slots.fact.lasts and slots.length and not slots.since:
         return Phrase.counted(
             "{resources} has been down {length}", "{resources} have been down {length}", slots.number, **slots.words
         )
-    return _is_down(slots) if slots.fact.lasts else _went_down(slots)
+    return _describe_ongoing_outage(slots) if slots.fact.lasts else _describe_outage(slots)
 
 
-def _is_down(slots: Slots) -> Phrase:
+def _describe_ongoing_outage(slots: Slots) -> Phrase:
     if slots.since:
         return Phrase.counted(
             "{resources} has been down {since}", "{resources} have been down {since}", slots.number, **slots.words
@@ -130,11 +132,11 @@ def _is_down(slots: Slots) -> Phrase:
     )
 
 
-def _was_unseen(slots: Slots) -> Phrase:
+def _describe_unknown_period(slots: Slots) -> Phrase:
     return Phrase("It is not known whether {resources} ran anywhere afterwards", **slots.words)
 
 
-def _is_unseen(slots: Slots) -> Phrase:
+def _describe_unknown_state(slots: Slots) -> Phrase:
     if slots.fact.others:
         return Phrase("{resources} may still be running on {nodes}", nodes=listed(slots.fact.others), **slots.words)
     return Phrase.counted(
@@ -145,11 +147,11 @@ def _is_unseen(slots: Slots) -> Phrase:
     )
 
 
-def _was_not_promoted(slots: Slots) -> Phrase:
+def _describe_unpromoted_period(slots: Slots) -> Phrase:
     return Phrase("{resources} had no promoted instance {length|}", **slots.words)
 
 
-def _is_not_promoted(slots: Slots) -> Phrase:
+def _describe_unpromoted_state(slots: Slots) -> Phrase:
     if slots.since:
         return Phrase.counted(
             "{resources} has had no promoted instance {since}",
@@ -162,12 +164,12 @@ def _is_not_promoted(slots: Slots) -> Phrase:
     )
 
 
-def _moved(slots: Slots) -> Phrase:
+def _describe_move(slots: Slots) -> Phrase:
     what = Phrase("{resources} moved from {source} to {node} {when|}", source=listed(slots.fact.others), **slots.words)
     return _with_downtime(what, slots)
 
 
-def _restarted(slots: Slots) -> Phrase:
+def _describe_restart(slots: Slots) -> Phrase:
     return _with_downtime(Phrase("{resources} started again on {node} {when|}", **slots.words), slots)
 
 
@@ -175,13 +177,13 @@ def _with_downtime(what: Phrase, slots: Slots) -> Phrase:
     return Phrase("{what}, down {length}", what=what, length=slots.length) if slots.length else what
 
 
-def _ran_twice(slots: Slots) -> Phrase:
+def _describe_double_run(slots: Slots) -> Phrase:
     return Phrase(
         "{resources} ran on {source} and {node} at once {length|}", source=listed(slots.fact.others), **slots.words
     )
 
 
-def _runs_twice(slots: Slots) -> Phrase:
+def _describe_ongoing_double_run(slots: Slots) -> Phrase:
     words = slots.words | {"source": listed(slots.fact.others)}
     return Phrase.counted(
         "{resources} is running on {source} and {node} at once",
@@ -191,7 +193,7 @@ def _runs_twice(slots: Slots) -> Phrase:
     )
 
 
-def _banned(slots: Slots) -> Phrase:
+def _describe_ban(slots: Slots) -> Phrase:
     words = slots.words | {"node": slots.words["node"] or Phrase("all nodes")}
     what = Phrase.counted(
         "{resources} was banned from {node} {when|}",
@@ -204,11 +206,11 @@ def _banned(slots: Slots) -> Phrase:
     )
 
 
-def _ban_ended(slots: Slots) -> Phrase:
+def _describe_ban_end(slots: Slots) -> Phrase:
     return Phrase("The ban of {resources} from {node|all nodes} ended {when|}", **slots.words)
 
 
-def _is_banned(slots: Slots) -> Phrase:
+def _describe_ongoing_ban(slots: Slots) -> Phrase:
     words = slots.words | {"node": slots.words["node"] or Phrase("all nodes")}
     what = Phrase.counted(
         "{resources} is banned from {node}", "{resources} are banned from {node}", slots.number, **words
@@ -220,7 +222,7 @@ def _is_banned(slots: Slots) -> Phrase:
     )
 
 
-def _held(slots: Slots) -> Phrase:
+def _describe_hold(slots: Slots) -> Phrase:
     words, number = slots.words, slots.number
     return {
         "disabled": Phrase.counted(
@@ -241,7 +243,7 @@ def _held(slots: Slots) -> Phrase:
     }[slots.fact.how or ""]
 
 
-def _is_held(slots: Slots) -> Phrase:
+def _describe_ongoing_hold(slots: Slots) -> Phrase:
     words, number = slots.words, slots.number
     return {
         "disabled": Phrase.counted("{resources} is disabled", "{resources} are disabled", number, **words),
@@ -258,34 +260,38 @@ def _is_held(slots: Slots) -> Phrase:
     }[slots.fact.how or ""]
 
 
-def _cleaned_up(slots: Slots) -> Phrase:
+def _describe_clean_up(slots: Slots) -> Phrase:
     if slots.fact.follows:
         return Phrase("The failures of {resources} on {node|a node} were cleaned up {when|}", **slots.words)
     return Phrase("The history of {resources} on {node|a node} was erased {when|}", **slots.words)
 
 
-BEGAN: dict[FactKind, Wording] = {
-    FactKind.RAN: _started,
-    FactKind.PROMOTED: _promoted,
-    FactKind.FAILED: _failed,
-    FactKind.DOWN: _went_down,
-    FactKind.UNSEEN: _was_unseen,
-    FactKind.NOT_PROMOTED: _was_not_promoted,
-    FactKind.MOVED: _moved,
-    FactKind.RESTARTED: _restarted,
-    FactKind.RAN_TWICE: _ran_twice,
-    FactKind.BANNED: _banned,
-    FactKind.HELD: _held,
-    FactKind.CLEANED_UP: _cleaned_up,
+START_WORDINGS: dict[FactKind, Wording] = {
+    FactKind.RAN: _describe_start,
+    FactKind.PROMOTED: _describe_promotion,
+    FactKind.FAILED: _describe_failure,
+    FactKind.DOWN: _describe_outage,
+    FactKind.UNSEEN: _describe_unknown_period,
+    FactKind.NOT_PROMOTED: _describe_unpromoted_period,
+    FactKind.MOVED: _describe_move,
+    FactKind.RESTARTED: _describe_restart,
+    FactKind.RAN_TWICE: _describe_double_run,
+    FactKind.BANNED: _describe_ban,
+    FactKind.HELD: _describe_hold,
+    FactKind.CLEANED_UP: _describe_clean_up,
 }
-ENDED: dict[FactKind, Wording] = {FactKind.RAN: _stopped, FactKind.PROMOTED: _demoted, FactKind.BANNED: _ban_ended}
-HOLDS: dict[FactKind, Wording] = {
-    FactKind.RAN: _runs,
-    FactKind.PROMOTED: _is_promoted,
-    FactKind.DOWN: _is_down,
-    FactKind.UNSEEN: _is_unseen,
-    FactKind.NOT_PROMOTED: _is_not_promoted,
-    FactKind.RAN_TWICE: _runs_twice,
-    FactKind.BANNED: _is_banned,
-    FactKind.HELD: _is_held,
+END_WORDINGS: dict[FactKind, Wording] = {
+    FactKind.RAN: _describe_stop,
+    FactKind.PROMOTED: _describe_demotion,
+    FactKind.BANNED: _describe_ban_end,
+}
+STATE_WORDINGS: dict[FactKind, Wording] = {
+    FactKind.RAN: _describe_ongoing_run,
+    FactKind.PROMOTED: _describe_promoted_state,
+    FactKind.DOWN: _describe_ongoing_outage,
+    FactKind.UNSEEN: _describe_unknown_state,
+    FactKind.NOT_PROMOTED: _describe_unpromoted_state,
+    FactKind.RAN_TWICE: _describe_ongoing_double_run,
+    FactKind.BANNED: _describe_ongoing_ban,
+    FactKind.HELD: _describe_ongoing_hold,
 }

@@ -9,9 +9,9 @@ from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 
 _QUOTE = lazy_compile(r"(?<!\w)['`]|'(?!\w)")  # not the apostrophe in a word
-_LONGEST_QUOTE = 200  # characters; a longer message is a dump
+_MAX_QUOTE_LENGTH = 200  # characters; a longer message is a dump
 _MAX_NAMES = 8
-MOST_LISTED = 100  # building a list takes quadratic time, and a crafted CIB can have tens of thousands of names
+MAX_LISTED_NAMES = 100  # building a list takes quadratic time, and a crafted CIB can have tens of thousands of names
 
 
 def format_time(time_us: int | None) -> str:
@@ -29,22 +29,24 @@ def plural(number: int, noun: str) -> str:
     return Phrase.counted(f"{{count}} {noun}", f"{{count}} {noun}s", number)
 
 
-def listed(names: Iterable[str], most: int = MOST_LISTED) -> str:
+def listed(names: Iterable[str], most: int = MAX_LISTED_NAMES) -> str:
     """Return "a", "a and b" or "a, b and c".  Names beyond the first `most` are only counted."""
     distinct = list(dict.fromkeys(names))
     if len(distinct) < 2:  # noqa: PLR2004 - a single name needs no "and"
         return distinct[0] if distinct else ""
     if len(distinct) > most:
-        return Phrase("{items} and {count} more", items=_commas(distinct[:most]), count=f"{len(distinct) - most:,}")
-    return Phrase("{items} and {last}", items=_commas(distinct[:-1]), last=distinct[-1])
+        return Phrase(
+            "{items} and {count} more", items=_join_with_commas(distinct[:most]), count=f"{len(distinct) - most:,}"
+        )
+    return Phrase("{items} and {last}", items=_join_with_commas(distinct[:-1]), last=distinct[-1])
 
 
 def alternatives(names: Iterable[str]) -> str:
     """Return "a", "a or b" or "a, b or c", for a list that follows a negation."""
     distinct = list(dict.fromkeys(names))
-    if not 1 < len(distinct) <= MOST_LISTED:
+    if not 1 < len(distinct) <= MAX_LISTED_NAMES:
         return listed(distinct)
-    return Phrase("{items} or {final}", items=_commas(distinct[:-1]), final=distinct[-1])
+    return Phrase("{items} or {final}", items=_join_with_commas(distinct[:-1]), final=distinct[-1])
 
 
 def abbreviated_list(names: Sequence[str]) -> str:
@@ -60,15 +62,15 @@ def abbreviated_list_of(names: Iterable[str], count: int) -> str:
     return listed([*first[:-1], Phrase("{count} more", count=f"{count - _MAX_NAMES + 1:,}")])
 
 
-def _commas(names: Iterable[str]) -> str:
+def _join_with_commas(names: Iterable[str]) -> str:
     return reduce(lambda before, name: Phrase("{items}, {item}", items=before, item=name), names)
 
 
 def strip_trailing_punctuation(value: str) -> str:
     """Strip trailing punctuation and an unpaired quote from `value`, so that it fits into a sentence."""
     value = value.strip().rstrip(" .,;:")
-    pairs = len(_QUOTE.findall(value)) if value.endswith("'") else value.count(value[-1:])
-    return value[:-1].rstrip(" .,;:") if value.endswith(("'", '"')) and pairs % 2 else value
+    quote_count = len(_QUOTE.findall(value)) if value.endswith("'") else value.count(value[-1:])
+    return value[:-1].rstrip(" .,;:") if value.endswith(("'", '"')) and quote_count % 2 else value
 
 
 def join_escaped_lines(text: str) -> str:
@@ -78,4 +80,4 @@ def join_escaped_lines(text: str) -> str:
 
 def shortened(text: str) -> str:
     """Return a message for quoting in a sentence: truncated if long, and without its full stop."""
-    return (text if len(text) <= _LONGEST_QUOTE else text[:_LONGEST_QUOTE].rsplit(" ", 1)[0]).rstrip(".! ")
+    return (text if len(text) <= _MAX_QUOTE_LENGTH else text[:_MAX_QUOTE_LENGTH].rsplit(" ", 1)[0]).rstrip(".! ")

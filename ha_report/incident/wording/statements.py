@@ -26,9 +26,9 @@ from ha_report.incident.wording.times import (
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 
-_BEGAN = of_resources.BEGAN | of_nodes.BEGAN
-_ENDED = of_resources.ENDED | of_nodes.ENDED
-_HOLDS = of_resources.HOLDS | of_nodes.HOLDS
+_START_WORDINGS = of_resources.START_WORDINGS | of_nodes.START_WORDINGS
+_END_WORDINGS = of_resources.END_WORDINGS | of_nodes.END_WORDINGS
+_STATE_WORDINGS = of_resources.STATE_WORDINGS | of_nodes.STATE_WORDINGS
 _TRANSFERS = (FactKind.MOVED, FactKind.RESTARTED)
 _MERGED_ACROSS_NODES = (
     FactKind.RAN,
@@ -39,15 +39,15 @@ _MERGED_ACROSS_NODES = (
     FactKind.ABSENT,
     FactKind.STANDBY,
 )
-_TIMELESS = (
+_KINDS_WITHOUT_SINCE = (
     FactKind.RAN,
     FactKind.BANNED,
     FactKind.HELD,
     FactKind.UNSEEN,
 )  # their present state is described without "since"
-_WITH_LENGTH = (FactKind.DOWN, FactKind.NOT_PROMOTED, FactKind.RAN_TWICE, FactKind.HELD)
-_COUNTED = (FactKind.FAILED, FactKind.DEVICE_TRIED)  # their end is their last occurrence
-_OPERATIONS = (FactKind.RAN, FactKind.PROMOTED)
+_KINDS_WITH_DURATION = (FactKind.DOWN, FactKind.NOT_PROMOTED, FactKind.RAN_TWICE, FactKind.HELD)
+_REPEATING_KINDS = (FactKind.FAILED, FactKind.DEVICE_TRIED)  # their end is their last occurrence
+_RUN_KINDS = (FactKind.RAN, FactKind.PROMOTED)
 
 
 class Statement(NamedTuple):
@@ -86,21 +86,21 @@ def describe_start(incident: Incident, facts: Sequence[Fact], clock: TimeFormatt
         slots = slots._replace(
             length=for_how_long(enclosing_bounds([outage.length for outage in downtimes])) if downtimes else ""
         )
-    return statement_of(_BEGAN[facts[0].kind](slots) or Phrase(""), (*facts, *downtimes))
+    return statement_of(_START_WORDINGS[facts[0].kind](slots) or Phrase(""), (*facts, *downtimes))
 
 
 def describe_end(facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement | None:
     """Describe how similar facts ended; None if they have not, or if their kind has no sentence for it."""
     ends = [fact.end for fact in facts if fact.end]
-    statement = _worded(_ENDED, facts, ends, clock) if len(ends) == len(facts) else None
-    stops = (source for fact in facts if fact.kind in _OPERATIONS for source in fact.sources[1:2])
+    statement = _statement_from_table(_END_WORDINGS, facts, ends, clock) if len(ends) == len(facts) else None
+    stops = (source for fact in facts if fact.kind in _RUN_KINDS for source in fact.sources[1:2])
     return statement and statement._replace(sources=tuple(stops))
 
 
 def describe_state(facts: Sequence[Fact], clock: TimeFormatter | None = TimeWord) -> Statement | None:
     """Describe in the present tense similar facts that are still true; None if any of them has ended."""
     return (
-        _worded(_HOLDS, facts, [displayed_time(fact) for fact in facts], clock)
+        _statement_from_table(_STATE_WORDINGS, facts, [displayed_time(fact) for fact in facts], clock)
         if all(fact.lasts for fact in facts)
         else None
     )
@@ -110,7 +110,7 @@ def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) 
     """Describe how often the same thing happened to one subject, with the first and the last time."""
     first, *_ = ordered = sorted(facts, key=order_of)
     slots = _slots([first._replace(occurrences=1)], [], None)._replace(length="", nodes=_nodes(ordered))
-    ends = (fact.end if fact.end and fact.kind in _COUNTED else displayed_time(fact) for fact in ordered)
+    ends = (fact.end if fact.end and fact.kind in _REPEATING_KINDS else displayed_time(fact) for fact in ordered)
     times = slots._replace(
         fact=first._replace(occurrences=sum(fact.occurrences for fact in facts)),
         when=when(displayed_time(first), clock),
@@ -118,40 +118,46 @@ def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) 
     )
     if first.kind is FactKind.FENCING_FAILED and ordered[-1].occurrences > 1:  # only its first attempt is dated
         times = times._replace(last="")
-    return statement_of(of_resources.repeated(_BEGAN[first.kind](slots) or Phrase(""), times), ordered)
+    return statement_of(
+        of_resources.with_count_and_time(_START_WORDINGS[first.kind](slots) or Phrase(""), times), ordered
+    )
 
 
-def total_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
+def describe_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
     """Describe the total downtime of resources, which must all have outages of the same lengths."""
     first_resource_outages = [fact for fact in outages if fact.resource == outages[0].resource]
     slots = _slots(outages, [first_resource_outages[-1].begin], time_formatter(incident))
     total = first_resource_outages[-1]._replace(occurrences=len(first_resource_outages))
     return statement_of(
-        of_resources.was_down(slots._replace(fact=total, length=_total_length(incident, first_resource_outages))),
+        of_resources.describe_total_downtime(
+            slots._replace(fact=total, length=_total_duration_phrase(incident, first_resource_outages))
+        ),
         outages,
     )
 
 
-def service_interruption(incident: Incident, outages: Sequence[Fact]) -> Statement:
+def describe_interruption(incident: Incident, outages: Sequence[Fact]) -> Statement:
     """Describe for how long at least one of the resources was down."""
     spans = [interruption.whole for interruption in interruptions(outages)]
-    if spans[-1].end and not _total_length(incident, spans):
+    if spans[-1].end and not _total_duration_phrase(incident, spans):
         return statement_of(
             Phrase("Service became available {when|}", when=when(spans[-1].end, time_formatter(incident))), outages
         )
     if spans[-1].end:
-        return statement_of(Phrase("Service was interrupted {length}", length=_total_length(incident, spans)), outages)
-    if length := _total_length(incident, spans[-1:]):
+        return statement_of(
+            Phrase("Service was interrupted {length}", length=_total_duration_phrase(incident, spans)), outages
+        )
+    if length := _total_duration_phrase(incident, spans[-1:]):
         return statement_of(Phrase("The outage has lasted {length} and is not over", length=length), outages)
     return statement_of(Phrase("The outage is not over"), outages)
 
 
-def _total_length(incident: Incident, facts: Sequence[Fact]) -> str:
+def _total_duration_phrase(incident: Incident, facts: Sequence[Fact]) -> str:
     """Format the total duration of `facts`; an ongoing fact counts until the files end."""
     lengths = [fact._replace(end=fact.end or Bounds(incident.window_us[1], None)).length for fact in facts]
-    most = [length.latest_us for length in lengths if length.latest_us is not None]
+    upper_bounds = [length.latest_us for length in lengths if length.latest_us is not None]
     least_us = sum(length.earliest_us or 0 for length in lengths)
-    return for_how_long(Bounds(least_us, sum(most) if len(most) == len(lengths) else None))
+    return for_how_long(Bounds(least_us, sum(upper_bounds) if len(upper_bounds) == len(lengths) else None))
 
 
 def describe_facts(
@@ -159,9 +165,13 @@ def describe_facts(
 ) -> list[Statement]:
     """Return a statement for each set of similar facts: in the present tense if they hold at the end, else in the past."""
     compared = (
-        _without_begin(fact) if fact.lasts and (clock is None or fact.kind in _TIMELESS) else fact for fact in facts
+        _without_begin(fact) if fact.lasts and (clock is None or fact.kind in _KINDS_WITHOUT_SINCE) else fact
+        for fact in facts
     )
-    return [describe_state(same, clock) or describe_start(incident, same, clock) for same in group_similar(compared)]
+    return [
+        describe_state(similar, clock) or describe_start(incident, similar, clock)
+        for similar in group_similar(compared)
+    ]
 
 
 def _without_begin(fact: Fact) -> Fact:
@@ -176,14 +186,18 @@ def group_similar(facts: Iterable[Fact], *, by_end: bool = False) -> list[list[F
 
     The groups are in the order of their first members.
     """
-    listed = list(facts)
-    if len(listed) == 1:
-        return [listed]
-    positions = {fact.id: index for index, fact in enumerate(listed)}
-    compared = [fact._replace(begin=fact.end or Bounds(), how=None, others=()) for fact in listed] if by_end else listed
-    sets = (run for same in grouped(compared, _key_without_resource).values() for run in in_runs(same, _is_together))
-    ordered = sorted(_across_nodes(sets), key=lambda same: positions[same[0].id])
-    return [[listed[positions[fact.id]] for fact in same] for same in ordered]
+    originals = list(facts)
+    if len(originals) == 1:
+        return [originals]
+    positions = {fact.id: index for index, fact in enumerate(originals)}
+    compared = (
+        [fact._replace(begin=fact.end or Bounds(), how=None, others=()) for fact in originals] if by_end else originals
+    )
+    sets = (
+        run for similar in grouped(compared, _key_without_resource).values() for run in in_runs(similar, _joins_group)
+    )
+    ordered = sorted(_merge_across_nodes(sets), key=lambda similar: positions[similar[0].id])
+    return [[originals[positions[fact.id]] for fact in similar] for similar in ordered]
 
 
 def displayed_time(fact: Fact) -> Bounds:
@@ -192,7 +206,7 @@ def displayed_time(fact: Fact) -> Bounds:
         return Bounds(fact.begin.earliest_us, fact.end.latest_us)
     time = (fact.end or fact.begin) if fact.kind in _TRANSFERS else fact.begin
     is_result = fact.kind is FactKind.RESTARTED or (
-        fact.kind in (*_OPERATIONS, FactKind.MOVED) and fact.how == "started"
+        fact.kind in (*_RUN_KINDS, FactKind.MOVED) and fact.how == "started"
     )
     return at(time.latest_us) if is_result else time
 
@@ -214,10 +228,10 @@ def _key_without_resource(fact: Fact) -> tuple[object, ...]:
     )
 
 
-def _across_nodes(sets: Iterable[list[Fact]]) -> Iterator[list[Fact]]:
+def _merge_across_nodes(sets: Iterable[list[Fact]]) -> Iterator[list[Fact]]:
     """Merge the groups that differ only in their node."""
-    for same in grouped(sets, _key_without_node).values():
-        for run in in_runs(same, _is_on_another_node):
+    for similar in grouped(sets, _key_without_node).values():
+        for run in in_runs(similar, _is_on_another_node):
             yield [fact for facts in run for fact in facts]
 
 
@@ -229,10 +243,10 @@ def _key_without_node(facts: list[Fact]) -> object:
 
 
 def _is_on_another_node(run: list[list[Fact]], facts: list[Fact]) -> bool:
-    return _is_near(run[0][0], facts[0]) and all(other[0].node != facts[0].node for other in run)
+    return _is_simultaneous(run[0][0], facts[0]) and all(other[0].node != facts[0].node for other in run)
 
 
-def _is_near(first: Fact, fact: Fact) -> bool:
+def _is_simultaneous(first: Fact, fact: Fact) -> bool:
     return abs((displayed_time(fact).time_us or 0) - (displayed_time(first).time_us or 0)) <= APPROXIMATE_TIME
 
 
@@ -240,17 +254,17 @@ def _nodes(facts: Sequence[Fact]) -> tuple[str, ...]:
     return tuple(sorted({fact.node for fact in facts if fact.node}))
 
 
-def _is_together(run: list[Fact], fact: Fact) -> bool:
-    return _is_near(run[0], fact) and fact.resource != run[-1].resource and fact.resource != run[0].resource
+def _joins_group(run: list[Fact], fact: Fact) -> bool:
+    return _is_simultaneous(run[0], fact) and fact.resource != run[-1].resource and fact.resource != run[0].resource
 
 
 def _downtimes(incident: Incident, facts: Sequence[Fact]) -> list[Fact]:
     """Return the outage before each move or restart; empty unless all have one, as they share a sentence."""
-    before = [fact_with_id(incident, fact.follows) for fact in facts if fact.kind in _TRANSFERS and fact.follows]
-    return before if len(before) == len(facts) and all(outage.kind is FactKind.DOWN for outage in before) else []
+    outages = [fact_with_id(incident, fact.follows) for fact in facts if fact.kind in _TRANSFERS and fact.follows]
+    return outages if len(outages) == len(facts) and all(outage.kind is FactKind.DOWN for outage in outages) else []
 
 
-def _worded(
+def _statement_from_table(
     table: Mapping[FactKind, Wording], facts: Sequence[Fact], times: list[Bounds], clock: TimeFormatter | None
 ) -> Statement | None:
     wording = table.get(facts[0].kind)
@@ -261,7 +275,9 @@ def _worded(
 def _slots(facts: Sequence[Fact], times: list[Bounds], clock: TimeFormatter | None) -> Slots:
     """Return the template values for `facts`; for speed, only those that their sentence can use."""
     first, names = facts[0], list(dict.fromkeys(fact.resource for fact in facts if fact.resource))
-    length = for_how_long(enclosing_bounds([fact.length for fact in facts])) if first.kind in _WITH_LENGTH else ""
+    length = (
+        for_how_long(enclosing_bounds([fact.length for fact in facts])) if first.kind in _KINDS_WITH_DURATION else ""
+    )
     slots = Slots(first, abbreviated_list(names), len(names), _nodes(facts), length=length)
     if clock is None:
         return slots

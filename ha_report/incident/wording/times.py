@@ -13,9 +13,9 @@ from ha_report.translation import Phrase
 
 TimeFormatter = Callable[[int], str]  # formats a time, with its date if the reader needs it
 _UNITS = ((1, "{count} s"), (60, "{count} min"), (3600, "{count} h"), (86400, "{count} days"))
-_TWO_DIGITS = 10
+_DECIMALS_BELOW_S = 10
 _MAX_OF_A_UNIT = 100  # "95 s", but "2 min"
-_CLOSE = 1.25  # bounds within this factor are shown as "about" their middle
+_CLOSE_BOUNDS_RATIO = 1.25  # bounds within this factor are shown as "about" their middle
 
 
 @per_incident
@@ -62,8 +62,8 @@ def are_apart(times: list[Bounds]) -> bool:
     """Say whether several times differ by more than clock skew, so that no single one represents them all."""
     if len(times) == 1:
         return False
-    known = [time.latest_us for time in times if time.latest_us is not None]
-    return len(known) > 1 and max(known) - min(known) > CLOCK_SKEW
+    latest_times = [time.latest_us for time in times if time.latest_us is not None]
+    return len(latest_times) > 1 and max(latest_times) - min(latest_times) > CLOCK_SKEW
 
 
 def when_all(times: list[Bounds], clock: TimeFormatter) -> str:
@@ -84,7 +84,7 @@ def for_how_long(length: Bounds) -> str:
         return Phrase("for less than 1 s")
     if most_us is not None and most_us - least_us <= SECOND:
         return Phrase("for {length}", length=duration_text((least_us + most_us) / 2 / SECOND))
-    if most_us is not None and most_us <= least_us * _CLOSE:
+    if most_us is not None and most_us <= least_us * _CLOSE_BOUNDS_RATIO:
         return Phrase("for about {length}", length=duration_text((least_us + most_us) / 2 / SECOND))
     if least_us < SECOND:
         return (
@@ -101,7 +101,7 @@ def for_how_long(length: Bounds) -> str:
 
 def duration_text(seconds: float, rounded: Callable[[float], int] = round) -> str:
     """Return "0.2 s", "45 s", "12 min", "5 h", "3 days".  A lower bound has to be `rounded` down, an upper one up."""
-    if seconds < _TWO_DIGITS:
+    if seconds < _DECIMALS_BELOW_S:
         return Phrase("{count} s", count=f"{rounded(seconds * 10) / 10:.1f}".removesuffix(".0"))
     size, template = next(unit for unit in _UNITS if seconds < _MAX_OF_A_UNIT * unit[0] or unit is _UNITS[-1])
     return Phrase(template, count=f"{rounded(seconds / size):,}")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.knowledge.base import lone_reports, patterns
+from ha_report.knowledge.base import event_symptoms, patterns
 from tests.support.incidents import diagnosed
 
 HEADER = "Nov 23 02:01:35 node01 pacemaker-controld[96]:  warning: "
@@ -18,7 +18,7 @@ def examples(row):
     ]
 
 
-EXAMPLES = {row.event: examples(row)[0] for row in lone_reports()}
+EXAMPLES = {row.event: examples(row)[0] for row in event_symptoms()}
 
 
 def findings(folder, *lines):
@@ -27,7 +27,7 @@ def findings(folder, *lines):
     return diagnosed(folder)
 
 
-@pytest.mark.parametrize("row", lone_reports(), ids=lambda row: row.id)
+@pytest.mark.parametrize("row", event_symptoms(), ids=lambda row: row.id)
 def test_a_line_by_itself_gets_an_answer(row, tmp_path):
     """Other rules know some of the wordings, and the row explains the rest."""
     answers = [findings(tmp_path, line)[0] for line in examples(row)]

@@ -42,7 +42,7 @@ def quotes_of(folder, lines):
 
 @pytest.mark.parametrize(("first", "last"), [(1, 101), (100, 200), (101, 300), (137, 350), (340, 350)])
 def test_a_stretch_has_its_lines_wherever_pages_begin(tmp_path, first, last):
-    stretch = quotes_of(tmp_path, range(1, 351)).stretch("log", first, last)
+    stretch = quotes_of(tmp_path, range(1, 351)).line_range("log", first, last)
     assert [(line.line, line.text) for line in stretch] == [(number, str(number)) for number in range(first, last + 1)]
 
 

@@ -7,7 +7,7 @@ from ha_report.incident.history.run_intervals import concurrent_runs_during
 from ha_report.incident.nodes.daemon_deaths import causing_death, daemon_deaths, departures_caused_by
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.membership_changes import node_names, other_names
-from ha_report.incident.nodes.partitions import partitions, seen_only_by_cut_off
+from ha_report.incident.nodes.partitions import is_reported_only_by_cut_off_nodes, partitions
 from tests.incident.excerpts import (
     back,
     controller,
@@ -100,7 +100,7 @@ def test_the_smaller_side_is_cut_off_and_its_losses_are_only_its_view(read):
     log = read(blue_cut_off(0), lost(900, "white", "blue"))
     [partition] = partitions(log)
     assert (partition.sides, partition.cut_off) == ((("green", "red"), ("blue",)), ("blue",))
-    assert {left.node for left in departures(log) if seen_only_by_cut_off(log, left)} == {"green", "red"}
+    assert {left.node for left in departures(log) if is_reported_only_by_cut_off_nodes(log, left)} == {"green", "red"}
 
 
 @pytest.mark.parametrize(

@@ -3,10 +3,10 @@
 import pytest
 
 from ha_report.incident.nodes.fence_devices import (
+    device_has_worked,
     fence_agent_messages,
     fence_agent_messages_of,
     fence_agent_text,
-    has_worked,
 )
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.folded_failures import failures
@@ -52,7 +52,7 @@ def test_the_words_of_the_agent_come_before_the_mere_failure_of_its_plugin(read)
     ("operation", "rc", "worked"), [("start", 0, True), ("monitor", 0, True), ("probe", 0, False), ("start", 1, False)]
 )
 def test_a_start_or_a_monitor_proves_that_a_device_worked_and_a_probe_does_not(read, operation, rc, worked):
-    assert has_worked(read(result(0, operation, rc, "power")), "power") is worked
+    assert device_has_worked(read(result(0, operation, rc, "power")), "power") is worked
 
 
 def test_statements_are_in_order_of_time_and_taken_from_the_detail_log(read):

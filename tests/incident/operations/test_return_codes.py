@@ -1,7 +1,7 @@
 import pytest
 
 from ha_report.incident.model.core import CANCELLED, COMPLETE, TIMED_OUT
-from ha_report.incident.operations.return_codes import failed, status_of
+from ha_report.incident.operations.return_codes import is_failed_result, normalised_status
 
 
 @pytest.mark.parametrize(
@@ -27,10 +27,10 @@ from ha_report.incident.operations.return_codes import failed, status_of
     ],
 )
 def test_what_counts_as_a_failure(operation, interval_ms, rc, status, expected_rc, verdict):
-    assert failed(operation, interval_ms, rc, status, expected_rc) is verdict
+    assert is_failed_result(operation, interval_ms, rc, status, expected_rc) is verdict
 
 
 def test_statuses_of_all_versions_have_one_spelling():
-    assert [status_of(text) for text in ("Done", "complete", "Timed out", "Not installed", None)] == [
+    assert [normalised_status(text) for text in ("Done", "complete", "Timed out", "Not installed", None)] == [
         "complete", "complete", "Timed Out", "Not installed", None,
     ]  # fmt: skip

@@ -104,8 +104,8 @@ def test_all_around_an_event_of_a_compressed_log_is_there_without_reading_it_aga
     assert len(events) > 100
     for line in events[:: len(events) // 60]:
         first, last = max(line - CONTEXT_LINES, 1), line + CONTEXT_LINES
-        expected = [quoted.text for quoted in plain.quotes.stretch("log", first, last) if quoted.text]
-        assert [quoted.text for quoted in packed.quotes.stretch("log.gz", first, last)] == expected
+        expected = [quoted.text for quoted in plain.quotes.line_range("log", first, last) if quoted.text]
+        assert [quoted.text for quoted in packed.quotes.line_range("log.gz", first, last)] == expected
 
 
 def kept_around(blocks, events, most_bytes):

@@ -9,7 +9,7 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.incident.operations.return_codes import status_of
+from ha_report.incident.operations.return_codes import normalised_status
 from parsers.configuration import cib_snapshot
 from parsers.status import recognise, xml
 from parsers.status import text as crm_mon_text
@@ -79,7 +79,7 @@ def test_the_failed_operations_of_strangers_clusters_are_found_and_no_others(cas
         assert found.keys() == truth.keys(), path
         for key, label in truth.items():
             record = found[key]
-            assert (record.exit_reason, record.status) == (label["exit_reason"], status_of(label["status"]))
+            assert (record.exit_reason, record.status) == (label["exit_reason"], normalised_status(label["status"]))
             assert record.rc == label["rc"] or label["rc"] is None
             assert record.rc_text == (None if path.name == "cib.xml" else label["rc_text"])
 

@@ -14,7 +14,7 @@ from ha_report.incident.model.configuration import FileSystem
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_lookups import mount_of
 from ha_report.incident.nodes.node_paths import is_below
-from ha_report.incident.tolerances import DISK_FILLS
+from ha_report.incident.tolerances import DISK_FULL_LOOK_BACK
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, rank_of
 from ha_report.translation import Phrase
@@ -97,7 +97,9 @@ def _failed_tasks(inquiry: Inquiry) -> Iterator[tuple[str, str, ProgramMessage]]
     folders = sorted({posixpath.dirname(path) for text in texts for path in _FILE.findall(text)})
     if not folders or (end_us := inquiry.trouble.time_us) is None:
         return
-    for line in messages_in(inquiry.incident, inquiry.trouble, inquiry.node, TimeRange(end_us - DISK_FILLS, end_us)):
+    for line in messages_in(
+        inquiry.incident, inquiry.trouble, inquiry.node, TimeRange(end_us - DISK_FULL_LOOK_BACK, end_us)
+    ):
         if (
             line.origin is MessageOrigin.SERVICE
             and "o space" not in line.words

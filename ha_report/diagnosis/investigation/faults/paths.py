@@ -23,7 +23,7 @@ from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.configuration import FileSystem
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import PathStatus
-from ha_report.incident.nodes.node_lookups import first_missing, full_file_system, mount_of
+from ha_report.incident.nodes.node_lookups import first_missing_ancestor, full_file_system, mount_of
 from ha_report.incident.nodes.node_paths import (
     has_fixed_content,
     is_below,
@@ -167,7 +167,7 @@ def path_on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:
 
 def missing_path(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Report the first part of a path that does not exist, unless the service would create it."""
-    missing = first_missing(inquiry.incident, inquiry.node, path)
+    missing = first_missing_ancestor(inquiry.incident, inquiry.node, path)
     if missing is None:
         return None
     if link := _dangling_link(inquiry, missing.path, confidence):
@@ -349,7 +349,7 @@ def missing_link_target(incident: Incident, node: str, path: str) -> tuple[str, 
     links = [(*line.text.partition("\t")[::2], Source(line.file, line.line)) for line in lines]
     links += [(row.word(0), row.word(1), row.source) for row in system_of(incident, node).needs if row.kind == "link"]
     for link, target, source in links:
-        if link == path and first_missing(incident, node, path):
+        if link == path and first_missing_ancestor(incident, node, path):
             return posixpath.normpath(posixpath.join(posixpath.dirname(path), target)), source
     return None
 

@@ -13,15 +13,22 @@ from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model.core import OcfRc, has_name
 from ha_report.incident.model.node_system import Account, PathStatus
-from ha_report.incident.nodes.node_lookups import ENTER, READ, WRITE, account_of, first_missing, is_allowed
+from ha_report.incident.nodes.node_lookups import (
+    EXECUTE,
+    READ,
+    WRITE,
+    account_of,
+    first_missing_ancestor,
+    has_permission,
+)
 from ha_report.incident.nodes.node_paths import (
     has_fixed_content,
     is_below,
     is_program,
     is_volatile,
+    owner_and_mode_of,
     path_ancestors,
     provider_of,
-    rights_of,
     status_of,
     statuses_of,
 )
@@ -41,7 +48,7 @@ _RUNS_AS = lazy_compile(
 _SYSTEM_DIRECTORY = lazy_compile(
     r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
 )
-_LETTERS = {READ: "r", WRITE: "w", ENTER: "x"}
+_LETTERS = {READ: "r", WRITE: "w", EXECUTE: "x"}
 ANY_EXECUTE_BIT = 0o111
 
 
@@ -87,13 +94,13 @@ def denied_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | No
 def _path_components(inquiry: Inquiry, path: str) -> list[PathStatus]:
     """Return the parts of a path whose owner and mode are known."""
     statuses = (status_of(inquiry.incident, inquiry.node, part) for part in path_ancestors(path))
-    return [status for status in statuses if status and status.exists and rights_of(status)]
+    return [status for status in statuses if status and status.exists and owner_and_mode_of(status)]
 
 
 def _first_denied(inquiry: Inquiry, path: str) -> tuple[PathStatus, int] | None:
     """Return the first component of a path that the service cannot access, and the missing permission bits."""
     account = service_account(inquiry)
-    is_new = is_volatile(path) or first_missing(inquiry.incident, inquiry.node, path) is not None
+    is_new = is_volatile(path) or first_missing_ancestor(inquiry.incident, inquiry.node, path) is not None
     lacking = (
         (status, _missing_bits(account, status, path, is_new=is_new)) for status in _path_components(inquiry, path)
     )
@@ -114,7 +121,7 @@ def not_executable(inquiry: Inquiry, path: str) -> Fault | None:
     """Return a fault for the owner or mode that prevented a file from being executed, in any directory."""
     status, fault = status_of(inquiry.incident, inquiry.node, path), wrong_permissions(inquiry, path, CERTAIN)
     return fault or (
-        _access_fault(inquiry, None, status, ENTER, CERTAIN) if status and _has_no_execute_bit(status) else None
+        _access_fault(inquiry, None, status, EXECUTE, CERTAIN) if status and _has_no_execute_bit(status) else None
     )
 
 
@@ -182,24 +189,26 @@ def _missing_bits(account: Account | None, status: PathStatus, path: str, *, is_
     With `is_new`, it must create the path.
     """
     if status.kind == "file" and is_program(path):
-        is_denied = not (status.mode or 0) & ANY_EXECUTE_BIT or (account and not is_allowed(account, status, ENTER))
-        return ENTER if is_denied else 0
+        is_denied = not (status.mode or 0) & ANY_EXECUTE_BIT or (
+            account and not has_permission(account, status, EXECUTE)
+        )
+        return EXECUTE if is_denied else 0
     if account is None:
         return 0
-    needed = [ENTER] if status.kind == "directory" else []
+    needed = [EXECUTE] if status.kind == "directory" else []
     if status.path == path:
         needed += [READ] if has_fixed_content(path) else [READ, WRITE]
     elif is_new and status.path == posixpath.dirname(path) and not has_fixed_content(path):
         needed.append(WRITE)
-    return sum(bit for bit in needed if is_allowed(account, status, bit) is False)
+    return sum(bit for bit in needed if has_permission(account, status, bit) is False)
 
 
 def _peer_difference(inquiry: Inquiry, local_status: PathStatus, confidence: Confidence) -> Fault | None:
     statuses = ((peer, status_of(inquiry.incident, peer, local_status.path)) for peer in inquiry.peers)
     peer, peer_status = next(
-        ((peer, status) for peer, status in statuses if status and rights_of(status)), (None, local_status)
+        ((peer, status) for peer, status in statuses if status and owner_and_mode_of(status)), (None, local_status)
     )
-    if rights_of(peer_status) == rights_of(local_status) or inquiry.is_unchanged(local_status):
+    if owner_and_mode_of(peer_status) == owner_and_mode_of(local_status) or inquiry.is_unchanged(local_status):
         return None
     words = {"path": local_status.path, "node": inquiry.node, "peer": peer}
     owners = [f"{status.owner}:{status.group}" for status in (local_status, peer_status)]
@@ -215,8 +224,8 @@ def _peer_difference(inquiry: Inquiry, local_status: PathStatus, confidence: Con
         )
     differs = Phrase(
         "{path} is {own} on {node}, and {good} on {peer}.",
-        own=rights_of(local_status),
-        good=rights_of(peer_status),
+        own=owner_and_mode_of(local_status),
+        good=owner_and_mode_of(peer_status),
         **words,
     )
     step = Phrase("Give {path} on {node} the owner and mode that it has on {peer}:", **words)
@@ -237,7 +246,7 @@ def _access_fault(
         **words,
     )
     fix: tuple[str, ...]
-    if account is None or (local_status.kind == "file" and bits == ENTER):
+    if account is None or (local_status.kind == "file" and bits == EXECUTE):
         title = Phrase("{path} is not executable", **words)
         fix = (
             Phrase("Make {path} executable on {node}:", **words),
@@ -249,7 +258,7 @@ def _access_fault(
         if local_status.owner != account.name:
             step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
         fix = step, *_grant_commands(account, local_status, letters)
-        if is_allowed(account._replace(groups=(local_status.group or "",)), local_status, bits) and (
+        if has_permission(account._replace(groups=(local_status.group or "",)), local_status, bits) and (
             lost := lost_group(inquiry, account.name, local_status.group or "", local_status.path)
         ):
             return lost._replace(confidence=confidence, parts=(inquiry.fact(fact, local_status.source), *lost.parts))
@@ -316,7 +325,7 @@ def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
 def _grant_commands(account: Account, local_status: PathStatus, letters: str) -> tuple[str, ...]:
     owned = local_status._replace(owner=account.name)
     is_still_denied = any(
-        is_allowed(account, owned, bit) is False for bit, letter in _LETTERS.items() if letter in letters
+        has_permission(account, owned, bit) is False for bit, letter in _LETTERS.items() if letter in letters
     )
     return (
         *(

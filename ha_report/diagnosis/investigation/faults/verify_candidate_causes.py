@@ -16,7 +16,7 @@ from ha_report.incident.lines.system_log import system_lines, without_header
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.stalls import DEFAULT_MS, LOWEST_DEFAULT_MS, token_timeout
+from ha_report.incident.nodes.stalls import DEFAULT_TOKEN_MS, OLD_DEFAULT_TOKEN_MS, token_timeout
 from ha_report.incident.tolerances import PARALLEL_STARTS
 from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
@@ -149,10 +149,10 @@ def _short_token(inquiry: Inquiry) -> TestResult:
     timeout = token_timeout(inquiry.incident, inquiry.node or None)
     if timeout is None or not timeout.is_token:
         return TestResult(holds=False)
-    names = {"token": f"{timeout.length_ms:g}", "default": str(DEFAULT_MS)}
-    if timeout.length_ms < LOWEST_DEFAULT_MS:
+    names = {"token": f"{timeout.length_ms:g}", "default": str(DEFAULT_TOKEN_MS)}
+    if timeout.length_ms < OLD_DEFAULT_TOKEN_MS:
         holds = True
-    elif timeout.length_ms >= DEFAULT_MS:
+    elif timeout.length_ms >= DEFAULT_TOKEN_MS:
         holds = False
     else:
         holds = None

@@ -15,7 +15,7 @@ from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import PathStatus
 from ha_report.incident.nodes.node_lookups import (
     account_of,
-    first_missing,
+    first_missing_ancestor,
     listeners_on,
     mount_of,
     packages_of,
@@ -38,7 +38,7 @@ def path_missing(inquiry: Inquiry) -> TestResult:
     incident, node, path = inquiry.incident, inquiry.node, inquiry.subject or ""
     if not _has_facts(inquiry) or not path.startswith("/") or provider_of(incident, path, inquiry.resource):
         return _UNKNOWN
-    if missing := first_missing(incident, node, path):
+    if missing := first_missing_ancestor(incident, node, path):
         return TestResult(holds=True, sources=(missing.source,))
     status = status_of(incident, node, path)
     if status is None:

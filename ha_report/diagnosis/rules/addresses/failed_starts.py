@@ -40,7 +40,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc, Source
-from ha_report.incident.operations.failure_wording import failure_title, where_attempted
+from ha_report.incident.operations.failure_wording import failure_nodes_phrase, failure_title
 from ha_report.incident.operations.folded_failures import failures as all_failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
@@ -200,7 +200,7 @@ def _possible_no_route_finding(incident: Incident, attempts: list[Attempt]) -> F
         title=Phrase(
             "{resource} could not start{where}, perhaps because {on} has no interface in the address's segment",
             resource=first.failure.resource,
-            where=where_attempted(failures),
+            where=failure_nodes_phrase(failures),
             on=node,
         )
         + ("" if first.parameters else Phrase(" and nic is not set")),

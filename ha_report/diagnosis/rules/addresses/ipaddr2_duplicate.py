@@ -24,7 +24,7 @@ from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
 from ha_report.incident.nodes.node_network import NodeNetwork, are_gathered_together, bare_name, last_networks
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.operations.failure_wording import failure_title, where_attempted
+from ha_report.incident.operations.failure_wording import failure_nodes_phrase, failure_title
 from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Finding
@@ -196,7 +196,7 @@ def _collision_finding(incident: Incident, failures: list[Failure]) -> Finding:
         title=Phrase(
             "{resource} could not start{where}: another host answers for {address}",
             resource=first.resource,
-            where=where_attempted(failures),
+            where=failure_nodes_phrase(failures),
             address=address,
         ),
         cause=Phrase(

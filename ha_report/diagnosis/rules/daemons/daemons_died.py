@@ -31,7 +31,7 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
-from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER
+from ha_report.knowledge.model import DAEMON_DOWN, PACEMAKER_DAEMONS
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
@@ -43,7 +43,7 @@ _BROKEN_CONNECTION = lazy_compile(
 )
 _NUMBER = lazy_compile(r"(?:0x)?[0-9a-f]*\d[0-9a-f]*")
 _MAX_QUOTED = 8
-_DAEMONS = (*PACEMAKER, "corosync", "heartbeat", "sbd", "dlm_controld")
+_DAEMONS = (*PACEMAKER_DAEMONS, "corosync", "heartbeat", "sbd", "dlm_controld")
 _COMMAND = lazy_compile(
     rf"(?:\s|/)(?P<daemon>{'|'.join(map(re.escape, sorted(_DAEMONS, key=len, reverse=True)))})(?=[\s:]|$)"
 )

@@ -12,7 +12,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, logged_during, time_or
 from ha_report.incident.facts.episodes import failure_of_fencing
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.fence_devices import device_for, fence_agent_messages_of, has_worked, program_of
+from ha_report.incident.nodes.fence_devices import device_for, device_has_worked, fence_agent_messages_of, program_of
 from ha_report.incident.nodes.fencing import Fencing
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
@@ -79,7 +79,7 @@ def _attempt(
     writer = next((event.writer for event in (*lines, *answers) if event.writer), fencing.fenced_by)
     reasons = [
         *(failure.reason for failure in device_failures),
-        *(result.reason for result in fencing.results if fencing.only_listed),
+        *(result.reason for result in fencing.results if fencing.is_from_status_only),
     ]
     trouble = from_failures.trouble_of_fencing(incident, lines, device, writer, fencing.node, reasons)
     if not (has_device_error(incident, trouble) or device_failures or timed_out):
@@ -134,7 +134,7 @@ def stated_reason(incident: Incident, attempt: DeviceAttempt) -> str | None:
             agent=test_agent,
         )
     earlier_failure = attempt.failed_before
-    if device and earlier_failure is not None and not has_worked(incident, device):
+    if device and earlier_failure is not None and not device_has_worked(incident, device):
         return Phrase(
             "the {operation} of its fence device {device} had already failed",
             device=device,
@@ -142,7 +142,7 @@ def stated_reason(incident: Incident, attempt: DeviceAttempt) -> str | None:
         )
     if attempt.timed_out:
         return Phrase("{device} did not finish in time", device=device or Phrase("the fence device"))
-    reasons = [line.reason for line in fencing.results if fencing.only_listed]
+    reasons = [line.reason for line in fencing.results if fencing.is_from_status_only]
     for words in (*reasons, *(line.status for line in attempt.answers)):
         if words and words.lower() not in _GENERIC_RESULTS:
             return _quote_device(device, words)

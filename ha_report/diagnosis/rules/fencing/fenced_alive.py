@@ -28,7 +28,7 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, fencing_succeeded
-from ha_report.incident.nodes.stalls import DEFAULT_MS
+from ha_report.incident.nodes.stalls import DEFAULT_TOKEN_MS
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
@@ -88,7 +88,7 @@ def _delay_corosync(incident: Incident) -> Iterator[str]:
             "Delay the start of corosync (ExecStartPre=/bin/sleep) by more than token plus consensus in corosync.conf,"
             " so that the other nodes first declare the node lost. With the default timeouts:"
         )
-        token = DEFAULT_MS
+        token = DEFAULT_TOKEN_MS
     else:
         yield Phrase("Delay the start of corosync, so that the other nodes first declare the node lost:")
     seconds = round((token + (corosync_number(incident, "totem.consensus") or 1.2 * token)) / 1000) + _MARGIN_S

@@ -60,7 +60,7 @@ from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.absences import Onset, absence_at
 from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.fence_devices import has_worked, program_of
+from ha_report.incident.nodes.fence_devices import device_has_worked, program_of
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
@@ -105,7 +105,7 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
 
 
 def _is_unresolved(fencing: Fencing) -> bool:
-    return not fencing.done and not fencing.only_listed
+    return not fencing.done and not fencing.is_from_status_only
 
 
 def _still_off(incident: Incident) -> Iterator[Finding]:
@@ -256,11 +256,11 @@ def _for_device(verdict: Finding) -> tuple[str, ...]:
 def _severity(incident: Incident, fencing: Fencing, failed: Fact) -> str:
     """Return the severity.  Once nothing waits for the fencing, it is no error, unless it was a test of the device."""
     if fencing.done:
-        return "notice" if fencing.only_listed and is_online(incident, fencing.node) else "warning"
+        return "notice" if fencing.is_from_status_only and is_online(incident, fencing.node) else "warning"
     if not (failed.lasts or fencing.client):
         return "warning"
     may_be_up = is_online(incident, fencing.node) or not _is_state_known(incident, fencing.node)
-    return "warning" if fencing.only_listed and may_be_up else "error"
+    return "warning" if fencing.is_from_status_only and may_be_up else "error"
 
 
 def _is_state_known(incident: Incident, name: str) -> bool:
@@ -269,7 +269,7 @@ def _is_state_known(incident: Incident, name: str) -> bool:
 
 
 def _history_of_device(incident: Incident, attempt: DeviceAttempt) -> Iterator[Part]:
-    if attempt.failed_before is not None and not has_worked(incident, attempt.device or ""):
+    if attempt.failed_before is not None and not device_has_worked(incident, attempt.device or ""):
         yield from fact_parts(incident, [failed_facts(incident)[attempt.failed_before]])
 
 
@@ -287,7 +287,7 @@ def _circumstances(incident: Incident, attempts: list[DeviceAttempt], failed: Fa
     if failed.kind is FactKind.DEVICE_TRIED:
         yield from fact_parts(incident, [fact_of_fencing(incident, fencing)], Aspect.IMPACT)
     elif failed.lasts and not is_online(incident, fencing.node):
-        is_needed = lasting_absence(incident, fencing.node) or not (fencing.client or fencing.only_listed)
+        is_needed = lasting_absence(incident, fencing.node) or not (fencing.client or fencing.is_from_status_only)
         yield from [until_fenced(incident, fencing.node)] if is_needed else []
 
 

@@ -45,7 +45,7 @@ from ha_report.incident.nodes.fence_devices import (
     fences_by_watchdog,
     fencing_is_off,
     listed_hosts,
-    waiting_resources,
+    resources_awaiting_fencing,
 )
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.operations.folded_failures import failures
@@ -138,7 +138,7 @@ def _cannot_fence(
     incident: Incident, node: str, refused: Fencing | None, proof: tuple[Evidence, ...] | None
 ) -> Finding:
     has_no_devices = proof is not None
-    failed, blocked = refused and fact_of_fencing(incident, refused), waiting_resources(incident, node)
+    failed, blocked = refused and fact_of_fencing(incident, refused), resources_awaiting_fencing(incident, node)
     ineligible = [event for event in distinct_events(events_of(incident, "fence-ineligible")) if event.node == node]
     departure = next((departure for departure in reversed(departures(incident)) if departure.node == node), None)
     is_unclean = any(shown.name == node for shown in unclean_nodes(incident))

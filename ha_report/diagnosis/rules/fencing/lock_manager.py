@@ -27,7 +27,7 @@ from ha_report.incident.model.core import Evidence, OcfRc
 from ha_report.incident.nodes.fence_devices import (
     fencing_is_off,
 )
-from ha_report.incident.operations.failure_wording import where
+from ha_report.incident.operations.failure_wording import on_nodes_phrase
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding
@@ -65,7 +65,7 @@ def lock_manager_findings(incident: Incident, no_devices: tuple[Evidence, ...] |
     title = Phrase(
         "{resources} cannot run{where}: fencing is turned off, and the lock manager (DLM) needs it",
         resources=listed(names),
-        where=where(failed),
+        where=on_nodes_phrase(failed),
     )
     if is_implied:
         confidence = CAUSE_UNKNOWN

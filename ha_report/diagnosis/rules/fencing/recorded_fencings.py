@@ -16,7 +16,7 @@ from ha_report.incident.history.remaining_effects import outside_cluster
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import SbdSlot
 from ha_report.incident.nodes.fencing import Fencing, fencings
-from ha_report.incident.nodes.sbd_slots import held_slots, sbd_refuses
+from ha_report.incident.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.times import utc
@@ -30,15 +30,17 @@ def slot_not_clear(incident: Incident) -> Iterator[Finding]:
     With SBD_STARTMODE=clean, the node stays out until somebody has cleared its slot.  By default, sbd clears the slot
     when it starts, so the message shows only that the node has not rejoined.
     """
-    for node, slots in held_slots(incident).items():
+    for node, slots in uncleared_slots(incident).items():
         outside = outside_cluster(incident, node)
-        if is_node_up(incident, node) is not True and (outside is None or sbd_refuses(incident, node) is not False):
+        if is_node_up(incident, node) is not True and (
+            outside is None or sbd_refuses_to_start(incident, node) is not False
+        ):
             yield _finding(incident, node, slots)
 
 
 def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
     settings = sbd_settings(incident, node)
-    refuses = sbd_refuses(incident, node)
+    refuses = sbd_refuses_to_start(incident, node)
     title = (
         Phrase(
             "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",
@@ -92,7 +94,7 @@ def fenced_without_log(incident: Incident) -> Iterator[Finding]:
     begin_us, end_us = incident.window_us
     for fencing in fencings(incident):
         is_recent = begin_us is not None and end_us is not None and begin_us <= fencing.end_us <= end_us
-        is_unlogged = fencing.only_listed and not any(file.logs(fencing.end_us) for file in incident.inputs)
+        is_unlogged = fencing.is_from_status_only and not any(file.logs(fencing.end_us) for file in incident.inputs)
         if fencing.done and is_recent and is_unlogged and is_node_up(incident, fencing.node):
             yield _history_finding(incident, fencing)
 

@@ -34,7 +34,7 @@ from ha_report.incident.results.finding import Finding
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import TroubleKind
 from ha_report.incident.wording.phrases import listed
-from ha_report.knowledge.base import lone_reports
+from ha_report.knowledge.base import event_symptoms
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.knowledge.model import Symptom
 from ha_report.times import utc
@@ -59,7 +59,7 @@ def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
     if not is_unanswered(incident, findings):
         return
     reported_nodes = {finding.node for finding in findings if finding.node and finding.time}
-    for row in lone_reports():
+    for row in event_symptoms():
         if incident.snapshots and not row.beside_status:
             continue
         events = [
@@ -78,7 +78,7 @@ def finding_for_message(incident: Incident, event: Event) -> Finding | None:
     """Return the finding for a message on its own; None if it is unknown, or superseded by other files or later lines."""
     if incident.snapshots or any(configurations(incident)):
         return None
-    row = next((row for row in lone_reports() if row.event == event.kind and _matches_symptom(row, event)), None)
+    row = next((row for row in event_symptoms() if row.event == event.kind and _matches_symptom(row, event)), None)
     return _finding(incident, row, [event]) if row and _is_still_relevant(incident, event) else None
 
 

@@ -28,7 +28,7 @@ from ha_report.incident.lines.message_form import bare_message, is_complaint
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model.core import Event, Evidence, Source, base_name
 from ha_report.incident.operations.folded_failures import agent_message, failures, lines_of_agent
-from ha_report.incident.operations.reported_failures import events_with_results
+from ha_report.incident.operations.reported_failures import controller_operation_events
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.incident.wording.phrases import join_escaped_lines, listed
@@ -108,7 +108,7 @@ def _unresolved_lines(incident: Incident, error_groups: Sequence[_ErrorGroup]) -
         for line in gathered
         if not cluster_recovered_after(incident, line.source, line.event and line.event.time_us)
     )
-    with_results = {base_name(event.resource) for event in events_with_results(incident) if event.resource}
+    with_results = {base_name(event.resource) for event in controller_operation_events(incident) if event.resource}
     # Fence plugins do not name the resource that they belong to.
     return [
         line

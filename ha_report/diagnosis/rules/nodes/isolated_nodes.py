@@ -13,7 +13,7 @@ from ha_report.incident.facts.model import Fact
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.membership_changes import name_of
-from ha_report.incident.nodes.partitions import seen_only_by_cut_off
+from ha_report.incident.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
 from ha_report.incident.troubles.model import TimeRange
@@ -33,7 +33,7 @@ def isolated_nodes(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]
             noticed = utc(departure.time_us)
             groups[episode.fact.others[0], noticed and noticed.replace(microsecond=0)].append(episode)
     for (node, _), lost in groups.items():
-        if len(lost) == 1 or seen_only_by_cut_off(incident, lost[0].departure):
+        if len(lost) == 1 or is_reported_only_by_cut_off_nodes(incident, lost[0].departure):
             continue
         if quorum := quorum_lost_in(incident, lost[0]):
             yield _cut_off(incident, node, lost, quorum), lost

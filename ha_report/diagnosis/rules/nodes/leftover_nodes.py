@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, remove_node_entry, watch
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.cluster_config.lookups import node_list
+from ha_report.incident.cluster_config.lookups import corosync_node_list
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import status_lines_with_marks
@@ -66,7 +66,7 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
             node=name,
             evidence=(
                 *status_lines_with_marks(incident, name, name)[:1],
-                *quotes(incident, (member.source for member in node_list(incident)[:3])),
+                *quotes(incident, (member.source for member in corosync_node_list(incident)[:3])),
             ),
             remedy=(
                 *(

@@ -34,7 +34,7 @@ from ha_report.incident.model.core import base_name
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.membership_changes import name_of
-from ha_report.incident.nodes.partitions import seen_only_by_cut_off
+from ha_report.incident.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
@@ -63,7 +63,7 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
         if departure.kind in ("shutdown", "cut off") or episode.fact in explained:
             continue
         explained.add(episode.fact)
-        if seen_only_by_cut_off(incident, departure) or episode.death:
+        if is_reported_only_by_cut_off_nodes(incident, departure) or episode.death:
             continue
         was_member = departure.kind == "fenced" or episode.onset is Onset.FENCED
         if (was_member or episode.fenced) and is_fenced_for_failure(incident, episode):

@@ -24,8 +24,13 @@ from ha_report.diagnosis.rules.operations.silent_agents import meaning_of, simul
 from ha_report.incident.cluster_config.ip_addresses import is_link_down
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.operations.failure_wording import failure_title, reported_reason, return_code_text, where
-from ha_report.incident.operations.folded_failures import failures, is_complete
+from ha_report.incident.operations.failure_wording import (
+    failure_title,
+    on_nodes_phrase,
+    reported_reason,
+    return_code_text,
+)
+from ha_report.incident.operations.folded_failures import agent_answered, failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.incident.results.finding import Claim, Depth, Finding
@@ -157,7 +162,7 @@ def _manually_failed(incident: Incident, failures: list[Failure]) -> Finding:
         title=Phrase(
             "{resource} was declared failed by hand{where} (crm_resource --fail)",
             resource=failures[0].resource,
-            where=where(failures),
+            where=on_nodes_phrase(failures),
         ),
         cause=Phrase(
             "asyncmon is not an agent operation. The cluster records it when an administrator or another program"
@@ -237,7 +242,7 @@ def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: 
 
 def _confidence(failure: Failure, reason: str | None) -> str:
     """Return the confidence in an exit reason. For a stop, promote or demote, it at least proves the failure."""
-    if reason is None or not is_complete(failure) or failure.operation not in ("stop", "promote", "demote"):
+    if reason is None or not agent_answered(failure) or failure.operation not in ("stop", "promote", "demote"):
         return LIKELY
     return CERTAIN if failure.operation == "stop" and failure.rc in _CONFIGURATION_ERRORS else CAUSE_UNKNOWN
 

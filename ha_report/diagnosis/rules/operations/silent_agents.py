@@ -22,8 +22,13 @@ from ha_report.incident.event_lookups import file_rank, quotes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, OcfRc, base_name
-from ha_report.incident.operations.failure_wording import failure_title, reported_reason, return_code_text, where
-from ha_report.incident.operations.folded_failures import failures, is_complete
+from ha_report.incident.operations.failure_wording import (
+    failure_title,
+    on_nodes_phrase,
+    reported_reason,
+    return_code_text,
+)
+from ha_report.incident.operations.folded_failures import agent_answered, failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import logged_for_run, logged_with_result
 from ha_report.incident.results.finding import Aspect, Finding, Part
@@ -106,7 +111,7 @@ def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]
 
 
 def _find_killer(incident: Incident, failures: list[Failure], oom_kills: list[Event]) -> Iterator[str]:
-    first, location = failures[0], where(failures)
+    first, location = failures[0], on_nodes_phrase(failures)
     if oom_kills:
         yield Phrase("Find out what used up the memory{where}.", where=location)
     elif has_kernel_log(incident, first.node, first.time_us):
@@ -139,7 +144,7 @@ def agent_silent(incident: Incident) -> Iterator[Finding]:
 
 def _is_silent(incident: Incident, failure: Failure) -> bool:
     """Say whether only the return code is known; for addresses, another rule examines the network."""
-    generic = failure.rc == OcfRc.UNKNOWN_ERROR and is_complete(failure)
+    generic = failure.rc == OcfRc.UNKNOWN_ERROR and agent_answered(failure)
     if not (generic and _is_run_of_agent(failure)) or is_address(failure) or not _ended_run(incident, failure):
         return False
     return reported_reason(incident, failure) is None and symptom_of_failure(incident, failure) is None

@@ -32,7 +32,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines, without_header
 from ha_report.incident.model.core import Event, Evidence, OcfRc
 from ha_report.incident.nodes.node_network import canonical_form
-from ha_report.incident.operations.failure_wording import where
+from ha_report.incident.operations.failure_wording import on_nodes_phrase
 from ha_report.incident.operations.folded_failures import failures_at
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import results_before
@@ -130,7 +130,7 @@ def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         title=Phrase(
             "{resource} failed its monitor{where}: {address} was gone, and the cluster had not removed it",
             resource=first.resource,
-            where=where(failures),
+            where=on_nodes_phrase(failures),
             address=Phrase("the address {address}", address=address) if address else Phrase("its address"),
         ),
         cause=Phrase.joined([removed, *doubts, *quotations]),
@@ -213,7 +213,7 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         title=Phrase(
             "{resource} failed its monitor{where}: it was no longer running",
             resource=first.resource,
-            where=where(failures),
+            where=on_nodes_phrase(failures),
         )
         + (Phrase(", {how}", how=how) if how else ""),
         cause=Phrase.joined(

@@ -19,10 +19,14 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
-from ha_report.incident.operations.failure_wording import attempt_values, reported_reason, where_attempted
+from ha_report.incident.operations.failure_wording import (
+    failure_nodes_phrase,
+    failure_predicate_values,
+    reported_reason,
+)
 from ha_report.incident.operations.folded_failures import sources_of
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_events import logged_for_run, timeouts_from
+from ha_report.incident.operations.run_events import logged_for_run, timeout_events_of
 from ha_report.incident.operations.run_periods import timeout_ms_in
 from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
@@ -76,8 +80,8 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         title=Phrase(
             "{resource} {attempted}{where}: the {operation} timed out{after}",
             resource=first.resource,
-            **attempt_values(first),
-            where=where_attempted(failures),
+            **failure_predicate_values(first),
+            where=failure_nodes_phrase(failures),
             operation=first.operation,
             after=after_limit,
         ),
@@ -149,7 +153,7 @@ def _interval_s(incident: Incident, failure: Failure) -> int | None:
 
 def _executor_lines(incident: Incident, failure: Failure) -> list[Event]:
     """Return the executor's own line about the timeout."""
-    timeout_events = timeouts_from(incident, failure)
+    timeout_events = timeout_events_of(incident, failure)
     by_line = _writers_by_line(incident, failure.resource)  # the host name can differ from the node name
     writers = {failure.node, *(by_line[source] for source in failure.sources if source in by_line)}
     lines = [event for event in timeout_events if event.writer in writers and event.resource == failure.first.resource][

@@ -199,7 +199,7 @@ def _read_only_by(unit: Unit, path: str) -> str | None:
     def covers(setting: str) -> bool:
         return is_below(path, *(word.lstrip("-+").replace("/var/run/", "/run/") for word in unit.words(setting)))
 
-    if covers("ReadWritePaths") or is_below(path, *unit.own_folders):
+    if covers("ReadWritePaths") or is_below(path, *unit.managed_directories):
         return None
     if unit.words("ProtectSystem") == ["strict"]:
         return "ProtectSystem"

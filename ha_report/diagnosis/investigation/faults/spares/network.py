@@ -18,7 +18,7 @@ from ha_report.incident.nodes.access_results import need_tests_on
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.service_needs import hosts_named, needs_of, ports_of
+from ha_report.incident.nodes.service_needs import needs_of, ports_of, possible_hosts
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.translation import Phrase
@@ -33,7 +33,7 @@ def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
         yield _port_taken(inquiry, port)
         yield _firewall(inquiry, str(port.port))
-    hosts = [host for host, _, _ in hosts_named(inquiry.incident, inquiry.peers[0], inquiry.resource)]
+    hosts = [host for host, _, _ in possible_hosts(inquiry.incident, inquiry.peers[0], inquiry.resource)]
     hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
     results = need_tests_on(inquiry.incident, inquiry.node)
     hosts = [row.word(1) if (row := results.row("address", host)) else host for host in hosts]

@@ -89,7 +89,7 @@ def _may_be_created(case: UnitInquiry, setting: UnitSetting, path: str) -> bool:
     return (
         is_volatile(path)
         or is_prepared
-        or is_below(path, *case.unit.own_folders, *cluster_links(case.inquiry.incident))
+        or is_below(path, *case.unit.managed_directories, *cluster_links(case.inquiry.incident))
     )
 
 

@@ -13,7 +13,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import UNIT_RUN_FAULT, Fau
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import UnitInquiry, is_on
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.node_system import UnitSetting
-from ha_report.incident.nodes.node_lookups import first_missing, mount_of
+from ha_report.incident.nodes.node_lookups import first_missing_ancestor, mount_of
 from ha_report.incident.nodes.node_paths import is_below, path_ancestors, status_of
 from ha_report.incident.nodes.unit_setup import paths_in
 from ha_report.incident.results.finding import Aspect, Part
@@ -135,7 +135,7 @@ def _read_only(case: UnitInquiry, path: str) -> Fault | None:
     inquiry = case.inquiry
     path = re.sub(r"^/var/run/", "/run/", path)
     mount = mount_of(inquiry.incident, case.node, path)
-    if (mount and "ro" in mount.options) or is_below(path, *case.unit.own_folders):
+    if (mount and "ro" in mount.options) or is_below(path, *case.unit.managed_directories):
         return None
     folder = _folder_of(case, path)
     words = {"path": folder, "node": case.node}
@@ -155,7 +155,7 @@ def _read_only(case: UnitInquiry, path: str) -> Fault | None:
 def _folder_of(case: UnitInquiry, path: str) -> str:
     """Return the existing directory in which the service has to write to create or replace a path."""
     status = status_of(case.inquiry.incident, case.node, path)
-    missing = first_missing(case.inquiry.incident, case.node, path)
+    missing = first_missing_ancestor(case.inquiry.incident, case.node, path)
     return path if status and status.kind == "directory" else posixpath.dirname(missing.path if missing else path)
 
 
@@ -188,7 +188,7 @@ def hidden_path(case: UnitInquiry, path: str, confidence: Confidence) -> Fault |
     setting = _covering(case, path, _HIDDEN, "BindPaths", "BindReadOnlyPaths")
     if setting is None or is_below(path, *_VISIBLE):
         return None
-    missing = first_missing(case.inquiry.incident, case.node, path)
+    missing = first_missing_ancestor(case.inquiry.incident, case.node, path)
     if missing and (missing.path != path or setting.name.startswith("Private") or len(path_ancestors(path)) == 1):
         return None
     title = Phrase("{setting} hides {path} from it", setting=setting.text, path=path)

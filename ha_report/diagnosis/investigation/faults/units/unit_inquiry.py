@@ -19,7 +19,7 @@ from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_paths import status_of
 from ha_report.incident.nodes.unit_setup import Unit, unit_on, with_unit_name
 from ha_report.incident.results.finding import Part
-from ha_report.incident.tolerances import UNIT_WORKED
+from ha_report.incident.tolerances import MIN_UNIT_UPTIME
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import CLUSTER_DAEMONS
@@ -126,7 +126,7 @@ class UnitInquiry(NamedTuple):
         """Return when the last stable run before the trouble began, on `node` or, if that is None, on any node."""
         until_us = self.inquiry.trouble.time_us or 0
         runs = run_intervals_of(self.inquiry.incident, self.inquiry.resource)
-        stable = (run for run in runs if min(run.end_us or until_us, until_us) - run.begin_us > UNIT_WORKED)
+        stable = (run for run in runs if min(run.end_us or until_us, until_us) - run.begin_us > MIN_UNIT_UPTIME)
         return max((run.begin_us for run in stable if node in (None, run.node)), default=0)
 
     def origin(self, setting: UnitSetting | None, *compared: str) -> Iterator[Part]:
