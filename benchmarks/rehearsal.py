@@ -83,7 +83,7 @@ def cached(folder, path, node):
 def differences(stage, node, expected):
     """Return the services on which the two differ: whether the audit says that it is not sure, and what only each has."""
     parts = ResourceComponents(stage)
-    after = parts.decide(parts.whole(), what_if.without_node(stage.root, node))
+    after = parts.schedule(parts.all_resources(), what_if.without_node(stage.root, node))
     found = {}
     for top in after.cluster.resources:
         if stage.running.get(top.id):
@@ -91,7 +91,7 @@ def differences(stage, node, expected):
             ours = Counter((base_name(i.resource.id), i.node.name, i.promoted) for i in instances_of(after, top))
             theirs = Counter(tuple(row) for row in expected if row[0] in names)
             if ours != theirs:
-                is_named = top.id in stage.unsettled or any(
+                is_named = top.id in stage.unsettled_services or any(
                     is_tie(after, i) for i in instances_of(after, top)[:1] if top.kind < ResourceKind.CLONE
                 )
                 found[top.id] = is_named, [*(ours - theirs)], [*(theirs - ours)]
@@ -102,8 +102,8 @@ def compare(paths, folder, show):
     """Return how many losses had each result."""
     counts = Counter()
     for path in paths:
-        stage = Baseline.of(cib_tree.read(path), None)
-        for node in [] if stage.is_assumed else stage.members:
+        stage = Baseline.from_cib(cib_tree.read(path), None)
+        for node in [] if stage.is_status_assumed else stage.members:
             expected = cached(folder, path, node.name)
             different = {} if expected is None else differences(stage, node, expected)
             is_named = all(named for named, *_ in different.values())

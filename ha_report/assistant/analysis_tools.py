@@ -73,9 +73,9 @@ def _with_members(bundle: OpenBundle, resource: str) -> set[str]:
 
 def _fact_row(bundle: OpenBundle, worded: WordedFact) -> str:
     fact = worded.fact
-    time = "time unknown" if fact.time_us is None else bundle.written(fact.time_us)
+    time = "time unknown" if fact.time_us is None else bundle.format_time(fact.time_us)
     end_us = fact.end.time_us if fact.end and fact.end != fact.begin else None
-    notes = [f"ended by {bundle.written(end_us)}"] if end_us else []
+    notes = [f"ended by {bundle.format_time(end_us)}"] if end_us else []
     notes += [f"reason: {fact.reason}"] if fact.reason and fact.reason not in worded.text else []
     notes += [f"{source.file}:{source.line}" for source in fact.sources[:_MAX_CITED]]
     return truncate(f"{time} {fact.kind.value}: {worded.text}" + f" [{'; '.join(notes)}]" * bool(notes), LONG_LINE)

@@ -41,7 +41,7 @@ class _Line(NamedTuple):
 
     @property
     def row(self) -> str:
-        return f"{self.file.name}:{self.file.cited(self.number)}: {truncate(self.text, _WIDTH)}"
+        return f"{self.file.name}:{self.file.original_line_number(self.number)}: {truncate(self.text, _WIDTH)}"
 
 
 def around(
@@ -57,7 +57,7 @@ def around(
 ) -> str:
     """Return the lines of a period; if they do not fit and no `skip` is given, those closest to the moment."""
     period = Window(moment_us - before_s * SECOND, moment_us + (after_s + 1) * SECOND - 1)
-    all_lines = list(islice(_lines_in(bundle, bundle.chosen(node, name), period), MAX_LINES + 1))
+    all_lines = list(islice(_lines_in(bundle, bundle.select_files(node, name), period), MAX_LINES + 1))
     if len(all_lines) > MAX_LINES:
         raise BadArgument(f"The period has over {MAX_LINES:,} lines. Give fewer seconds, or a node or file.")
     lines = sorted(all_lines if routine else _informative_lines(all_lines, moment_us))
@@ -67,9 +67,7 @@ def around(
         closest = sorted(range(len(lines)), key=lambda index: _distance(lines[index], moment_us))
         skip = min(closest[: count_fitting(lines[index].row for index in closest)], default=0)
     end = skip + count_fitting(line.row for line in lines[skip:])
-    heading = (
-        f"{len(lines):,} lines from {bundle.written(period.begin_us or 0)} to {bundle.written(period.end_us or 0)}."
-    )
+    heading = f"{len(lines):,} lines from {bundle.format_time(period.begin_us or 0)} to {bundle.format_time(period.end_us or 0)}."
     return tagged_answer(
         heading if all_lines else f"{heading} {bundle.coverage}",
         [line.row for line in lines[skip:end]],
@@ -89,10 +87,10 @@ def _lines_in(bundle: OpenBundle, files: Sequence[TextFile], period: Window) -> 
     position = 0
     for file in files:
         times = bundle.logs.get(file)
-        if times is None or (file.same_as and file.same_as in files):
+        if times is None or (file.link_target and file.link_target in files):
             continue
         for number in (number for page in times.pages(period) for number in page.numbers):
-            if (time_us := times.of(number)) is not None and period.holds(time_us):
+            if (time_us := times.time_of_line(number)) is not None and period.holds(time_us):
                 position += 1
                 yield _Line(time_us, position, file, number, file.line(number))
 

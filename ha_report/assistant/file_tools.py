@@ -35,7 +35,7 @@ def is_scheduler_input(file: TextFile) -> bool:
 
 def list_files(bundle: OpenBundle, node: str, pattern: str, skip: int) -> str:
     """Return a line for each file; unless a pattern is given, one for each folder of scheduler inputs."""
-    files = bundle.chosen(node, pattern)
+    files = bundle.select_files(node, pattern)
     inputs = [] if pattern else [file for file in files if is_scheduler_input(file)]
     folders = grouped(inputs, lambda file: PurePosixPath(file.name).parent)
     rows = [_describe_file(bundle, file) for file in files if pattern or not is_scheduler_input(file)]
@@ -51,10 +51,12 @@ def _describe_file(bundle: OpenBundle, file: TextFile) -> str:
     if file.node and file.node not in file.name:
         parts.append(f"of {file.node}")
     if times := bundle.logs.get(file):
-        first_us, last_us = times.of(1), times.of(file.length)
+        first_us, last_us = times.time_of_line(1), times.time_of_line(file.length)
         has_time_span = first_us and last_us and first_us <= last_us
         parts.append(
-            f"log, {bundle.written(first_us or 0)} to {bundle.written(last_us or 0)}" if has_time_span else "log"
+            f"log, {bundle.format_time(first_us or 0)} to {bundle.format_time(last_us or 0)}"
+            if has_time_span
+            else "log"
         )
     return f"{file.name}: {', '.join((*parts, *file.remarks))}"
 
@@ -62,7 +64,7 @@ def _describe_file(bundle: OpenBundle, file: TextFile) -> str:
 def read_file(bundle: OpenBundle, name: str, first: int, lines: int, skip: int) -> str:
     """Return numbered lines of a file; a negative `first` counts from its end."""
     file = bundle.file(name)
-    total = max(file.cited(1), file.cited(file.length)) if file.length else 0
+    total = max(file.original_line_number(1), file.original_line_number(file.length)) if file.length else 0
     first = max(total + first + 1 if first < 0 else first, 1)
     if total and first > total:
         raise BadArgument(f"{file.name} has {total:,} lines: give a smaller first_line, or -100 for the last 100.")
@@ -78,7 +80,7 @@ def read_file(bundle: OpenBundle, name: str, first: int, lines: int, skip: int) 
 
 
 def _numbered_lines(file: TextFile, numbers: Sequence[int]) -> Iterator[str]:
-    return (f"{file.cited(number)}: {truncate(file.line(number), LONG_LINE)}" for number in numbers)
+    return (f"{file.original_line_number(number)}: {truncate(file.line(number), LONG_LINE)}" for number in numbers)
 
 
 def compare_file(bundle: OpenBundle, name: str, node: str, other_node: str, skip: int) -> str:
@@ -103,7 +105,7 @@ def _copies_to_compare(bundle: OpenBundle, name: str, *nodes: str) -> list[TextF
     node_depth = next((number for number, folder in enumerate(folders, 1) if folder in bundle.nodes), 0)
     name = "/".join(name.split("/")[node_depth:])
     copies = [file for file in bundle.files.values() if f"/{file.name}".endswith(f"/{name}") and file.is_text]
-    pair = [file for node in nodes if node for file in bundle.chosen(node, "") if file in copies]
+    pair = [file for node in nodes if node for file in bundle.select_files(node, "") if file in copies]
     pair += [] if all(nodes) else [file for file in copies if file not in pair]
     if len(set(pair)) != len(nodes) or len(pair) != len(nodes):
         available = ", ".join(file.name for file in copies[:10]) or "none"
@@ -121,8 +123,11 @@ def _diff_lines(left: TextFile, right: TextFile) -> Iterator[str]:
         yield from ["--"] * (group_number > 0)
         for kind, begin, end, other_begin, other_end in group:
             sign = " " if kind == "equal" else "-"
-            yield from (f"{sign} {left.cited(index + 1)}: {truncate(old[index])}" for index in range(begin, end))
+            yield from (
+                f"{sign} {left.original_line_number(index + 1)}: {truncate(old[index])}" for index in range(begin, end)
+            )
             if kind != "equal":
                 yield from (
-                    f"+ {right.cited(index + 1)}: {truncate(new[index])}" for index in range(other_begin, other_end)
+                    f"+ {right.original_line_number(index + 1)}: {truncate(new[index])}"
+                    for index in range(other_begin, other_end)
                 )

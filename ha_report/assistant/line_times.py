@@ -52,7 +52,7 @@ class LineTimes:
         )
         return dated > 1 and dated * 4 >= len(heads)
 
-    def of(self, number: int) -> int | None:
+    def time_of_line(self, number: int) -> int | None:
         """Return the time of a line, or of the line that it continues."""
         for earlier in range(number, max(number - MAX_CONTINUATION_LINES, 1) - 1, -1):
             if _HEADING.match(self._file.line(earlier), 0, 2 * _HEAD_LENGTH):
@@ -73,7 +73,7 @@ class LineTimes:
 
     @cached_property
     def _page_time_spans(self) -> list[tuple[int | None, int | None]]:
-        return [(self.of(page.first), self.of(page.numbers[-1])) for page in self._file.pages]
+        return [(self.time_of_line(page.first), self.time_of_line(page.numbers[-1])) for page in self._file.pages]
 
     def _parse_timestamp(self, number: int) -> int | None:
         head = _head(self._file.line(number))

@@ -82,7 +82,7 @@ class OpenBundle:
             raise BadArgument(f"{file.name} cannot be read: {'; '.join(file.remarks)}.")
         return file
 
-    def chosen(self, node: str, pattern: str) -> list[TextFile]:
+    def select_files(self, node: str, pattern: str) -> list[TextFile]:
         """Return the files of `node` whose names match or contain `pattern`; an empty argument matches all."""
         files = list(self.files.values())
         if node:
@@ -97,26 +97,26 @@ class OpenBundle:
             )
         return matching
 
-    def moment(self, argument: str, text: str) -> int:
+    def parse_moment(self, argument: str, text: str) -> int:
         """Return the time that an argument means; one without a date is in the last 24 hours of the logs."""
         now = instant(_end_of(self.incident) + _GRACE_AFTER_LOGS * is_time_of_day(text[:_LONGEST_ARGUMENT]))
         try:
             return microseconds(parse_time(text[:_LONGEST_ARGUMENT], now, self.incident.zone))
         except (ValueError, OverflowError, OSError) as problem:
             raise BadArgument(
-                f'{argument}: {truncate(text, 100)!r} is not a time. Write it as "{self.written(_end_of(self.incident))}",'
+                f'{argument}: {truncate(text, 100)!r} is not a time. Write it as "{self.format_time(_end_of(self.incident))}",'
                 f" or as a time of day alone. {self.coverage}"
             ) from problem
 
     def period(self, since: str, until: str) -> Window:
         """Return the period between two arguments, each of which may be empty; it includes the second of `until`."""
-        begin_us = self.moment("since", since) if since else None
-        period = Window(begin_us, self.moment("until", until) + SECOND - 1 if until else None)
+        begin_us = self.parse_moment("since", since) if since else None
+        period = Window(begin_us, self.parse_moment("until", until) + SECOND - 1 if until else None)
         if period.is_reversed:
             raise BadArgument(f"since is after until: swap them, or give both with their dates. {self.coverage}")
         return period
 
-    def written(self, time_us: int) -> str:
+    def format_time(self, time_us: int) -> str:
         """Format a time in the zone of the logs."""
         return f"{instant(time_us).astimezone(self.incident.zone):%Y-%m-%d %H:%M:%S}"
 
@@ -126,7 +126,7 @@ class OpenBundle:
         first_us, last_us = self.incident.window_us
         if first_us is None or last_us is None:
             return "The files show no times."
-        return f"The files cover {self.written(first_us)} to {self.written(last_us)} ({self.incident.zone})."
+        return f"The files cover {self.format_time(first_us)} to {self.format_time(last_us)} ({self.incident.zone})."
 
 
 @contextmanager
@@ -162,7 +162,7 @@ def _line_times_of_logs(incident: Incident, files: Sequence[TextFile]) -> dict[T
     recognised_logs = {entry.path for entry in incident.inputs if entry.is_log and entry.first_time_us is not None}
     logs = {}
     for file in files:
-        name = (file.same_as or file).name
+        name = (file.link_target or file).name
         times = LineTimes(file, sorted(events[name] or events[file.name]), incident.zone, _end_of(incident))
         if file.pages and (name in recognised_logs or name.endswith(SERVICE_LOGS_FILE) or times.has_dated_lines):
             logs[file] = times

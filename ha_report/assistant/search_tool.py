@@ -43,9 +43,9 @@ class _OutOfTime(Exception):
 
 def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Window, context: int, skip: int) -> str:
     """Return the lines that match: those of logs first, those of scheduler inputs last."""
-    regex, chosen = _compile_pattern(pattern), bundle.chosen(node, name)
+    regex, chosen = _compile_pattern(pattern), bundle.select_files(node, name)
     files = [file for file in chosen if file.pages and (period == ALL_TIMES or file in bundle.logs)]
-    files = [file for file in files if file.same_as is None or file.same_as not in files]
+    files = [file for file in files if file.link_target is None or file.link_target not in files]
     files.sort(key=lambda file: (file not in bundle.logs, is_scheduler_input(file)))
     matches: list[_Match] = []
     repeats = Repeats()
@@ -101,9 +101,9 @@ def _matches(
         times = bundle.logs.get(file)
         for page in times.pages(period) if times and period != ALL_TIMES else file.pages:
             if time.monotonic() > deadline:
-                raise _OutOfTime(f"{file.name} at line {file.cited(page.first)}")
+                raise _OutOfTime(f"{file.name} at line {file.original_line_number(page.first)}")
             for number, column in _matches_in_page(page, regex):
-                time_us = times.of(number) if times else None
+                time_us = times.time_of_line(number) if times else None
                 if time_us is None:
                     is_wanted = period == ALL_TIMES
                 else:
@@ -139,6 +139,6 @@ def _passages(matches: Sequence[_Match], context: int) -> Iterable[str]:
         for line_number in range(first, last_number + 1):
             mark = ":" if (file, line_number) in columns else "-"
             rows.append(
-                f"{file.name}:{file.cited(line_number)}{mark} {truncate(file.line(line_number), at=columns.get((file, line_number), 0))}"
+                f"{file.name}:{file.original_line_number(line_number)}{mark} {truncate(file.line(line_number), at=columns.get((file, line_number), 0))}"
             )
         yield "\n".join(rows)

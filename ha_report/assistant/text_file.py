@@ -44,7 +44,7 @@ class TextFile:
     pages: Sequence[TextPage] = ()
     remarks: list[str] = field(default_factory=list)  # how its text differs from the file, or why it has none
     line_map: LineMap | None = None  # of a text that was restored from a mail, an export or the like
-    same_as: "TextFile | None" = None  # the file to which it is a link
+    link_target: "TextFile | None" = None  # the file to which it is a link
     is_text: bool = True
 
     @property
@@ -62,15 +62,15 @@ class TextFile:
         page = self.pages[bisect_right(self.pages, number, key=lambda page: page.first) - 1]
         return _lines_of(page)[number - page.first]
 
-    def cited(self, number: int) -> int:
+    def original_line_number(self, number: int) -> int:
         """Return the number that a line has in the original file, as in a report."""
         return self.line_map.original(number) if self.line_map else number
 
     def numbers(self, first: int, last: int) -> Sequence[int]:
-        """Return the lines that are `cited` with numbers from `first` to `last`."""
+        """Return the numbers of the lines whose original numbers range from `first` to `last`."""
         if self.line_map is None:
             return range(first, min(last, self.length) + 1)
-        return [number for number in range(1, self.length + 1) if first <= self.cited(number) <= last]
+        return [number for number in range(1, self.length + 1) if first <= self.original_line_number(number) <= last]
 
 
 @lru_cache(maxsize=32)

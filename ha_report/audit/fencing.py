@@ -61,7 +61,7 @@ class FencingSetup:
         parts = (part for top in baseline.cluster.resources for part in top.walk())
         self._devices = {configured_id(part): part for part in parts if part.is_fence_device and not part.removed}
 
-    def after_loss(self, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
+    def assess_node_loss(self, lost: Node) -> tuple[Precondition, list[FailoverObstacle]]:
         """Return whether a node can be fenced, and why not."""
         if not is_on(self._baseline.cluster.options, "fencing-enabled"):
             return Precondition(PreconditionState.NOT_USED, Phrase("Fencing is turned off.")), []

@@ -24,10 +24,10 @@ _TWO_NODES = 2
 class Votes(NamedTuple):
     """The vote settings of corosync; runtime values take precedence over corosync.conf."""
 
-    is_known: bool
+    uses_votequorum: bool
     expected: int | None
     two_node: bool
-    device: int | None  # votes that the quorum device gives; None: it is configured, and they are not known
+    device_votes: int | None  # votes that the quorum device gives; None: it is configured, and they are not known
     has_device: bool
     tie_breaker: str | None  # "lowest", "highest", or ids
     sources: tuple[Source | None, ...]
@@ -41,8 +41,8 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
         ), []
     votes, nodes = _vote_settings(incident), [node for node in baseline.cluster.nodes if not node.is_remote]
     survivors = [node for node in baseline.members if node is not lost]
-    remaining_votes = sum(_votes_of(incident, node) for node in survivors) + (votes.device or 0)
-    expected = votes.expected or sum(_votes_of(incident, node) for node in corosync_node_list(incident) or nodes) + (votes.device or 0)  # fmt: skip
+    remaining_votes = sum(_votes_of(incident, node) for node in survivors) + (votes.device_votes or 0)
+    expected = votes.expected or sum(_votes_of(incident, node) for node in corosync_node_list(incident) or nodes) + (votes.device_votes or 0)  # fmt: skip
     needed = 1 if votes.two_node and expected <= _TWO_NODES else expected // 2 + 1
     words = {"left": str(remaining_votes), "expected": str(expected), "needed": str(needed)}
     count_sentence = Phrase("{left} of {expected} votes remain, and quorum needs {needed}.", **words)
@@ -56,7 +56,7 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
     ):
         sentence = Phrase("Half of the votes remain, and auto_tie_breaker decides.")
         return Precondition(PreconditionState.YES if wins else PreconditionState.NOT_KNOWN, sentence), []
-    if survivors and (not votes.is_known or votes.device is None):
+    if survivors and (not votes.uses_votequorum or votes.device_votes is None):
         sentence = Phrase("Quorum depends on two_node or a quorum device. That needs corosync.conf and quorum.txt.")
         return Precondition(PreconditionState.NOT_KNOWN, sentence), []
     absent = [node.name for node in nodes if node not in baseline.members]
@@ -92,14 +92,14 @@ def _vote_settings(incident: Incident) -> Votes:
     ]
     sources += [row.source] if row and breaks_ties else []
     return Votes(
-        is_known=bool(runtime_facts) or (provider is not None and provider.value == "corosync_votequorum"),
+        uses_votequorum=bool(runtime_facts) or (provider is not None and provider.value == "corosync_votequorum"),
         expected=expected_votes_facts.expected_votes
         if expected_votes_facts and (runtime_facts or not corosync_node_list(incident))
         else None,
         two_node=bool(two_node_facts and two_node_facts.two_node)
         and model is None
         and not breaks_ties,  # corosync then turns it off
-        device=None if model is not None and not runtime_facts else device or 0,
+        device_votes=None if model is not None and not runtime_facts else device or 0,
         has_device=model is not None or device is not None,
         tie_breaker=tie_breaker if breaks_ties else None,
         sources=tuple(sources),

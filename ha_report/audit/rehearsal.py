@@ -47,9 +47,9 @@ def rehearsal_of(incident: Incident, trials: Sequence[FenceTrial] = (), *, with_
     """Simulate the loss of each node and, if `with_resources` is true, the failure of each resource."""
     state: EvaluatedCib | StateFile | None
     if state := latest_evaluation(incident):
-        baseline = Baseline.at(state.placement)
+        baseline = Baseline.from_placement(state.placement)
     elif state := latest_configuration(incident):
-        baseline = Baseline.of(state.root, time_of(incident, state))
+        baseline = Baseline.from_cib(state.root, time_of(incident, state))
     else:
         return Rehearsal(notes=(NO_CIB,))
     simulator = _Simulator(incident, baseline, state.file, trials)
@@ -74,7 +74,7 @@ def _audited_service(name: str, instances: list[Instance]) -> AuditedService:
 
 
 def _notes(baseline: Baseline, state: EvaluatedCib | StateFile, skipped_count: int) -> Iterator[str]:
-    if baseline.is_assumed:
+    if baseline.is_status_assumed:
         yield Phrase(
             "{file} has no status. The rehearsal assumes that all nodes are online and that nothing has failed.", file=state.file
         )  # fmt: skip
@@ -84,7 +84,7 @@ def _notes(baseline: Baseline, state: EvaluatedCib | StateFile, skipped_count: i
         yield Phrase("{file} has no resources other than fence devices.", file=state.file)
     if stopped := [name for name, instances in baseline.running.items() if not instances]:
         yield Phrase("Not rehearsed, as stopped already: {resources}.", resources=listed(stopped))
-    if unsettled := baseline.unsettled:
+    if unsettled := baseline.unsettled_services:
         yield Phrase(
             "The cluster was about to start, move or recover {resources}. It is not known how that ended, and so the results"
             " for these are not certain.",
@@ -118,7 +118,7 @@ class _Simulator:
         """Return what happens when a node vanishes."""
         baseline = self._baseline
         quorum, quorum_obstacles = (None, []) if node.is_remote else quorum_after(self._incident, baseline, node)
-        fencing, fencing_obstacles = self._fencing.after_loss(node)
+        fencing, fencing_obstacles = self._fencing.assess_node_loss(node)
         scenario = Scenario(node.name, (), quorum=quorum, fencing=fencing)
         if [node] == baseline.members:
             impacts = [
@@ -135,7 +135,7 @@ class _Simulator:
 
     def _simulate_loss(self, node: Node, *, keeps_quorum: bool = True) -> SimulationResult:
         """Simulate the loss of a node; for a remote node, its connection fails and cannot start anywhere."""
-        names = self._components.around_node(node) if keeps_quorum else self._components.whole()
+        names = self._components.relevant_to_node(node) if keeps_quorum else self._components.all_resources()
         root, connection = self._components.cib_of(names), node.connection
         if connection is None or not node.is_remote:
             root = what_if.without_node(root, node, keeps_quorum=keeps_quorum)
@@ -144,7 +144,7 @@ class _Simulator:
                 task, interval_ms = ("monitor", 60_000) if host in connection.active_on else ("start", 0)
                 failure = what_if.SimulatedFailure(connection, host, task, OcfRc.UNKNOWN_ERROR, interval_ms)
                 root = what_if.with_failure(root, failure)
-        return simulate(self._baseline, self._incident, root, partial(self._components.decide, names))
+        return simulate(self._baseline, self._incident, root, partial(self._components.schedule, names))
 
     def _outcome_without_quorum(
         self, scenario: Scenario, node: Node, causes: list[FailoverObstacle]
@@ -194,7 +194,7 @@ class _Simulator:
             if impact.ending in _DOWN_OUTCOMES:
                 stopped = stopped_members(baseline.running[impact.service], result.running[impact.service])
                 causes = explanation.causes(impact, stopped[0] if stopped else None)
-                if baseline.is_assumed and all(cause.kind == "promoted-max" for cause in causes):
+                if baseline.is_status_assumed and all(cause.kind == "promoted-max" for cause in causes):
                     impacts[impacts.index(impact)] = ServiceImpact(
                         impact.service, ServiceOutcome.NOT_KNOWN
                     )  # the scores are only assumed
@@ -203,7 +203,7 @@ class _Simulator:
                 troubles.append(ServiceProblem(kind, impact, tuple(causes)))
                 others = [cause for cause in result.other_obstacles.get(impact.service, ()) if cause not in causes]
             else:
-                if causes := result.failed.get(impact.service, []):
+                if causes := result.failed_starts.get(impact.service, []):
                     troubles.append(ServiceProblem(ProblemKind.START, impact, tuple(causes)))
                 others = [*possible_obstacles(baseline, incident, result, impact.service)]
             troubles += [
@@ -221,8 +221,8 @@ class _Simulator:
         work = 0
         while waiting and work < _MAX_WORK:
             batch = self._next_batch([queue[0] for queue in waiting.values()])
-            names = {name for failing, part in batch if failing.reaction.ending is None for name in part}
-            work += self._components.size(names)
+            names = {name for failing, part in batch if failing.reaction.outcome is None for name in part}
+            work += self._components.estimated_work(names)
             for (failing, _), outcome in zip(batch, self._simulate_batch(batch, names), strict=True):
                 outcomes[failing.service].append(_with_equivalent_failures(outcome, waiting[failing.service]))
             waiting = {service: queue for service, queue in waiting.items() if queue}
@@ -233,12 +233,12 @@ class _Simulator:
         """Return the failures to simulate together, each with its resources: one, or all independent ones in a large cluster."""
         components, taken = self._components, set[str]()
         batch: list[tuple[_PlannedFailure, set[str]]] = []
-        for failing in candidates[:1] if components.is_small else candidates:
+        for failing in candidates[:1] if components.is_small_cluster else candidates:
             top = failing.instance.resource.outermost
             if top.id in taken:
                 continue
             affects_whole_node = failing.reaction.on_fail in (OnFail.FENCE_NODE, OnFail.STANDBY_NODE)
-            names = components.whole() if affects_whole_node else components.around(top)
+            names = components.all_resources() if affects_whole_node else components.relevant_to_resource(top)
             if taken.isdisjoint(names):
                 batch.append((failing, names))
                 taken |= components.affected(top, names)
@@ -248,7 +248,7 @@ class _Simulator:
         self, batch: list[tuple[_PlannedFailure, set[str]]], names: set[str]
     ) -> Iterator[ScenarioOutcome]:
         root, result = self._components.cib_of(names), None
-        for instance in (failing.instance for failing, _ in batch if failing.reaction.ending is None):
+        for instance in (failing.instance for failing, _ in batch if failing.reaction.outcome is None):
             interval_ms = monitor_interval_ms(instance)
             failure = what_if.SimulatedFailure(
                 instance.resource, instance.node, "monitor", OcfRc.NOT_RUNNING, interval_ms
@@ -256,15 +256,15 @@ class _Simulator:
             root = what_if.with_failure(root, failure)
         for (service, instance, reaction), part in batch:
             scenario = Scenario(instance.host.name, (), service, (instance.name,))
-            if reaction.ending is None:
+            if reaction.outcome is None:
                 result = result or simulate(
-                    self._baseline, self._incident, root, partial(self._components.decide, names)
+                    self._baseline, self._incident, root, partial(self._components.schedule, names)
                 )
                 affected = self._components.affected(instance.resource.outermost, part)
                 running = {name: instances for name, instances in result.running.items() if name in affected}
                 yield self._evaluate(scenario, result._replace(running=running))
             else:
-                impact = ServiceImpact(service, reaction.ending)
+                impact = ServiceImpact(service, reaction.outcome)
                 cause = FailoverObstacle(reaction.kind, reaction.sentence, cib_sources(self._file, reaction.line), reaction.fix, resource=instance.name)  # fmt: skip
                 yield _outcome(
                     scenario,

@@ -43,7 +43,7 @@ class ResourceComponents:
         }
         self._clones_on_all_nodes = {top.id for top in cluster.resources if fills_all_nodes(cluster, top)}
         self._set_members = {name for entry, names in self._constraints if _has_sets(entry) for name in names}
-        self.is_small = self.size(self.whole()) * len(cluster.nodes) <= _SMALL_CLUSTER_WORK
+        self.is_small_cluster = self.estimated_work(self.all_resources()) * len(cluster.nodes) <= _SMALL_CLUSTER_WORK
 
     def _resources_named_in(self, constraint: Element) -> set[str]:
         cluster = self._baseline.cluster
@@ -54,26 +54,26 @@ class ResourceComponents:
         )
         return {self._top_of[base_name(member)] for member in members if base_name(member) in self._top_of}
 
-    def whole(self) -> set[str]:
+    def all_resources(self) -> set[str]:
         """Return all resources."""
         return set(self._top_level)
 
-    def around(self, top: Resource) -> set[str]:
+    def relevant_to_resource(self, top: Resource) -> set[str]:
         """Return the resources that a failure of `top` can affect, and those that influence their placement."""
-        if self.is_small and len(self._top_level) <= _FEW_RESOURCES:
-            return self.whole()
+        if self.is_small_cluster and len(self._top_level) <= _FEW_RESOURCES:
+            return self.all_resources()
         return self._connected_to({top.id}, through_clones=top.id in self._clones_on_all_nodes)
 
-    def around_node(self, node: Node) -> set[str]:
+    def relevant_to_node(self, node: Node) -> set[str]:
         """Return the resources that the loss of a node can affect; of a small cluster, all."""
-        if self.is_small:
-            return self.whole()
+        if self.is_small_cluster:
+            return self.all_resources()
         tops = self._top_level.values()
         return self._connected_to({top.id for top in tops if node in top.nodes(current=True) or node in top.nodes()})
 
     def _connected_to(self, names: set[str], *, through_clones: bool = False) -> set[str]:
         if placement_strategy(self._baseline.cluster) != "default" or names & self._node_providers:
-            return self.whole()
+            return self.all_resources()
         reached = names | self._node_providers
         waiting = list(reached)
         while waiting:
@@ -94,7 +94,7 @@ class ResourceComponents:
             else names - self._clones_on_all_nodes
         )
 
-    def size(self, names: set[str]) -> int:
+    def estimated_work(self, names: set[str]) -> int:
         """Estimate the work of scheduling `names`: their number, members included, times the number of nodes."""
         return sum(1 for name in names for _ in self._top_level[name].walk()) * len(self._baseline.cluster.nodes)
 
@@ -118,18 +118,18 @@ class ResourceComponents:
         )
         return what_if.map_node_states(root, lambda state: what_if.filter_histories(state, is_kept))
 
-    def decide(self, names: set[str], root: Element) -> SchedulerResult:
+    def schedule(self, names: set[str], root: Element) -> SchedulerResult:
         """Run the scheduler on a CIB reduced to `names`; the omitted resources still count as load on their nodes."""
         cluster = self._baseline.read(root)
         if len(names) < len(self._top_level):
             cluster.has_fencing = self._baseline.cluster.has_fencing
             loads = min(self._loads(names - self._clones_on_all_nodes), key=lambda load: sum(load.values()), default={})
             for node in cluster.nodes:
-                node.assigned = loads.get(node.id, 0)
+                node.assigned_count = loads.get(node.id, 0)
         return scheduler_result(cluster, assign_all(cluster, with_all_scores=False))
 
     def _loads(self, names: set[str]) -> Iterator[dict[str, int]]:
-        loads = self._baseline.before.assigner.loads
+        loads = self._baseline.placement.assigner.loads
         return (loads[part] for name in names for part in self._top_level[name].walk() if part in loads)
 
 

@@ -28,11 +28,11 @@ _CONTAINER_MONITOR_INTERVAL_MS = 60_000  # implied by a bundle
 
 
 class Reaction(NamedTuple):
-    """What the cluster does when a resource fails; with `ending`, it does not move the resource."""
+    """What the cluster does when a resource fails; if `outcome` is set, it does not move the resource."""
 
     on_fail: OnFail = OnFail.RESTART
     is_critical: bool = True
-    ending: ServiceOutcome | None = None
+    outcome: ServiceOutcome | None = None
     kind: str = ""
     sentence: str = ""
     line: int | None = None
@@ -94,7 +94,7 @@ def reaction_to(incident: Incident, cluster: ClusterModel, instance: Instance) -
                 reason.kind, Phrase("{sentence}.", sentence=reason.text), reason.line, remedies(incident, reason)
             )
     if not interval_ms:
-        return Reaction(ending=ServiceOutcome.NOT_NOTICED)  # a check reports that
+        return Reaction(outcome=ServiceOutcome.NOT_NOTICED)  # a check reports that
     on_fail = on_fail_of(cluster, resource, "monitor", interval_ms)
     if on_fail in _NO_RECOVERY:
         sentence = Phrase("The monitor of {resource} has on-fail={value}.", resource=name, value=_NO_RECOVERY[on_fail])
@@ -105,7 +105,7 @@ def reaction_to(incident: Incident, cluster: ClusterModel, instance: Instance) -
         return (
             _reaction_without_threshold(incident, cluster, instance)
             if could_move
-            else Reaction(ending=ServiceOutcome.NOT_RECOVERED)
+            else Reaction(outcome=ServiceOutcome.NOT_RECOVERED)
         )
     return Reaction(on_fail, resource.critical)
 
@@ -130,4 +130,4 @@ def _reaction_without_threshold(incident: Incident, cluster: ClusterModel, insta
 
 
 def _no_recovery_reaction(kind: str, sentence: str, line: int | None, fix: tuple[str, ...]) -> Reaction:
-    return Reaction(ending=ServiceOutcome.NOT_RECOVERED, kind=kind, sentence=sentence, line=line, fix=fix)
+    return Reaction(outcome=ServiceOutcome.NOT_RECOVERED, kind=kind, sentence=sentence, line=line, fix=fix)

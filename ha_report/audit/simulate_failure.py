@@ -29,10 +29,12 @@ _MAX_ROUNDS = 8
 class SimulationResult(NamedTuple):
     """The state of the cluster after a simulated failure."""
 
-    after: SchedulerResult
+    placement: SchedulerResult
     running: dict[str, list[Instance]]  # by service, of those that ran before
-    failed: dict[str, list[FailoverObstacle]]  # by service: starts that are tried and fail
-    start_obstacles: list[FailoverObstacle]  # those of `failed`, and of the starts that would fail on other nodes
+    failed_starts: dict[str, list[FailoverObstacle]]  # by service: starts that are tried and fail
+    start_obstacles: list[
+        FailoverObstacle
+    ]  # those of `failed_starts`, and of the starts that would fail on other nodes
     other_obstacles: dict[str, list[FailoverObstacle]]  # by service: what else is wrong on a node where its start fails
 
 
@@ -120,7 +122,7 @@ def impact_on_service(
     if _placement_counts(before) == _placement_counts(after):
         return None
     new = _newly_started(before, after)
-    start = StartPrediction.FAILS if service in result.failed else _predict_start(incident, new)
+    start = StartPrediction.FAILS if service in result.failed_starts else _predict_start(incident, new)
     stopped = stopped_members(before, after)
     if not after:
         return ServiceImpact(service, ServiceOutcome.DOWN, start=start)
@@ -136,7 +138,7 @@ def impact_on_service(
     if before[0].resource.outermost.kind >= ResourceKind.CLONE and set(_hosts(before)) & set(_hosts(after)):
         return ServiceImpact(service, ServiceOutcome.CONTINUES, _hosts(after), start=start)
     return ServiceImpact(
-        service, ServiceOutcome.MOVES, _hosts(after), start=start, is_tie=is_tie(result.after, after[0])
+        service, ServiceOutcome.MOVES, _hosts(after), start=start, is_tie=is_tie(result.placement, after[0])
     )
 
 

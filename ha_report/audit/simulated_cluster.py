@@ -48,13 +48,13 @@ def instances_of(placement: SchedulerResult, top: Resource) -> list[Instance]:
 
 
 def _instances(placement: SchedulerResult, resource: Resource) -> Iterator[Instance]:
-    if not placement.blocks.is_up(resource):
+    if not placement.blocks.will_run(resource):
         return
     if not resource.managed:
         alive = (node for node in resource.active_on if node.online and not node.unclean and not resource.failed)
         yield from (Instance(resource, node, resource.role == Role.PROMOTED) for node in alive)
     elif resource.assigned_to is not None:
-        yield Instance(resource, resource.assigned_to, placement.blocks.is_promoted(resource))
+        yield Instance(resource, resource.assigned_to, placement.blocks.will_be_promoted(resource))
 
 
 def is_service(top: Resource) -> bool:
@@ -70,19 +70,19 @@ class Baseline:
 
     root: Element
     document: IndexedCib
-    before: SchedulerResult
+    placement: SchedulerResult
     running: dict[str, list[Instance]]  # by service; empty for one that is stopped
-    is_assumed: bool  # the CIB has no status, so all nodes are taken as online
+    is_status_assumed: bool  # the CIB has no status, so all nodes are taken as online
 
     @classmethod
-    def of(cls, root: Element, now: datetime | None) -> Baseline:
+    def from_cib(cls, root: Element, now: datetime | None) -> Baseline:
         """Return the cluster that a CIB describes."""
         is_assumed = not any(children(child(root, "status"), "node_state"))
         before = scheduler_result(*evaluate(_with_assumed_status(root, now) if is_assumed else root, now))
-        return cls.at(before, is_assumed=is_assumed)
+        return cls.from_placement(before, is_assumed=is_assumed)
 
     @classmethod
-    def at(cls, before: SchedulerResult, *, is_assumed: bool = False) -> Baseline:
+    def from_placement(cls, before: SchedulerResult, *, is_assumed: bool = False) -> Baseline:
         """Return the baseline for an existing scheduler result."""
         cluster, root = before.cluster, before.cluster.document.root
         running = {top.id: instances_of(before, top) for top in cluster.resources if is_service(top)}
@@ -91,7 +91,7 @@ class Baseline:
     @property
     def cluster(self) -> ClusterModel:
         """Nodes, resources and options before any failure."""
-        return self.before.cluster
+        return self.placement.cluster
 
     @property
     def members(self) -> list[Node]:
@@ -99,7 +99,7 @@ class Baseline:
         return [node for node in self.cluster.nodes if node.online and not node.unclean and not node.is_remote]
 
     @property
-    def unsettled(self) -> list[str]:
+    def unsettled_services(self) -> list[str]:
         """The services that the cluster was about to change: where they end up depends on how that goes."""
         tops = (top for top in self.cluster.resources if self.running.get(top.id))
         return [top.id for top in tops if not _is_settled(top, self.running[top.id])]

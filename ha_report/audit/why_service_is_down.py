@@ -32,11 +32,11 @@ class ScenarioExplainer:
 
     def __init__(self, incident: Incident, file: str, result: SimulationResult, node: str) -> None:
         self._incident, self._file, self._result, self._node = incident, file, result, node
-        self._explainer = Explainer(result.after)
+        self._explainer = Explainer(result.placement)
 
     def causes(self, impact: ServiceImpact, first_stopped: str | None) -> list[FailoverObstacle]:
         """Return one or more causes for each node that could have taken the service, without the failure itself."""
-        cluster = self._result.after.cluster
+        cluster = self._result.placement.cluster
         containers = {node.name for node in cluster.nodes if node.is_in_bundle}
         answers = [
             row for row in self._explainer.answers(first_stopped or impact.service) if row.node not in containers
@@ -44,7 +44,7 @@ class ScenarioExplainer:
         if impact.ending is ServiceOutcome.UNPROMOTED:
             answers = [answer for answer in answers if answer.verdict is NodeVerdict.RUNS]
         obstacles = [cause for answer in answers for cause in self._obstacles_of_answer(answer)]
-        obstacles = [*self._result.failed.get(impact.service, ()), *obstacles]
+        obstacles = [*self._result.failed_starts.get(impact.service, ()), *obstacles]
         distinct = list({str(cause.sentence): cause for cause in obstacles}.values())
         causes = [cause for cause in distinct if cause.kind not in _MINOR_KINDS]
         if not causes:

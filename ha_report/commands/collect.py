@@ -120,15 +120,15 @@ def _ssh_access(options: CollectOptions) -> Iterator[Access]:
 
 def _print_plan(job: CollectJob) -> None:
 
-    for node, item_names in job.wanted.items():
+    for node, item_names in job.items_by_node.items():
         click.echo(
-            f"# {node}: {'here' if node == job.here else 'over ssh'}"
+            f"# {node}: {'here' if node == job.local_node else 'over ssh'}"
             + (f", only {', '.join(sorted(item_names))}" if item_names else "")
         )
         if item_names:
-            click.echo(program(job.window, item_names), nl=False)
-    if None in job.wanted.values():
-        click.echo(program(job.window), nl=False)
+            click.echo(program(job.scope, item_names), nl=False)
+    if None in job.items_by_node.values():
+        click.echo(program(job.scope), nl=False)
 
 
 def _gather(options: CollectOptions, job: CollectJob, access: Access) -> Manifest:
@@ -137,11 +137,11 @@ def _gather(options: CollectOptions, job: CollectJob, access: Access) -> Manifes
     if redactor is None:
         click.echo(UNMASKED_WARNING, err=True)
     display = ProgressDisplay(
-        list(job.wanted), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose
+        list(job.items_by_node), terminal=sys.stderr.isatty(), quiet=options.quiet, verbose=options.verbose
     )
     limits = StreamLimits(plain_bytes=options.node_limit << 20)
     access = replace(access, addresses=job.manifest.asked.get("addresses", {}))
-    gathering = CollectionRun(job.window, access, redactor, display.update, job.here, limits)
+    gathering = CollectionRun(job.scope, access, redactor, display.update, job.local_node, limits)
     with destination.staging(job.dest) as scratch, on_interrupt(gathering.stop):
         folder = scratch / "bundle"
         folder.mkdir(mode=0o700)
@@ -182,10 +182,10 @@ def _fill_bundle(job: CollectJob, gathering: CollectionRun, scratch: Path, folde
     received = scratch / "came"
     is_retry = bool(job.manifest.nodes)
     try:
-        records = gathering.run(job.wanted, received, meanwhile=_load_finish)
+        records = gathering.run(job.items_by_node, received, meanwhile=_load_finish)
         if all(record.state == bundle_format.UNREACHABLE for record in records):
             _raise_nothing_received(records, is_retry)
-        if job.is_open and gathering.status_received_at:
+        if job.window_ends_now and gathering.status_received_at:
             job.manifest.end = gathering.status_received_at.astimezone(job.manifest.end.tzinfo)
         if is_retry:
             destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT_FILES, bundle_format.MANIFEST))

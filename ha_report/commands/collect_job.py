@@ -32,14 +32,14 @@ class CollectJob:
     options: CollectOptions
     dest: Path
     manifest: Manifest
-    wanted: Mapping[str, Collection[str] | None]
-    here: str | None
+    items_by_node: Mapping[str, Collection[str] | None]
+    local_node: str | None
     wait_s: int = 0
-    is_open: bool = False  # the window ends "now"
+    window_ends_now: bool = False  # the window ends "now"
     hints: tuple[str, ...] = ()  # on further machines that can be gathered
 
     @property
-    def window(self) -> CollectionScope:
+    def scope(self) -> CollectionScope:
         """The time window and limits, in the form that the collector script on a node needs."""
         return CollectionScope(
             begin_s=int(self.manifest.begin.timestamp()),
@@ -51,12 +51,12 @@ class CollectJob:
             service_config=self.manifest.asked.get(
                 "service_config", "none"
             ),  # missing in the manifests of older bundles
-            nodes=tuple(self.wanted),
+            nodes=tuple(self.items_by_node),
             wait_s=self.wait_s,
             cap_bytes=self.manifest.asked["log_limit"] << 20,
             item_timeout_s=self.options.item_timeout,
             login_s=self.options.ssh_timeout * (ssh.PATIENCE + 1),  # a first attempt, then one with a longer timeout
-            is_open=self.is_open,
+            is_open=self.window_ends_now,
         )
 
 
@@ -94,7 +94,7 @@ def fresh_job(options: CollectOptions, access: Access) -> CollectJob:
         items_by_node,
         local_node,
         wait_s=options.wait or 0,
-        is_open=end >= now,
+        window_ends_now=end >= now,
         hints=cluster.hints,
     )
 

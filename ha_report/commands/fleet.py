@@ -99,7 +99,7 @@ def index(
         with _with_progress(analyse_all(tasks, address=address, processes=processes), len(todo), quiet) as results:
             for batch in _write_in_batches(results, fleet_index.add):
                 failures += sum(bundle.error is not None for bundle in batch)
-                already_indexed += sum(bundle.known for bundle in batch)
+                already_indexed += sum(bundle.is_already_indexed for bundle in batch)
     if not quiet:
         unchanged = len(bundles) - len(todo) + already_indexed
         unchanged_text = f", {unchanged:,} unchanged" if unchanged else ""

@@ -67,7 +67,7 @@ class Tools:
         failing program's own words and the commands and jobs that ran just before.
         """  # noqa: D205
         opened = self._catalogue[bundle]
-        moment_us = opened.moment("time", time)
+        moment_us = opened.parse_moment("time", time)
         return around(opened, moment_us, seconds_before, seconds_after, node, file, skip, routine=routine)
 
     def search(
@@ -132,7 +132,7 @@ class Tools:
         opened = self._catalogue[bundle]
         real_resource = analysis_tools.resource_named(opened, resource) if resource else None
         real_node = opened.nodes[opened.node(node)] if node else None
-        moment = instant(opened.moment("at", at)).isoformat() if at else None
+        moment = instant(opened.parse_moment("at", at)).isoformat() if at else None
         try:
             text = why_answer(
                 opened.incident,

@@ -32,7 +32,7 @@ class Task(NamedTuple):
     url: str  # may contain a password, so it is never stored
     name: str  # the same without the password
     stamp: str | None  # hash of the names, sizes and times of its files
-    known: tuple[str, ...] = ()  # hashes of indexed bundles with which it may be identical
+    candidate_hashes: tuple[str, ...] = ()  # hashes of indexed bundles with which it may be identical
     zone: str | None = None  # for times without a zone
     knowledge: SiteFiles = ()  # the site's symptom files; a worker ignores those on its machine
 
@@ -48,7 +48,7 @@ class AnalysedBundle:
     files: int | None = None
     cluster: str = UNKNOWN
     month: str = UNKNOWN
-    known: bool = False  # its content is in the index already, so there are no rows
+    is_already_indexed: bool = False  # its content is in the index already, so there are no rows
     rows: dict[str, list[NamedTuple]] = field(default_factory=dict)  # by table
 
     @property
@@ -63,7 +63,7 @@ def analyse(task: Task) -> AnalysedBundle:
     try:
         with local_copy(task.url) as path, using_files(task.knowledge):
             contents = digest_of(path)
-            if contents.sha256 in task.known:
+            if contents.sha256 in task.candidate_hashes:
                 return _without_rows(task, contents, known=True)
             return _analyse_contents(task, path, contents)
     except Exception as problem:  # noqa: BLE001 - a failure in one bundle must not end the run of a thousand others
@@ -87,7 +87,9 @@ def failed_bundle(task: Task, error: str, contents: BundleDigest | None = None) 
 def _without_rows(task: Task, contents: BundleDigest | None, *, known: bool = False) -> AnalysedBundle:
     if contents is None:
         return AnalysedBundle(task.name, task.stamp, bundle=f"not read: {task.name}")
-    return AnalysedBundle(task.name, task.stamp, contents.sha256, contents.size_bytes, contents.files, known=known)
+    return AnalysedBundle(
+        task.name, task.stamp, contents.sha256, contents.size_bytes, contents.files, is_already_indexed=known
+    )
 
 
 def _analyse_contents(task: Task, path: Path, contents: BundleDigest) -> AnalysedBundle:

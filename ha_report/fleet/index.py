@@ -59,7 +59,7 @@ class Index:
         partitions = {row.bundle: IndexPartition(row.cluster, row.month) for row in self.sources.values()}
         old_rows = [self.sources[bundle.name] for bundle in batch if bundle.name in self.sources]
         for bundle in batch:
-            partition = partitions.get(bundle.bundle) if bundle.known else None
+            partition = partitions.get(bundle.bundle) if bundle.is_already_indexed else None
             self.sources[bundle.name] = _source_row(bundle, partition or IndexPartition(bundle.cluster, bundle.month))
         # A newer version may assign a bundle to another cluster; then its old rows are removed.
         still_referenced = {(row.bundle, row.cluster, row.month) for row in self.sources.values()}
@@ -69,7 +69,7 @@ class Index:
                 obsolete[IndexPartition(row.cluster, row.month)].add(row.bundle)
         try:
             with staged_replacement() as replace:
-                self._merge([bundle for bundle in batch if not bundle.known], obsolete, replace)
+                self._merge([bundle for bundle in batch if not bundle.is_already_indexed], obsolete, replace)
                 replace(self.folder / SOURCES_FILE, _arrow_table(sorted(self.sources.values()), SourceRow))
         except OSError as problem:
             raise _write_error(self.folder, problem) from problem

@@ -80,18 +80,18 @@ def with_report(cluster: WorstCluster, number: int, folder: Path, say: Callable[
     if cluster.source is None:
         return cluster
     if "***" in cluster.source:
-        return cluster._replace(missing="its URL needs a password, which the index has not")
+        return cluster._replace(why_no_report="its URL needs a password, which the index has not")
     name = re.sub(r"[^A-Za-z0-9.-]+", "-", cluster.row["cluster"])[:60].strip(".-") or "cluster"
     subfolder = f"clusters/{number}-{name}"
     say(f"Reporting on {cluster.source}")
     try:
         if (contents := _report_on(cluster.source)) is None:
-            return cluster._replace(missing="its bundle is not there any more")
+            return cluster._replace(why_no_report="its bundle is not there any more")
         write_report(contents, folder / subfolder)
     except UserError:
         raise  # the folder cannot be written to, so the page cannot be written either
     except Exception as problem:  # noqa: BLE001 - a failure in one report must not prevent the page
-        return cluster._replace(missing=f"{type(problem).__name__} while it was made")
+        return cluster._replace(why_no_report=f"{type(problem).__name__} while it was made")
     return cluster._replace(folder=subfolder)
 
 

@@ -53,7 +53,7 @@ class WorstCluster(NamedTuple):
     verdict: str | None
     source: str | None
     folder: str | None = None  # of the report on the bundle, relative to the page
-    missing: str | None = None  # why there is no such report
+    why_no_report: str | None = None  # why there is no such report
 
 
 class FleetPage(NamedTuple):

@@ -70,7 +70,7 @@ class Node:
     attributes: dict[str, str] = field(default_factory=dict)
     capacity: dict[str, int] = field(default_factory=dict)
     connection: Resource | None = None  # of a remote node
-    assigned: int = 0  # the number of resources assigned to it
+    assigned_count: int = 0  # the number of resources assigned to it
     key: str = field(init=False)  # its name in lower case
 
     def __post_init__(self) -> None:
@@ -120,7 +120,7 @@ class NodeScore:
         return NodeScore(self.node, self.score, self.probes, self.count)
 
     @property
-    def is_open(self) -> bool:
+    def is_allowed(self) -> bool:
         """Whether the node is available, and the resource may run there."""
         return self.score >= 0 and self.node.is_available
 
@@ -135,7 +135,7 @@ def copy_scores(node_scores: NodeScores) -> NodeScores:
 
 def any_node_allowed(node_scores: NodeScores) -> bool:
     """Return whether the scores allow the resource on any available node."""
-    return any(node_score.is_open for node_score in node_scores.values())
+    return any(node_score.is_allowed for node_score in node_scores.values())
 
 
 @dataclass(eq=False, repr=False, slots=True)
@@ -161,9 +161,9 @@ class Resource:
         self.operations: list[Element] = []
         self.standard = element.attrib.get("class")
         self.agent = self.standard, element.attrib.get("provider"), element.attrib.get("type")
-        self.unassigned, self.assigning, self.sharing_scores = True, False, False
+        self.unassigned, self.assigning, self.merging_scores = True, False, False
         self.managed, self.blocked, self.maintenance = True, False, False
-        self.failed = self.removed = self.removed_launched = self.ignores_failure = False
+        self.failed = self.removed = self.is_orphan_in_container = self.ignores_failure = False
         self.unique = self.promotable = self.is_fence_device = self.is_connection = False
         self.critical = True
         self.requires = "quorum"
@@ -195,7 +195,7 @@ class Resource:
         self.ordered = self.colocated = True
         self.instance_max = self.node_max = 1
         self.promoted_max = self.promoted_node_max = 0
-        self.created = 0
+        self.instance_count = 0
         self.template: Element | None = None  # the primitive or group that is cloned
         self.promotion_sorted = False
         self.replicas: list[Replica] = []
@@ -234,7 +234,7 @@ class Resource:
         return self if self.parent is None else self.parent.outermost
 
     @property
-    def inside(self) -> Resource:
+    def contained_or_self(self) -> Resource:
         """For a bundle's container, the resource that runs in it; otherwise the resource itself."""
         replicas = self.outermost.replicas if self.is_container else ()
         return next((replica.child for replica in replicas if replica.container is self and replica.child), self)
@@ -277,13 +277,13 @@ class Resource:
         nodes = self.nodes(current=current)
         return nodes[0] if len(nodes) == 1 else None
 
-    def role_of_all(self, *, current: bool = False) -> Role:
+    def highest_role(self, *, current: bool = False) -> Role:
         """Return the highest next role of its primitives; with `current`, their highest current role."""
         if not self.children:
             return self.role if current else self.next_role
-        return max(inner.role_of_all(current=current) for inner in self.children)
+        return max(inner.highest_role(current=current) for inner in self.children)
 
-    def any(self, flag: str) -> bool:
+    def has_flag(self, flag: str) -> bool:
         """Return whether the resource or a descendant has a flag, such as `blocked`."""
         return any(getattr(part, flag) for part in self.walk())
 
@@ -355,7 +355,9 @@ class Order:
     first_action: str
     then: Resource
     then_action: str
-    needed: int  # how many of `first` have to be in the state, or how many instances of a clone; 0: each of them
+    required_count: (
+        int  # how many of `first` have to be in the state, or how many instances of a clone; 0: each of them
+    )
     symmetrical: bool
     line: int | None
 

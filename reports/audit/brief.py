@@ -108,7 +108,7 @@ def _step_lines(step: RemedyStep, terminal: Terminal) -> list[str]:
     shared_comment = ""  # printed on a separate line; it applies to all commands below it
     for command in step.commands:
         shell = [Phrase("with {shell}", shell=command.shell)] if command.shell else []
-        label = "  # " + ", ".join(map(terminal.say.text, (*shell, *command.marks_in_line)))
+        label = "  # " + ", ".join(map(terminal.say.text, (*shell, *command.inline_labels)))
         comment = terminal.paint(label, "soft" if command.effect in (None, "reads") else "warning")
         line = f"  {command_line(command, terminal)}"
         if label == shared_comment:

@@ -57,14 +57,14 @@ def build_report(
     report = _base_report(incident, findings, version, story_steps)
     report.timeline = _focused_timeline(incident, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
-    report.events, report.answers = event_table_of(incident), answers
+    report.events, report.placement_answers = event_table_of(incident), answers
     report.placement = tuple(
         Placement(run.resource, run.node, run.role, run.begin, run.end) for run in dated_run_intervals(incident)
     )
     report.downtime, report.facts = tuple(dated_gaps(incident, downtime(incident))), all_facts(incident)
     report.settings, report.changes = settings_of(incident), changes_of(incident)
-    report.left_over = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
-    report.older = older_failures(incident, findings, report.verdict)
+    report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
+    report.older_failures = older_failures(incident, findings, report.verdict)
     report.differences = tuple(differences_of(incident, findings))
     report.kernel_lines = kernel_lines(incident, report.verdict.finding)
     report.postmortem = postmortem_of(incident, report, story_steps)

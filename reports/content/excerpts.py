@@ -61,7 +61,7 @@ def excerpt_of(events: EventTable, failures: Iterable[datetime] = (), proof: Col
         or (is_key_event(event.row, times, failed_operations) and ranks[index][1] < MAX_REPEATS)
     ]
     return Excerpt(
-        key=tuple(best[index] for index in sorted(key_indexes[:MAX_KEY_EVENTS])),
+        key_events=tuple(best[index] for index in sorted(key_indexes[:MAX_KEY_EVENTS])),
         shown=tuple(best[index] for index in sorted(best)),
         total=len(order),
         copies=tuple(copies.values()),

@@ -53,7 +53,7 @@ class StoryStep(NamedTuple):
 class Excerpt(NamedTuple):
     """The events that a page has room for, in order of time."""
 
-    key: tuple[MergedEvent, ...]  # the few that matter most
+    key_events: tuple[MergedEvent, ...]  # the few that matter most
     shown: tuple[MergedEvent, ...]  # the rows of the table without scripts, key events included
     total: int  # of all events, copies not counted
     copies: tuple[tuple[int, ...], ...]  # the numbers of the rows that are copies of one event, the most precise first
@@ -102,8 +102,8 @@ class Mark(NamedTuple):
     kind: str  # "failed", "fenced", "not-fenced", "lost", "quorum-lost", "quorum", "transition", "stopped", "change", "cleaned"
     words: tuple[tuple[str, str], ...]  # name and value of what its sentence mentions
     evidence: tuple[Evidence, ...]  # a few of the lines that report it; the text without time and host
-    times: int = 1
-    last: datetime | None = None  # time of the latest of several
+    occurrences: int = 1
+    last_time: datetime | None = None  # time of the latest of several
     facts: tuple[str, ...] = ()  # ids of the facts that it shows; empty for a plan or a transition
 
 
@@ -114,8 +114,8 @@ class Bar(NamedTuple):
     end: datetime
     state: str  # of a node "online", "lost", ...; of a resource "started", "promoted", "down", "twice", ...
     node: str | None = None  # where the resource ran
-    dc: bool = False  # the node was the DC
-    number: int = 0  # of the nodes that run a clone, or of changes too short to be drawn
+    is_dc: bool = False  # the node was the DC
+    quantity: int = 0  # how many nodes run a clone, or how many changes a "busy" bar merges
     evidence: Evidence | None = None
     track: int = 0  # position from the top among bars that overlap
     tracks: int = 1  # number of bars that overlap
@@ -139,7 +139,7 @@ class Density(NamedTuple):
     """The number of log lines and of errors over time, in bins of equal length."""
 
     bins: int
-    most: tuple[int, int]  # the highest number of lines, and of errors, in a bin
+    maxima: tuple[int, int]  # the highest number of lines, and of errors, in a bin
     counts: tuple[tuple[int, int, int], ...]  # number of the bin, lines, errors; without empty bins
 
 
@@ -152,14 +152,14 @@ class Timeline(NamedTuple):
     letters: dict[str, str]  # node -> its letter
     nodes: tuple[Lane, ...]  # only affected nodes; the same goes for `resources`
     resources: tuple[Lane, ...]
-    quiet: tuple[Lane, ...]  # all other nodes and resources
+    quiet_lanes: tuple[Lane, ...]  # all other nodes and resources
     cluster: tuple[Lane, ...]  # partitions, transitions, changes of the configuration
     density: tuple[Density, ...]  # from coarse to fine
 
     @property
     def lanes(self) -> tuple[Lane, ...]:
         """The lanes from the top, without the members of groups and clones."""
-        return (*self.nodes, *self.resources, *self.quiet, *self.cluster)
+        return (*self.nodes, *self.resources, *self.quiet_lanes, *self.cluster)
 
 
 class PostmortemBlock(NamedTuple):
@@ -201,9 +201,9 @@ class Report(Summary):
     downtime: tuple[Downtime, ...] = ()
     settings: tuple[ConfigurationRow, ...] = ()
     changes: tuple[Change, ...] = ()
-    answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
-    left_over: tuple[NodeState, ...] = ()  # listed by the status, but not nodes of the cluster
-    older: tuple[Finding, ...] = ()  # failures from before the logs
+    placement_answers: ClusterAnswers | None = None  # None: no CIB shows the state of the nodes
+    stale_nodes: tuple[NodeState, ...] = ()  # listed by the status, but not nodes of the cluster
+    older_failures: tuple[Finding, ...] = ()  # failures from before the logs
     differences: tuple[NodeDifference, ...] = ()  # between the nodes, the relevant first
     kernel_lines: tuple[Evidence, ...] = ()  # from just before the failure of the headline
     postmortem: Postmortem | None = None
@@ -226,7 +226,7 @@ class Report(Summary):
         return next((time.tzname() for time in self.window if time), None) or "UTC"
 
     @property
-    def advice(self) -> tuple[Finding, ...]:
+    def risk_findings(self) -> tuple[Finding, ...]:
         """The findings about future risks, except the leading finding."""
         return tuple(finding for finding in self.other_findings if finding.claim.is_about_future)
 
@@ -237,7 +237,7 @@ class Report(Summary):
         return tuple(finding for finding in bugs if finding.severity == "notice")
 
     @property
-    def unplaced(self) -> tuple[ResourceState, ...]:
+    def stopped_resources(self) -> tuple[ResourceState, ...]:
         """The resources that ran on no node at the snapshot; a clone counts once."""
         running = {base_name(resource.id) for resource in self.resources if resource.runs}
         by_name = {base_name(resource.id): resource for resource in self.resources}

@@ -170,7 +170,7 @@ class IncidentDiff(NamedTuple):
     before: Side
     after: Side
     parts: tuple[DiffSection, ...]  # only those with changes
-    still: tuple[str, ...]  # titles of the findings that both have
+    common_findings: tuple[str, ...]  # titles of the findings that both have
     version: str  # of the program that compared them
 
     @property
@@ -216,7 +216,7 @@ def compare(
         before=describe_side(first),
         after=describe_side(second),
         parts=tuple(section._replace(changes=worst_first(*section)) for section in parts if section.changes),
-        still=tuple(finding.title for finding in after[1] if finding_key(finding) in old_findings),
+        common_findings=tuple(finding.title for finding in after[1] if finding_key(finding) in old_findings),
         version=version,
     )
 

@@ -32,9 +32,9 @@ def lines(difference: IncidentDiff, *, colour: bool) -> Iterator[str]:
         yield f"\x1b[1m{part.title}\x1b[0m" if colour else part.title
         for change in part.changes:
             yield from change_lines(change, COLOURS.get(part.direction(change) or "") if colour else None)
-    if difference.still:
+    if difference.common_findings:
         yield ""
-        yield from (line for title in ("Still found:", *difference.still) for line in wrapped(title, "  "))
+        yield from (line for title in ("Still found:", *difference.common_findings) for line in wrapped(title, "  "))
 
 
 def change_lines(change: ChangedValue, colour: str | None) -> Iterator[str]:
@@ -65,8 +65,8 @@ def markdown(difference: IncidentDiff) -> str:
     for part in difference.parts:
         output += ["", f"### {part.title}", "", "| | subject | what | before | after |", "|---|---|---|---|---|"]
         output += [change_row(change, part.direction(change)) for change in part.changes]
-    if difference.still:
-        output += ["", "### Still found", "", *(f"- {escaped(title)}" for title in difference.still)]
+    if difference.common_findings:
+        output += ["", "### Still found", "", *(f"- {escaped(title)}" for title in difference.common_findings)]
     return encodable("\n".join(output) + "\n")
 
 
@@ -94,7 +94,7 @@ def as_json(difference: IncidentDiff) -> str:
             {"title": part.title, "changes": [change_entry(part, change) for change in part.changes]}
             for part in difference.parts
         ],
-        "still_found": list(difference.still),
+        "still_found": list(difference.common_findings),
     }
     return json.dumps(document, ensure_ascii=True, indent=1) + "\n"
 

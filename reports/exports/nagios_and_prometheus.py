@@ -75,8 +75,8 @@ def nagios(summary: Summary) -> str:
     summary = summary.in_local_time
     state, status, finding = summary.state, status_of(summary.state), summary.verdict.finding
     is_current = status in (PluginStatus.WARNING, PluginStatus.CRITICAL) and finding and finding.claim.over_us is None
-    alerts = [part.whole for part in summary.answer if part.kind not in ("plain", "source")]
-    rest = [part.whole for part in summary.answer if part.kind in ("plain", "source")]
+    alerts = [part.full_text for part in summary.state_lines if part.kind not in ("plain", "source")]
+    rest = [part.full_text for part in summary.state_lines if part.kind in ("plain", "source")]
     why = short_title(summary.verdict.sentence) if is_current else ""
     return plugin_line(status, [*alerts, why, *rest], _counts(state))
 
@@ -111,7 +111,7 @@ def _gauges(summary: Summary) -> Iterator[Gauge]:
         yield Gauge("state_timestamp_seconds", "When the files end.", [({}, state.time_us // SECOND)])
     for name, count in _counts(state).items():
         yield Gauge(name, f"The number of {name.replace('_', ' ')}.", [({}, count)])
-    running = [({"resource": name}, int(runs)) for name, runs in summary.running]
+    running = [({"resource": name}, int(runs)) for name, runs in summary.running_by_resource]
     yield Gauge("resource_running", "1 if a resource runs on any node, else 0.", running)
     if not is_state_unknown(state):
         yield Gauge("resources_hidden", "Stopped resources that the status does not name.", [({}, state.hidden)])

@@ -91,7 +91,7 @@ def document_without_events(report: Report) -> dict[str, Any]:
         },
         "nodes": [
             {"name": node.name, "state": node.state, "roles": list(node.roles), "clock_offset_s": node.clock_offset_s}
-            for node in (*report.nodes, *report.left_over)
+            for node in (*report.nodes, *report.stale_nodes)
         ],
         "resources": [resource_entry(resource, counts) for resource in report.resources],
         "failed_operations": [failed_operation_entry(failed) for failed in report.failed_operations],
@@ -110,13 +110,13 @@ def document_without_events(report: Report) -> dict[str, Any]:
         ],
         "downtime": [downtime_entry(gap) for gap in report.downtime],
         "inputs": [input_entry(entry) for entry in report.inputs],
-        "why": placement_answer_entries(report.answers) if report.answers else [],
+        "why": placement_answer_entries(report.placement_answers) if report.placement_answers else [],
         "state": state_entry(report.state),
         "notes": [str(note) for note in report.notes],
         "changes": [change_entry(change) for change in report.changes],
         "differences": [difference_entry(difference) for difference in report.differences],
         "facts": [fact_entry(*worded) for worded in report.facts],
-        "state_lines": [{"text": part.whole, "facts": list(part.facts)} for part in report.answer],
+        "state_lines": [{"text": part.full_text, "facts": list(part.facts)} for part in report.state_lines],
     }
 
 

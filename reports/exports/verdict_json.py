@@ -36,8 +36,8 @@ def render(summary: Summary) -> str:
         "version": summary.version,
         "cluster": summary.cluster.name,
         "status": status_of(summary.state).name.lower(),
-        "summary": "; ".join(part.whole for part in summary.answer),
-        "summary_facts": list(dict.fromkeys(fact for part in summary.answer for fact in part.facts)),
+        "summary": "; ".join(part.full_text for part in summary.state_lines),
+        "summary_facts": list(dict.fromkeys(fact for part in summary.state_lines for fact in part.facts)),
         "headline": short_title(verdict.sentence),
         "state": state_entry(summary.state),
         "cause": _cause_entry(verdict.finding, summary) if verdict.finding else None,
@@ -68,7 +68,7 @@ def _cause_entry(finding: Finding, summary: Summary) -> dict[str, Any]:
 
 def _step_entry(step: RemedyStep) -> dict[str, Any]:
     commands = [
-        {"command": command.guarded, "effect": command.effect, "where": command.machine, "shell": command.shell}
+        {"command": command.paste_safe_text, "effect": command.effect, "where": command.machine, "shell": command.shell}
         for command in step.commands
     ]
     return {"number": step.number, "kind": step.kind, "text": step.sentence, "commands": commands}

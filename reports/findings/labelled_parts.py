@@ -51,7 +51,7 @@ def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
 
 def parts_not_in_state_lines(subject: Finding | Verdict, summary: Summary) -> list[LabelledParts]:
     """Return the explanation without the impact that the state lines already report."""
-    reported_facts = {fact for line in summary.answer if line.kind == "bad" for fact in line.facts}
+    reported_facts = {fact for line in summary.state_lines if line.kind == "bad" for fact in line.facts}
 
     def is_reported(part: Part) -> bool:
         return part.aspect is Aspect.IMPACT and bool(part.facts) and reported_facts.issuperset(part.facts)

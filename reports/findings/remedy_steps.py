@@ -89,10 +89,10 @@ class StepCommand(NamedTuple):
     machine: str | None  # "on node02"; None: not known
     shell: str | None  # "crm" or "pcs", if the step has the same command for the other
     side_effect: str | None = None
-    blanks: tuple[tuple[int, int], ...] = ()  # begin and end of each placeholder in `text`
+    placeholder_spans: tuple[tuple[int, int], ...] = ()  # begin and end of each placeholder in `text`
 
     @property
-    def marks(self) -> tuple[str, ...]:
+    def labels(self) -> tuple[str, ...]:
         """What to fill in, where to run it and what it does, as far as that is known."""
         effect = self.side_effect or EFFECTS.get(self.effect or "")
         names = list(dict.fromkeys(self.pieces[1::2]))
@@ -100,9 +100,9 @@ class StepCommand(NamedTuple):
         return tuple(mark for mark in (fill_in, self.machine, effect) if mark)
 
     @property
-    def marks_in_line(self) -> tuple[str, ...]:
+    def inline_labels(self) -> tuple[str, ...]:
         """The labels for a single line of text. Machine and effect form one phrase, to be translated together."""
-        marks = self.marks
+        marks = self.labels
         if self.machine is None or marks[-1] == self.machine:
             return marks
         return (*marks[:-2], Phrase("{machine}, {effect}", machine=self.machine, effect=marks[-1]))
@@ -110,13 +110,13 @@ class StepCommand(NamedTuple):
     @property
     def pieces(self) -> list[str]:
         """The text in pieces, of which every second one is a placeholder."""
-        cuts = [0, *(offset for blank in self.blanks for offset in blank), len(self.text)]
+        cuts = [0, *(offset for blank in self.placeholder_spans for offset in blank), len(self.text)]
         return [self.text[begin:end] for begin, end in pairwise(cuts)]
 
     @property
-    def guarded(self) -> str:
+    def paste_safe_text(self) -> str:
         """The command, commented out if it has a placeholder, so that pasting it runs nothing."""
-        return f"# {self.text}" if self.blanks else self.text
+        return f"# {self.text}" if self.placeholder_spans else self.text
 
 
 class RemedyStep(NamedTuple):
@@ -271,7 +271,7 @@ def _step_commands(
             machine=None if command is None else _machine_label(command, sentence, nodes, default_node),
             shell=tool if has_both_shells and tool in SHELLS else None,
             side_effect=None if command is None else command.side_effect,
-            blanks=tuple(
+            placeholder_spans=tuple(
                 match.span(1)
                 for match in UPPER_CASE_ARGUMENT.finditer(line.removeprefix("$ "))
                 if match[1] in PLACEHOLDERS and match[1] not in nodes and match[1] != resource

@@ -85,7 +85,7 @@ def event_columns(report: Report) -> dict[str, Any]:
         "line": events.line,
         "same": representatives,
         "graver": {number: severity for number, severity in highest_severity.items() if severity != severities[number]},
-        "key": [event.numbers[0] for event in report.excerpt.key],
+        "key": [event.numbers[0] for event in report.excerpt.key_events],
     }
 
 

@@ -119,7 +119,9 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
     jinja.globals |= {
         "operation": operation_text,
         "layout": layout,
-        "answers": PlacementTable(report.answers) if report.answers and report.answers.resources else None,
+        "answers": PlacementTable(report.placement_answers)
+        if report.placement_answers and report.placement_answers.resources
+        else None,
         "svg": SvgWriter(layout, colour, printed, day, in_english, folder=folder) if layout else None,
         "event_table_rows": partial(event_table_rows, printed=printed, path=path_printer(folder), day=day),
         "fail_counts": partial(counts_by_node, counts=counts_by_resource(report.fail_counts)),
@@ -145,7 +147,9 @@ def findings_below(report: Report) -> FindingsBelow:
     """Return the findings other than the headlines; those that a headline links to are never left out."""
     advice = [finding for finding in report.findings_below if finding.claim.topic is Topic.RISK]
     folded = set(map(id, (*advice, *report.dormant_bugs)))
-    links = set(map(id, (*report.older[:6], *(finding for tab in report.chapters for finding in tab.others[:3]))))
+    links = set(
+        map(id, (*report.older_failures[:6], *(finding for tab in report.chapters for finding in tab.others[:3])))
+    )
     below = [finding for finding in report.findings_below if id(finding) not in folded]
     shown = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or id(finding) in links]
     return FindingsBelow(shown, advice, len(below) - len(shown))

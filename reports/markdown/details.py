@@ -36,7 +36,7 @@ def other_findings_section(report: Report, say: Language, printed: set[str]) -> 
             break
     title = say("Other findings ({count})", count=f"{len(findings):,}")
     is_folded = report.verdict.confidence in ("certain", "likely") or report.verdict.is_healthy
-    return MarkdownSection(title, texts, unmade=len(findings) - len(texts), weight=4, is_folded=is_folded)
+    return MarkdownSection(title, texts, omitted_count=len(findings) - len(texts), weight=4, is_folded=is_folded)
 
 
 def story_section(report: Report, say: Language) -> MarkdownSection:
@@ -72,7 +72,9 @@ def failures_section(report: Report, say: Language) -> MarkdownSection:
     )
     title = say("Failed operations ({count})", count=f"{len(report.failed_operations):,}")
     rows = [failure_row(group, say) for group in report.failure_groups[:MAX_ROWS]]
-    return table_section(title, names, rows)._replace(unmade=len(report.failure_groups) - len(rows), is_folded=True)
+    return table_section(title, names, rows)._replace(
+        omitted_count=len(report.failure_groups) - len(rows), is_folded=True
+    )
 
 
 def failure_row(group: FailureGroup, say: Language) -> tuple[str, ...]:

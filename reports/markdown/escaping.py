@@ -28,11 +28,11 @@ class MarkdownSection(NamedTuple):
     title: str  # without words from logs, as no Markdown is read in a <summary>
     pieces: Sequence[str]  # each complete in itself: a row, an item of a list, a finding
     head: str = ""  # before the pieces
-    unmade: int = 0  # the number of further pieces that were not built because they cannot fit
+    omitted_count: int = 0  # the number of further pieces that were not built because they cannot fit
     weight: int = 1  # its share of the room
     is_folded: bool = False
 
-    def within(self, room: int, say: Language) -> str:
+    def render_within(self, room: int, say: Language) -> str:
         """Return the section in at most `room` bytes; "" if that is too little for a piece."""
         used, count = byte_size(self._text(0, say)) + 2, 0
         for piece in self.pieces:
@@ -43,7 +43,7 @@ class MarkdownSection(NamedTuple):
         return self._text(count, say) if count else ""
 
     def _text(self, count: int, say: Language) -> str:
-        missing = len(self.pieces) + self.unmade - count
+        missing = len(self.pieces) + self.omitted_count - count
         lines = [*([self.head] if self.head else []), *self.pieces[:count]]
         if missing:
             lines += ["", say.counted("{count} more is in report.json.", "{count} more are in report.json.", missing)]

@@ -139,7 +139,7 @@ def changes_section(report: Report, say: Language) -> MarkdownSection:
         where = "".join(f" ({code(f'{source.file}:{source.line}')})" for source in change.sources[:1])
         lines.append(f"- {when} {prose(change.sentence, say)}{where}")
     return MarkdownSection(
-        say("Changes ({zone})", zone=report.zone_name), lines, unmade=len(sorted_changes) - len(lines)
+        say("Changes ({zone})", zone=report.zone_name), lines, omitted_count=len(sorted_changes) - len(lines)
     )
 
 

@@ -107,16 +107,18 @@ def step_lines(step: RemedyStep, number: int, say: Language, printed: set[str]) 
     if sentence:
         return [f"**{number}.** {sentence}", "", *commands]
     return (
-        [f"**{number}.** {commands[0]}", *commands[1:]] if step.commands[0].marks else [f"**{number}.**", "", *commands]
+        [f"**{number}.** {commands[0]}", *commands[1:]]
+        if step.commands[0].labels
+        else [f"**{number}.**", "", *commands]
     )
 
 
 def command_lines(command: StepCommand, say: Language) -> Iterator[str]:
     """Yield a command below its machine and its effect."""
-    marks = [*([command.shell] if command.shell else []), *map(say.text, command.marks_in_line)]
+    marks = [*([command.shell] if command.shell else []), *map(say.text, command.inline_labels)]
     if marks:
         yield f"{escaped(', '.join(marks))}:"
-    yield from code_block([one_line(command.guarded)], "sh")
+    yield from code_block([one_line(command.paste_safe_text)], "sh")
 
 
 def reference_lines(finding: Finding, say: Language) -> Iterator[str]:

@@ -153,9 +153,9 @@ def bar_rows(bar: Bar, window: Window, say: Language) -> Iterator[GanttRow]:
     begin, end = max(bar.begin, window[0]), min(bar.end, window[1])
     if begin < end:
         text = say(STATE_TEXTS[bar.state], node=short_name(bar.node or ""))
-        if bar.state == "down" and bar.number:  # other members of the group ran for a part of the time
+        if bar.state == "down" and bar.quantity:  # other members of the group ran for a part of the time
             text = say("interrupted")
-        elif bar.state == "clone" and bar.number == 1:
+        elif bar.state == "clone" and bar.quantity == 1:
             text = say("on one node")
         yield GanttRow(text, tags_of(bar.state, lasts=end == window[1]), begin, end, bar.outage)
 
@@ -196,7 +196,7 @@ def mark_rows(marks: Sequence[Mark], window: Window, say: Language) -> Iterator[
     for (kind, words), group in groupby(inside, key=lambda mark: (mark.kind, mark.words)):
         repeats = list(group)
         text = say(MARK_TEXTS[kind], **{name: short_name(word) for name, word in words})
-        times = sum(mark.times for mark in repeats)
+        times = sum(mark.occurrences for mark in repeats)
         if times > 1:
             text = say("{what}, {count} times", what=text, count=f"{times:,}")
         yield GanttRow(text, "milestone, crit", repeats[0].time, repeats[0].time)

@@ -75,10 +75,10 @@ def render(report: Report, language: str = "en") -> str:
 
 def fit_sections(sections: Sequence[MarkdownSection], room: int, say: Language) -> list[str]:
     """Return the sections in `room` bytes, shared by weight; what the short ones do not need goes to the long ones."""
-    needs = [byte_size(section.within(room, say)) / section.weight for section in sections]
+    needs = [byte_size(section.render_within(room, say)) / section.weight for section in sections]
     weights, texts = sum(section.weight for section in sections), [""] * len(sections)
     for number in sorted(range(len(sections)), key=needs.__getitem__):
-        texts[number] = sections[number].within(room * sections[number].weight // weights, say)
+        texts[number] = sections[number].render_within(room * sections[number].weight // weights, say)
         room, weights = room - byte_size(texts[number]), weights - sections[number].weight
     return texts
 
@@ -104,7 +104,7 @@ def fit_top(pieces: Iterable[list[str]], say: Language) -> str:
 
 def headline_blocks(report: Report, say: Language) -> Iterator[list[str]]:
     """Yield what is down now, in one line, and the headline."""
-    texts = [(part.label, prose(part.whole, say)) for part in report.answer]
+    texts = [(part.label, prose(part.full_text, say)) for part in report.state_lines]
     answer = [" · ".join(f"**{text}**" if label else text for label, text in texts), ""] if texts else []
     sentence = [f"# {prose(short_title(report.verdict.sentence), say)}", ""]
     yield from (answer, sentence)

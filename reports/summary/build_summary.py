@@ -52,7 +52,7 @@ def base_summary(incident: Incident, findings: Sequence[Finding], version: str) 
         version=version,
         zone=incident.zone,
         window=window,
-        answer=(*answer, *(StateLine("source", None, caveat) for caveat in incident.caveats)),
+        state_lines=(*answer, *(StateLine("source", None, caveat) for caveat in incident.caveats)),
         state=state,
         verdict=verdict,
         cluster=incident.cluster,
@@ -60,9 +60,9 @@ def base_summary(incident: Incident, findings: Sequence[Finding], version: str) 
         findings=tuple(findings),
         proofs={},
         chapters=tabs,
-        safety=remaining_risk_lines(incident, state),
+        risk_lines=remaining_risk_lines(incident, state),
         other_causes=other_causes(findings, verdict),
-        running=_running_by_resource(incident),
+        running_by_resource=_running_by_resource(incident),
     )
 
 

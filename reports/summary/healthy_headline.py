@@ -81,7 +81,7 @@ def healthy_verdict(
     incident: Incident, findings: Sequence[Finding], files_read: Sequence[InputFile], state: ServiceState
 ) -> Verdict:
     """Return how many nodes and resources are up, then what an administrator changed, such as a node in standby."""
-    counts = Phrase.joined([part.whole for part in count_lines(incident, state) if part.label is None], ", ")
+    counts = Phrase.joined([part.full_text for part in count_lines(incident, state) if part.label is None], ", ")
     changes = [
         finding for finding in findings if not finding.claim.is_about_future and finding.claim.topic != Topic.OLD_RECORD
     ]

@@ -53,8 +53,8 @@ class StateLine(NamedTuple):
     facts: tuple[str, ...] = ()  # ids of the facts that it states
 
     @property
-    def whole(self) -> str:
-        """The part as plain text."""
+    def full_text(self) -> str:
+        """The whole line, including its label."""
         if self.label and self.text:
             return Phrase("{label}: {text}", label=self.label, text=self.text)
         return self.label or self.text or ""
@@ -76,7 +76,7 @@ class Proof(NamedTuple):
 
     first: tuple[Evidence, ...]  # at most FIRST_LINES, the deciding line first
     rest: tuple[Evidence, ...]
-    marked: tuple[str, ...]  # the deciding words
+    highlighted_words: tuple[str, ...]  # the deciding words
 
     @property
     def deciding(self) -> tuple[Evidence, ...]:
@@ -96,7 +96,7 @@ class Summary:
     version: str  # of the program that made it
     zone: timezone  # of the cluster's logs
     window: tuple[datetime | None, datetime | None]
-    answer: tuple[StateLine, ...]
+    state_lines: tuple[StateLine, ...]
     state: ServiceState
     verdict: Verdict
     cluster: ClusterFacts
@@ -104,9 +104,9 @@ class Summary:
     findings: tuple[Finding, ...]
     proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or verdict
     chapters: tuple[ChapterTab, ...]  # the incidents, if there are several; the first has the verdict
-    safety: tuple[StateLine, ...] = ()  # what still runs, and what protection is gone
+    risk_lines: tuple[StateLine, ...] = ()  # what still runs, and what protection is gone
     other_causes: tuple[Finding, ...] = ()  # of outages that the verdict does not explain
-    running: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs
+    running_by_resource: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs
 
     def proof(self, evidence: tuple[Evidence, ...]) -> Proof:
         """Return the lines of a finding or a verdict in the order in which they are shown."""

@@ -159,7 +159,7 @@ def _other_finding_rows(report: Summary, terminal: Terminal) -> Iterator[list[st
 
 def _deciding_line_rows(report: Summary, terminal: Terminal) -> list[str]:
     proof = report.proof(report.verdict.evidence)
-    return ["", *quoted_line(proof.first[0], proof.marked, terminal)] if proof.first else []
+    return ["", *quoted_line(proof.first[0], proof.highlighted_words, terminal)] if proof.first else []
 
 
 def _footer(steps_left: int, terminal: Terminal) -> list[str]:

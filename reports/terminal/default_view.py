@@ -37,8 +37,8 @@ class _Selection(NamedTuple):
     """How much of a report is printed."""
 
     aspects: frozenset[Aspect]
-    steps: int
-    facts: int
+    step_count: int
+    event_count: int
 
 
 def lines(report: Report, terminal: Terminal) -> list[str]:
@@ -60,11 +60,11 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
             *headline_lines(report.verdict, terminal),
             *_explanation_lines(report, terminal, selection.aspects),
             *_other_finding_lines(report, terminal),
-            *plan_lines(plan[: selection.steps], terminal),
-            *_other_event_lines(unmentioned, selection.facts, report, terminal),
+            *plan_lines(plan[: selection.step_count], terminal),
+            *_other_event_lines(unmentioned, selection.event_count, report, terminal),
             "",
             *_note_lines(report, terminal),
-            *_footer(len(plan) - selection.steps, terminal),
+            *_footer(len(plan) - selection.step_count, terminal),
         ]
         if len(printed) <= most_lines:
             break
@@ -107,7 +107,7 @@ def _explanation_lines(report: Report, terminal: Terminal, aspects: frozenset[As
     line = (proof.deciding or proof.first)[0]
     if any(line in part.proof[:1] for group in groups if group.aspect is Aspect.CHANGED for part in group.parts):
         return
-    words = " … ".join(proof.marked) or line.text.strip()
+    words = " … ".join(proof.highlighted_words) or line.text.strip()
     if words in title or not proof.deciding:
         text = Phrase("See {place}", place=file_and_line(line))
     else:
@@ -149,7 +149,7 @@ def _further_outage_findings(report: Report) -> list[Finding]:
 
 def _unmentioned_story_steps(report: Report) -> list[StoryStep]:
     """Return the failures and recoveries since the leading finding that the screen does not mention yet."""
-    shown_facts = {fact for part in report.answer for fact in part.facts}
+    shown_facts = {fact for part in report.state_lines for fact in part.facts}
     shown_facts.update(fact for other in _listed_findings(report) for fact in other.claim.facts)
     if finding := report.verdict.finding:
         shown_facts.update(finding.claim.facts, *(part.facts for part in finding.parts))

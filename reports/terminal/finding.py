@@ -24,10 +24,10 @@ _PARAGRAPH_ASPECTS = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their part
 
 def state_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     """Yield what is down now; a line for each kind of trouble, then the rest."""
-    for part in (*report.answer, *report.safety):
+    for part in (*report.state_lines, *report.risk_lines):
         if part.kind in STATE_LINE_STYLES:
-            yield from terminal.wrapped(part.whole, "", "  ", STATE_LINE_STYLES[part.kind])
-    rest = (terminal.say.text(part.whole) for part in report.answer if part.kind not in STATE_LINE_STYLES)
+            yield from terminal.wrapped(part.full_text, "", "  ", STATE_LINE_STYLES[part.kind])
+    rest = (terminal.say.text(part.full_text) for part in report.state_lines if part.kind not in STATE_LINE_STYLES)
     yield from terminal.wrapped("; ".join(rest), style="soft")
 
 
@@ -60,7 +60,7 @@ def verdict_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
         proof = report.proof(headline.evidence)
         yield from terminal.heading(say("Proof") if headline.finding else say("Log lines about it"))
         for line in (*proof.first, *proof.rest):
-            yield from quoted_line(line, proof.marked, terminal)
+            yield from quoted_line(line, proof.highlighted_words, terminal)
 
 
 def explanation_lines(finding: Finding, terminal: Terminal, indent: str = "") -> Iterator[str]:
@@ -149,9 +149,9 @@ def step_lines(step: RemedyStep, terminal: Terminal) -> Iterator[str]:
     shells = [command.shell for command in step.commands if command.shell]
     previous_label = ""
     for command in step.commands:
-        label = ", ".join(map(terminal.say.text, (*_shell_label(command, shells), *command.marks_in_line)))
+        label = ", ".join(map(terminal.say.text, (*_shell_label(command, shells), *command.inline_labels)))
         if label and label != previous_label:
-            style = "soft" if command.effect in (None, "reads") and not command.blanks else "warning"
+            style = "soft" if command.effect in (None, "reads") and not command.placeholder_spans else "warning"
             yield from terminal.wrapped(f"{label}:", COMMAND_INDENT, style=style)
         yield COMMAND_INDENT + command_line(command, terminal)
         previous_label = label
@@ -168,7 +168,7 @@ def _shell_label(command: StepCommand, shells: Sequence[str]) -> tuple[str, ...]
 
 def command_line(command: StepCommand, terminal: Terminal) -> str:
     """Return a command on one line, to be copied; with a placeholder it is a comment, which no shell runs."""
-    if not command.blanks:
+    if not command.placeholder_spans:
         return f"$ {one_line(command.text)}"
     pieces = (
         terminal.paint(f"<{piece}>", "mark") if number % 2 else one_line(f"|{piece}|")[1:-1]

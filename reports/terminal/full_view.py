@@ -126,7 +126,7 @@ def other_findings_section(report: Report, terminal: Terminal) -> Iterator[str]:
         yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
         yield from explanation_lines(finding, terminal, "    ")
     yield from omitted_count_lines(len(findings), MORE_FINDINGS, terminal)
-    advice = report.advice
+    advice = report.risk_findings
     if advice:
         yield from terminal.heading(say("Configuration advice and known bugs"))
     for finding in advice[:MAX_ROWS]:
@@ -149,7 +149,7 @@ def story_section(report: Report, terminal: Terminal) -> Iterator[str]:
 
 def key_events_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the events that matter most."""
-    events = report.excerpt.key[-MAX_ROWS:]
+    events = report.excerpt.key_events[-MAX_ROWS:]
     if events:
         yield from terminal.heading(terminal.say("What happened ({zone})", zone=report.zone_name))
     for event in events:
@@ -177,8 +177,8 @@ def cluster_section(report: Report, terminal: Terminal) -> Iterator[str]:
         if counts := fail_count_texts(card):
             text = say("fail counts: {counts}", counts=list_text(counts, MAX_ROWS))
             yield from terminal.wrapped(text, "    ", "      ", style="error")
-    if report.unplaced:
-        names = [resource.id for resource in report.unplaced]
+    if report.stopped_resources:
+        names = [resource.id for resource in report.stopped_resources]
         yield from terminal.wrapped(say("not running: {resources}", resources=list_text(names, MAX_ROWS)), "  ", "    ")
     yield from omitted_count_lines(len(report.cards), MORE_NODES, terminal)
 

@@ -86,7 +86,7 @@ def build_timeline(
         letters=letters,
         nodes=tuple(nodes),
         resources=tuple(resources),
-        quiet=tuple(quiet),
+        quiet_lanes=tuple(quiet),
         cluster=tuple(cluster),
         density=density_of(incident, errors, begin, end),
     )
@@ -196,8 +196,8 @@ def merge_bars(bars: Sequence[Bar], resolution: timedelta) -> list[Bar]:
         last = merged[-1] if merged else None
         near = last is not None and bar.begin - last.end < resolution and bar.end - bar.begin < resolution
         if last is not None and near and (last.state == "busy" or last.end - last.begin < resolution):
-            count = max(last.number, 1) + max(bar.number, 1) if last.state == "busy" else 2
-            merged[-1] = Bar(last.begin, max(last.end, bar.end), "busy", number=count, evidence=last.evidence)
+            count = max(last.quantity, 1) + max(bar.quantity, 1) if last.state == "busy" else 2
+            merged[-1] = Bar(last.begin, max(last.end, bar.end), "busy", quantity=count, evidence=last.evidence)
         else:
             merged.append(bar)
     return [bar for number, bar in enumerate(merged) if not _is_negligible(merged, number, resolution)]
@@ -219,7 +219,9 @@ def _focus_window(
     if _count_items([lanes], "bars") + _count_items([lanes], "marks") <= MAX_ITEMS_WITHOUT_FOCUS:
         return None
     problems = {"failed", "lost", "fenced", "not-fenced", "quorum-lost"}
-    times = {time for lane in lanes for mark in lane.marks if mark.kind in problems for time in (mark.time, mark.last)}
+    times = {
+        time for lane in lanes for mark in lane.marks if mark.kind in problems for time in (mark.time, mark.last_time)
+    }
     times |= {time for lane in lanes for bar in lane.bars if bar.state in ("down", "twice") for time in (bar.begin,)}
     sorted_times = sorted(time for time in times if time is not None)
     centre = focus_time if focus_time is not None and begin <= focus_time <= end else next(iter(sorted_times), None)

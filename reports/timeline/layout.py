@@ -105,7 +105,7 @@ class ShownMark(NamedTuple):
     """A mark, and how it is drawn."""
 
     mark: Mark
-    times: int  # number of events that it stands for; 0: it is hidden below another mark
+    occurrences: int  # number of events that it stands for; 0: it is hidden below another mark
     letter: str  # of the node on which an operation failed; "" for marks of other kinds
     has_letter: bool = False  # its letter is drawn
 
@@ -116,13 +116,13 @@ class TimelineLayout(NamedTuple):
     timeline: Timeline
     row_of_line: Callable[[Source], str | None]  # the id of the table row that shows a log line
 
-    def rows(self, lines: Sequence[Evidence]) -> str:
+    def row_ids(self, lines: Sequence[Evidence]) -> str:
         """Return the ids of the table rows that show `lines`, "-" for a line without; "" if none has one."""
         ids = [self.row_of_line(Source(line.file, line.line)) or "-" for line in lines]
         return " ".join(ids) if set(ids) - {"-"} else ""
 
     @property
-    def kinds(self) -> list[str]:
+    def legend_kinds(self) -> list[str]:
         """The kinds that the legend explains: of marks, then of bars."""
         lanes = list(with_members(self.timeline.lanes))
         marks = {mark.kind for lane in lanes for mark in lane.marks}
@@ -135,23 +135,23 @@ class TimelineLayout(NamedTuple):
         return max((len(lane.name) for lane in with_members(self.timeline.lanes)), default=0)
 
     @property
-    def quiet(self) -> tuple[int, int]:
+    def quiet_counts(self) -> tuple[int, int]:
         """The number of nodes and of resources that nothing happened to."""
-        lanes = self.timeline.quiet
+        lanes = self.timeline.quiet_lanes
         return sum(lane.kind == "node" for lane in lanes), number_of_resources(lanes)
 
-    def share(self, time: datetime) -> float:
+    def x_percent(self, time: datetime) -> float:
         """Return the position of a time in percent."""
         whole = self.timeline.end - self.timeline.begin
         return EDGE_MARGIN + (100 - 2 * EDGE_MARGIN) * ((time - self.timeline.begin) / whole)
 
-    def at(self, time: datetime) -> str:
+    def x_attribute(self, time: datetime) -> str:
         """Return the position of a time as an SVG attribute."""
-        return f"{self.share(time):.3f}%"
+        return f"{self.x_percent(time):.3f}%"
 
     def _edges(self, bar: Bar) -> tuple[float, float]:
         """Return where the visible part of a bar begins and ends, in percent."""
-        return max(self.share(bar.begin), -OVERHANG), min(self.share(bar.end), 100 + OVERHANG)
+        return max(self.x_percent(bar.begin), -OVERHANG), min(self.x_percent(bar.end), 100 + OVERHANG)
 
     def offset(self, time: datetime) -> str:
         """Return the milliseconds from the start of the timeline."""
@@ -180,12 +180,12 @@ class TimelineLayout(NamedTuple):
             top + inner // 2 + 4,
         )
 
-    def text(self, bar: Bar, long: str, short: str, mark_extents: Sequence[tuple[float, int, int]]) -> BarLabel:
+    def bar_label(self, bar: Bar, long: str, short: str, mark_extents: Sequence[tuple[float, int, int]]) -> BarLabel:
         """Return which text of a bar fits between the marks of its lane; `mark_extents` are their positions."""
         if bar.tracks > 2:  # noqa: PLR2004 -- a third of the height is too low for text
             return BarLabel("")
         if bar.begin == bar.end:
-            return BarLabel("short", self.at(bar.begin), SNAPSHOT_WIDTH // 2, fits_phone=True)
+            return BarLabel("short", self.x_attribute(bar.begin), SNAPSHOT_WIDTH // 2, fits_phone=True)
         begin, end = (min(max(edge, 0), 100) * DESKTOP_WIDTH / 100 for edge in self._edges(bar))
         if end - begin <= width_of("x"):  # as most bars of a long history are
             return BarLabel("")
@@ -216,7 +216,7 @@ class TimelineLayout(NamedTuple):
             for group, has_room in self._overlapping_groups(lane.marks)
             for mark in self._collapse_group(group, has_room=has_room)
         ]
-        mark_extents = self.taken(marks)
+        mark_extents = self.mark_extents(marks)
         return [
             mark._replace(has_letter=False)
             if mark.has_letter and self._bar_repeats_letter(mark, lane.bars, mark_extents)
@@ -239,15 +239,18 @@ class TimelineLayout(NamedTuple):
             if MARK_PRIORITY[mark.kind] > priority:  # the first of equals, as in `_collapse_group`
                 at, priority = here, MARK_PRIORITY[mark.kind]
             group.append(mark)
-            occurrences += mark.times
+            occurrences += mark.occurrences
         if group:
             yield group, at - before > LETTERED_MARK_EXTENT + PLAIN_MARK_EXTENT
 
     def _x_pixels(self, mark: Mark) -> float:
-        return self.share(mark.time) * DESKTOP_WIDTH / 100
+        return self.x_percent(mark.time) * DESKTOP_WIDTH / 100
 
     def _collapse_group(self, group: list[Mark], *, has_room: bool) -> Iterator[ShownMark]:
-        top_mark, occurrences = max(group, key=lambda mark: MARK_PRIORITY[mark.kind]), sum(mark.times for mark in group)
+        top_mark, occurrences = (
+            max(group, key=lambda mark: MARK_PRIORITY[mark.kind]),
+            sum(mark.occurrences for mark in group),
+        )
         letters = [self._letter(mark) for mark in group]
         for mark, letter in zip(group, letters, strict=True):
             if mark is top_mark:
@@ -266,27 +269,27 @@ class TimelineLayout(NamedTuple):
         under = [
             bar for bar in bars if bar.node == node and bar.state in WITH_NODE_LETTER and bar.begin <= time <= bar.end
         ]
-        return any(self.text(bar, "", shown.letter, mark_extents).fits for bar in under)
+        return any(self.bar_label(bar, "", shown.letter, mark_extents).fits for bar in under)
 
-    def taken(self, marks: Sequence[ShownMark]) -> list[tuple[float, int, int]]:
+    def mark_extents(self, marks: Sequence[ShownMark]) -> list[tuple[float, int, int]]:
         """Return the positions of marks on a common screen, and their extent to the left and right, in pixels."""
         return [
             (
                 self._x_pixels(shown.mark),
                 LETTERED_MARK_EXTENT if shown.has_letter else PLAIN_MARK_EXTENT,
-                PLAIN_MARK_EXTENT + count_width(shown.times),
+                PLAIN_MARK_EXTENT + count_width(shown.occurrences),
             )
             for shown in marks
-            if shown.times
+            if shown.occurrences
         ]
 
-    def path(self, density: Density, *, errors: bool) -> str:
+    def density_path(self, density: Density, *, errors: bool) -> str:
         """Return the bars of the strip as one path, in a box with one unit for each bin and 100 units high.
 
         Errors are above the lines and have a separate scale, so that a dozen errors among thousands of lines are visible.
         """
         base, room = (ERRORS_HEIGHT, ERRORS_HEIGHT) if errors else (100, 100 - ERRORS_HEIGHT - GAP)
-        most = density.most[errors]
+        most = density.maxima[errors]
         parts = []
         for number, *counts in density.counts:
             height = _density_bar_height(counts[errors], most, room)
@@ -294,7 +297,7 @@ class TimelineLayout(NamedTuple):
                 parts.append(f"M{number} {base}v-{height}h1v{height}z")
         return "".join(parts)
 
-    def window(self, density: Density) -> str:
+    def view_box(self, density: Density) -> str:
         """Return the viewBox that shows the whole strip."""
         room = density.bins * EDGE_MARGIN / (100 - 2 * EDGE_MARGIN)
         return f"{-room:.3f} 0 {density.bins + 2 * room:.3f} 100"

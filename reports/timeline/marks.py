@@ -149,7 +149,10 @@ def transition_marks(incident: Incident) -> list[Mark]:
     groups: dict[tuple[int, str | None], list[Event]] = defaultdict(list)
     for event, time_us in zip(ended, times, strict=True):
         groups[time_us // bin_width_us, event.status].append(event)
-    return [_transition_mark(run[0])._replace(times=len(run), last=utc(run[-1].time_us)) for run in groups.values()]
+    return [
+        _transition_mark(run[0])._replace(occurrences=len(run), last_time=utc(run[-1].time_us))
+        for run in groups.values()
+    ]
 
 
 def _transition_mark(event: Event) -> Mark:
@@ -197,7 +200,9 @@ def merge_marks(marks: Sequence[Mark], resolution: timedelta) -> list[Mark]:
         number = latest.get(mark.kind)
         if number is not None and mark.time - merged[number].time < resolution:
             first = merged[number]
-            merged[number] = first._replace(times=first.times + mark.times, last=mark.last or mark.time)
+            merged[number] = first._replace(
+                occurrences=first.occurrences + mark.occurrences, last_time=mark.last_time or mark.time
+            )
         else:
             latest[mark.kind] = len(merged)
             merged.append(mark)

@@ -61,7 +61,7 @@ def node_bars(periods: Iterable[NodePeriod], spans: Sequence[Span], lines: Lines
             dc = next((span for span in current if span.what == "dc"), None)
             shown = mode.what if mode and period.state == Membership.ONLINE else state
             evidence = lines.get((mode or dc or period).source)
-            yield Bar(instant(begin), instant(end), shown, dc=dc is not None, evidence=evidence)
+            yield Bar(instant(begin), instant(end), shown, is_dc=dc is not None, evidence=evidence)
 
 
 def log_gap_bars(incident: Incident) -> dict[str, list[Bar]]:

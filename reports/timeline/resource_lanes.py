@@ -181,14 +181,14 @@ def _group_bars(runs: Sequence[RunInterval], end_us: int, member_count: int) -> 
             state = "twice" if runs_twice else "apart"
         else:
             state = "started" if len(running) == member_count else "part"
-        bars.append(Bar(instant(begin), instant(end), state, node, number=len(nodes)))
+        bars.append(Bar(instant(begin), instant(end), state, node, quantity=len(nodes)))
     return _merge_adjacent(bars)
 
 
 def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
     """Return the bars of a group with its outages, and with the times when a member possibly ran on a node.
 
-    An outage lasts while any member is down; its `number` is 1 if other members ran for a part of it.
+    An outage lasts while any member is down; its `quantity` is 1 if other members ran for a part of it.
     """
     member_bars = [bar for lane in members for bar in lane.bars]
     uncertain_bars = _merge_overlapping(
@@ -198,7 +198,7 @@ def _group_lane_bars(bars: list[Bar], members: Sequence[Lane]) -> list[Bar]:
     running = subtract_bars(bars, downs)
     parts = sorted(bar.begin for bar in bars if bar.state == "part")
     outages = [
-        down._replace(number=int(bisect_left(parts, down.begin) < bisect_left(parts, down.end))) for down in downs
+        down._replace(quantity=int(bisect_left(parts, down.begin) < bisect_left(parts, down.end))) for down in downs
     ]
     for state in NOT_RUNNING_STATES[1:]:
         outages += subtract_bars(
@@ -236,7 +236,7 @@ def _clone_bars(runs: Sequence[RunInterval], end_us: int) -> list[Bar]:
         node = next(iter(promoted)) if len(promoted) == 1 else None
         state = {0: "clone", 1: "promoted"}.get(len(promoted), "promoted-twice")
         nodes = {run.node for run in current}
-        bars.append(Bar(instant(begin), instant(end), state, node, number=len(nodes)))
+        bars.append(Bar(instant(begin), instant(end), state, node, quantity=len(nodes)))
     return _merge_adjacent(bars)
 
 
@@ -264,7 +264,7 @@ def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list
             add(name, gap.begin_us, gap.end_us, gap.kind)
     for first, second in concurrent_runs(incident):
         until_us = min(first.end_us or end_us, second.end_us or end_us)
-        add(first.resource, second.begin_us, until_us, "twice", number=2, evidence=lines.get(second.source))
+        add(first.resource, second.begin_us, until_us, "twice", quantity=2, evidence=lines.get(second.source))
     for period in doubtful_periods(incident):
         add(
             period.resource,

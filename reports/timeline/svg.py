@@ -131,9 +131,9 @@ class SvgWriter:
         is_over = bar.end < layout.timeline.end
         text, letter = self._bar_labels(bar, state_macro)
         length = text if bar.state == "down" and bar.facts else self.printed(duration_text(bar.begin, bar.end))
-        box, label = layout.box(bar, height), layout.text(bar, text, letter, mark_extents)
+        box, label = layout.box(bar, height), layout.bar_label(bar, text, letter, mark_extents)
         roomy = "roomy" if label.fits_phone else ""
-        classes = filter(None, ("bar", bar.state, "dc" if bar.dc else "", self.colour(bar.node), roomy))
+        classes = filter(None, ("bar", bar.state, "dc" if bar.is_dc else "", self.colour(bar.node), roomy))
         time = (
             clock_text(bar.begin, self.day)
             if in_one_snapshot
@@ -142,13 +142,13 @@ class SvgWriter:
         frame = f'x="{box.x}" width="{box.width}" y="{box.y}" height="{box.height}"'
         hatch = _hatching(box, has_text=bool(text)) if bar.state in _HATCHED_STATES else ""
         words = state_macro(
-            "down-since" if bar.state == "down" and not is_over else bar.state, bar.dc, bar.node, bar.number
+            "down-since" if bar.state == "down" and not is_over else bar.state, bar.is_dc, bar.node, bar.quantity
         )
         return (
             f'<g class="{" ".join(classes)}"{_data_attribute("text", text)}{_data_attribute("letter", letter)}'
             f' data-a="{layout.offset(bar.begin)}" data-b="{layout.offset(bar.end)}"'
             f"{_data_attribute('tracks', bar.tracks if bar.tracks > 1 else '')}"
-            f"{_data_attribute('rows', layout.rows([bar.evidence]) if bar.evidence else '')}"
+            f"{_data_attribute('rows', layout.row_ids([bar.evidence]) if bar.evidence else '')}"
             f"><title>{subject}: {str(words).strip()}, {time}</title>"
             f'{self._desc_element([bar.evidence]) if bar.evidence else ""}<rect class="body" {frame}/>{hatch}'
             f"{_arrow(box) if bar.state == 'down' and is_over else ''}"
@@ -161,9 +161,9 @@ class SvgWriter:
         def clock(time_us: int) -> str:
             return clock_text(instant(time_us).astimezone(bar.begin.tzinfo).replace(microsecond=0), self.day)
 
-        outage, short = bar.outage, str(state_macro("down-short", bar.dc, "", 0, brief=True)).strip()
+        outage, short = bar.outage, str(state_macro("down-short", bar.is_dc, "", 0, brief=True)).strip()
         time = outage and (since(outage.begin, clock) if outage.lasts else for_how_long(outage.length))
-        return str(state_macro("down", bar.dc, self.printed(time), 0, brief=True)).strip() if time else short, short
+        return str(state_macro("down", bar.is_dc, self.printed(time), 0, brief=True)).strip() if time else short, short
 
     def _bar_labels(self, bar: Bar, state_macro: SentenceMacro) -> tuple[str, str]:
         """Return the text in a bar, and a short one for where that does not fit."""
@@ -176,7 +176,7 @@ class SvgWriter:
         words = (
             ""
             if bar.state in _STATES_WITHOUT_TEXT
-            else state_macro(bar.state, bar.dc, bar.node, bar.number, brief=True)
+            else state_macro(bar.state, bar.is_dc, bar.node, bar.quantity, brief=True)
         )
         names_node = bar.state in WITH_NODE_LETTER and bar.node
         return str(words).strip() if names_node else f"{letter} {words}".strip(), letter
@@ -188,7 +188,7 @@ class SvgWriter:
     def connections(self, lane: Lane, height: int) -> Iterator[Markup]:
         """Yield a lane's segments of the lines from departed nodes; its bars are `height` pixels high."""
         for part in self._connections.get(id(lane), ()):
-            x, begin = self.layout.at(part.time), TOP_MARGIN + height // 2 if part.begins else -_SECTION_GAP
+            x, begin = self.layout.x_attribute(part.time), TOP_MARGIN + height // 2 if part.begins else -_SECTION_GAP
             end = height + 2 * TOP_MARGIN + _SECTION_GAP if part.continues else TOP_MARGIN
             tip = (
                 f'<svg class="at" x="{x}" y="{TOP_MARGIN}"><path class="tip" d="M-4-7H4L0 0z"/></svg>'
@@ -202,7 +202,7 @@ class SvgWriter:
 
     def _sentence(self, mark: Mark, sentence: SentenceMacro) -> str:
         """Return the sentence of a mark; the macro runs once for marks with the same kinds of words."""
-        if mark.times > 1:
+        if mark.occurrences > 1:
             return str(sentence(mark)).strip()
         key = mark.kind, *((name, word if name in _SELECTOR_WORDS else bool(word)) for name, word in mark.words)
         if key not in self._sentences:
@@ -215,12 +215,12 @@ class SvgWriter:
     def _mark_element(self, shown: ShownMark, middle: int, sentence: str) -> str:
         """Return a mark; one that is hidden below another gets its sign from timeline_lanes.js once there is room."""
         layout, mark = self.layout, shown.mark
-        rows = layout.rows(mark.evidence)
+        rows = layout.row_ids(mark.evidence)
         return (
-            f'<a class="mark {mark.kind}{"" if shown.times else " under"}" href="#{first_row(rows)}"'
-            f'{_data_attribute("letter", shown.letter)} data-t="{layout.offset(mark.time)}" data-n="{mark.times}"'
+            f'<a class="mark {mark.kind}{"" if shown.occurrences else " under"}" href="#{first_row(rows)}"'
+            f'{_data_attribute("letter", shown.letter)} data-t="{layout.offset(mark.time)}" data-n="{mark.occurrences}"'
             f"{_data_attribute('rows', rows)}><title>{clock_text(mark.time, self.day)} {sentence}</title>"
-            f"{self._desc_element(mark.evidence)}{_mark_glyph(shown, layout.at(mark.time), middle) if shown.times else ''}</a>\n"
+            f"{self._desc_element(mark.evidence)}{_mark_glyph(shown, layout.x_attribute(mark.time), middle) if shown.occurrences else ''}</a>\n"
         )
 
     def _desc_element(self, evidence: Sequence[Evidence]) -> str:
@@ -268,5 +268,5 @@ def _mark_glyph(shown: ShownMark, x: str, y: int) -> str:
     )
     return (
         f'<svg class="at" x="{x}" y="{y}"><circle class="hit" r="11"/><use href="#glyph-{shown.mark.kind}"/>{letter}'
-        f'<text class="times" x="8" y="-4">{shown.times if shown.times > 1 else ""}</text></svg>'
+        f'<text class="times" x="8" y="-4">{shown.occurrences if shown.occurrences > 1 else ""}</text></svg>'
     )

@@ -102,14 +102,14 @@ def can_encode_plot(encoding: str) -> bool:
 
 def _node_lanes(timeline: Timeline) -> list[Lane]:
     """Return the lanes of all nodes, in the order of their letters."""
-    lanes = [*timeline.nodes, *(lane for lane in timeline.quiet if lane.kind == "node")]
+    lanes = [*timeline.nodes, *(lane for lane in timeline.quiet_lanes if lane.kind == "node")]
     order = {name: number for number, name in enumerate(timeline.letters)}
     return sorted(lanes, key=lambda lane: order.get(lane.name, len(order)))
 
 
 def _resource_lanes(timeline: Timeline) -> list[Lane]:
     """Return the lanes of all resources, those that something happened to first; members of groups stay folded."""
-    return [*timeline.resources, *(lane for lane in timeline.quiet if lane.kind != "node")]
+    return [*timeline.resources, *(lane for lane in timeline.quiet_lanes if lane.kind != "node")]
 
 
 def _limit_rows(lines: list[PlotRow], most: int) -> list[PlotRow]:
@@ -127,7 +127,7 @@ def _row(lane: Lane, timeline: Timeline, columns: int) -> PlotRow:
     for bar in lane.bars:
         sign = (
             DC
-            if bar.dc and bar.state == "online"
+            if bar.is_dc and bar.state == "online"
             else STATE_SIGNS.get(bar.state) or _letter(bar.node, timeline.letters)
         )
         if bar.state == "silent":

@@ -48,23 +48,23 @@ def test_lines_are_the_same_wherever_a_page_ends(tmp_path, width, end):
     ],
 )
 def test_the_time_of_a_line_of_any_program_is_read(tmp_path, line, time):
-    assert times_of(tmp_path, line).of(1) == at(time)
+    assert times_of(tmp_path, line).time_of_line(1) == at(time)
 
 
 @pytest.mark.parametrize("line", ["Feb 30 10:00:00 no such day", "link/ether 52:54:00:12:34:56", "took 00:10:00"])
 def test_what_only_looks_like_a_time_is_none(tmp_path, line):
-    assert times_of(tmp_path, line).of(1) is None
+    assert times_of(tmp_path, line).time_of_line(1) is None
 
 
 def test_a_line_takes_year_and_zone_from_the_event_before_it(tmp_path):
     text = "Mar 10 01:00:00 event\nMar 10 01:30:00 other\nMar 10 03:00:00 event in summer time\nMar 10 03:30:00 other\n"
     times = times_of(tmp_path, text, [(1, at("2024-03-10 06:00:00")), (3, at("2024-03-10 07:00:00"))])
-    assert (times.of(2), times.of(4)) == (at("2024-03-10 06:30:00"), at("2024-03-10 07:30:00"))
+    assert (times.time_of_line(2), times.time_of_line(4)) == (at("2024-03-10 06:30:00"), at("2024-03-10 07:30:00"))
 
 
 def test_a_line_without_a_time_continues_the_one_before_it_up_to_a_heading(tmp_path):
     times = times_of(tmp_path, "Jan  1 11:00:00 error\n  at main\n==> /var/log/other\nwords\n")
-    assert [times.of(number) for number in (2, 3, 4)] == [at("2027-01-01 02:00:00"), None, None]
+    assert [times.time_of_line(number) for number in (2, 3, 4)] == [at("2027-01-01 02:00:00"), None, None]
 
 
 def test_of_a_long_log_only_the_pages_of_a_period_are_read(tmp_path):

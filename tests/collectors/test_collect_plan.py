@@ -58,7 +58,7 @@ def flow(text):
 )
 def test_the_nodes_and_the_description_are_told_which_configurations_to_gather(arguments, choice, words):
     planned = job(*arguments)
-    assert f"\nservice_config={choice} " in program(planned.window)
+    assert f"\nservice_config={choice} " in program(planned.scope)
     assert words in description(planned.manifest)
 
 
@@ -101,15 +101,15 @@ def test_the_list_of_items_has_the_logs_and_each_folder_once():
 
 def test_a_job_has_the_name_the_wait_and_the_zone_that_were_given():
     made = job("--cluster", "shop", "--wait", "20", "-f", "2020-11-23 09:00", "--timezone", "+09:00")
-    assert (made.manifest.cluster, made.window.wait_s, made.manifest.begin) == ("shop", 20, NOW)
+    assert (made.manifest.cluster, made.scope.wait_s, made.manifest.begin) == ("shop", 20, NOW)
 
 
 def test_a_window_is_open_unless_it_ends_in_the_past():
-    assert [job(*end).window.is_open for end in ([], ["-t", "now"], ["-t", "10M"])] == [True, True, False]
+    assert [job(*end).scope.is_open for end in ([], ["-t", "now"], ["-t", "10M"])] == [True, True, False]
 
 
 def test_this_machine_is_read_without_ssh_if_it_is_named():
-    assert (job().here, job("-n", this_node()).here) == (None, this_node())
+    assert (job().local_node, job("-n", this_node()).local_node) == (None, this_node())
 
 
 def test_a_window_that_ends_when_it_begins_is_empty():
@@ -126,7 +126,7 @@ def test_pseudonyms_need_masked_secrets():
 
 def test_a_map_of_pseudonyms_is_in_the_way_only_of_another(tmp_path):
     (tmp_path / "incident.map.json").touch()
-    assert list(job().wanted) == ["web1"]
+    assert list(job().items_by_node) == ["web1"]
     with pytest.raises(DestinationExists, match=r"incident\.map\.json already exists"):
         job("--anonymize")
 
@@ -152,7 +152,7 @@ def test_a_retry_asks_each_node_for_what_it_lacks(tmp_path):
         NodeRecord("web3", "unreachable"),
     )
     made = retry_job(options("--retry", "incident"))
-    assert (made.wanted, made.here) == ({"web2": {"dmesg.txt"}, "web3": None}, "web2")
+    assert (made.items_by_node, made.local_node) == ({"web2": {"dmesg.txt"}, "web3": None}, "web2")
 
 
 def test_a_dry_retry_shows_the_program_for_what_is_lacking_and_no_other(tmp_path):

@@ -119,7 +119,7 @@ def test_two_outages_have_two_causes_beside_what_still_runs(report):
         cib(APP + primitive("db") + primitive("mail"), below("ready") + NEEDS_TICKET.replace("app", "db"), states)
     )
     assert {finding.resource for finding in (summary.verdict.finding, *summary.other_causes)} == {"app", "db"}
-    assert [part.whole for part in summary.safety] == ["Still running: mail"]
+    assert [part.full_text for part in summary.risk_lines] == ["Still running: mail"]
 
 
 def test_a_promoted_instance_alone_has_no_replica(report):
@@ -127,7 +127,7 @@ def test_a_promoted_instance_alone_has_no_replica(report):
         "Full List of Resources:\n  * Clone Set: dbs [db] (promotable):\n    * Promoted: [ a ]\n    * Stopped: [ b ]\n"
     )
     summary, _ = report("", status=status)
-    assert "No replica to take over: db" in [part.whole for part in summary.safety]
+    assert "No replica to take over: db" in [part.full_text for part in summary.risk_lines]
 
 
 def test_bad_health_of_a_spare_is_told_although_nothing_is_down(report):

@@ -86,7 +86,7 @@ def test_events_are_counted_by_node_in_order(tmp_path):
 def test_a_bundle_that_is_known_has_neither_rows_nor_an_error(tmp_path):
     folder = small_bundle(tmp_path / "shop", result())
     again = analysed(folder, known=(analysed(folder).bundle,))
-    assert (again.known, again.rows, again.error) == (True, {}, None)
+    assert (again.is_already_indexed, again.rows, again.error) == (True, {}, None)
 
 
 def test_a_bundle_without_anything_has_the_message_that_a_user_would_get(tmp_path):
@@ -106,7 +106,7 @@ def test_an_index_knows_a_bundle_that_stayed_or_moved(tmp_path):
     index(tmp_path / "index", folder)
     assert index(tmp_path / "index", folder) == []
     [moved] = index(tmp_path / "index", folder.rename(tmp_path / "moved"))
-    assert moved.known
+    assert moved.is_already_indexed
 
 
 def test_a_failure_of_an_unknown_agent_says_so_in_its_signature(tmp_path):

@@ -67,7 +67,7 @@ def test_a_bundle_that_was_only_touched_is_hashed_and_not_analysed(tmp_path, wri
     index(tmp_path / "index", bundle)
     os.utime(bundle / "shop1/ha-log", (0, 0))
     [again] = index(tmp_path / "index", bundle)
-    assert (again.known, again.rows) == (True, {})
+    assert (again.is_already_indexed, again.rows) == (True, {})
     assert index(tmp_path / "index", bundle) == []
 
 
@@ -76,7 +76,7 @@ def test_a_bundle_that_was_moved_is_not_analysed(tmp_path, write_bundle):
     index(tmp_path / "index", bundle)
     bundle.rename(tmp_path / "elsewhere")
     [again] = index(tmp_path / "index", tmp_path / "elsewhere")
-    assert again.known
+    assert again.is_already_indexed
     assert sql(tmp_path / "index", "SELECT count(*) FROM bundles") == [(1,)]
 
 

@@ -24,7 +24,7 @@ def disagreements(incident, report):
     broken_groups = {row.parent for row in incident.resources if row.id in not_running}
     broken_groups |= {parent.id for name in not_running for parent in parents_of(incident, name)}
     running = {name for name in history_of(incident).periods if is_down_now(incident, name) is False}
-    first_line = " ".join(part.whole for part in report.answer)
+    first_line = " ".join(part.full_text for part in report.state_lines)
     facts = {fact.id: fact for fact, _ in report.facts}
     claims = {
         "the first line has nothing down": {*outages} if "Nothing is down" in first_line else set(),
@@ -58,6 +58,8 @@ def last_bars(report, state):
     ):
         return set()
     lanes = (
-        lane for lane in with_members([*timeline.resources, *timeline.quiet]) if lane.kind in ("resource", "group")
+        lane
+        for lane in with_members([*timeline.resources, *timeline.quiet_lanes])
+        if lane.kind in ("resource", "group")
     )
     return {lane.name for lane in lanes if {bar.state for bar in lane.bars if bar.end == timeline.end} == {state}}

@@ -94,8 +94,8 @@ def decided(text):
         inner for outer in found.cluster.resources for inner in outer.walk() if inner.kind == ResourceKind.PRIMITIVE
     )
     places = (
-        f"{base_name(resource.id)} {resource.assigned_to.name}{' promoted' * found.blocks.is_promoted(resource)}"
+        f"{base_name(resource.id)} {resource.assigned_to.name}{' promoted' * found.blocks.will_be_promoted(resource)}"
         for resource in resources
-        if found.blocks.is_up(resource) or (resource.blocked and resource.active_on)
+        if found.blocks.will_run(resource) or (resource.blocked and resource.active_on)
     )
     return ", ".join(sorted(places))

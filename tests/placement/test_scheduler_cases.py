@@ -134,7 +134,9 @@ def found_promotions(moment, blocks):
     return Counter(
         (base_name(resource.id), resource.assigned_to.name)
         for resource in all_resources(moment)
-        if resource.kind == ResourceKind.PRIMITIVE and resource.role != Role.PROMOTED and blocks.is_promoted(resource)
+        if resource.kind == ResourceKind.PRIMITIVE
+        and resource.role != Role.PROMOTED
+        and blocks.will_be_promoted(resource)
     )
 
 

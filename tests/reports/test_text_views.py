@@ -102,9 +102,9 @@ def test_a_line_ends_where_its_language_allows(text, expected):
 def test_a_fold_has_as_many_pieces_as_there_is_room_for():
     fold = MarkdownSection("Files", ["x" * 50] * 9, is_folded=True)
     for room in range(600):
-        assert len(fold.within(room, ENGLISH)) <= room
-    assert fold.within(20, ENGLISH) == ""
-    assert fold.within(200, ENGLISH).endswith(f"{'x' * 50}\n\n7 more are in report.json.\n\n</details>\n\n")
+        assert len(fold.render_within(room, ENGLISH)) <= room
+    assert fold.render_within(20, ENGLISH) == ""
+    assert fold.render_within(200, ENGLISH).endswith(f"{'x' * 50}\n\n7 more are in report.json.\n\n</details>\n\n")
 
 
 @pytest.mark.parametrize(

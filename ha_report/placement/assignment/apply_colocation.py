@@ -23,13 +23,13 @@ def effect_of(dependent: Resource, primary: Resource, colocation: Colocation, *,
     """Return whether a colocation affects the dependent's location, its role (once it is assigned), or nothing."""
     if not preview and primary.unassigned:
         return Effect.NOTHING
-    inner = dependent.inside
+    inner = dependent.contained_or_self
     is_promotable = inner.parent is not None and inner.parent.promotable
     if colocation.dependent_role >= Role.UNPROMOTED and is_promotable and not inner.unassigned:
         return Effect.ROLE
     if not preview and not dependent.unassigned:
         return Effect.NOTHING
-    required_roles = (colocation.dependent_role, inner), (colocation.primary_role, primary.inside)
+    required_roles = (colocation.dependent_role, inner), (colocation.primary_role, primary.contained_or_self)
     matches = all(role in (Role.UNKNOWN, resource.next_role) for role, resource in required_roles)
     return Effect.LOCATION if matches else Effect.NOTHING
 
@@ -79,7 +79,7 @@ def _apply_to_priority(dependent: Resource, primary: Resource, colocation: Coloc
     if node is None:
         return 0
     role = colocation.primary_role
-    if target is not None and role not in (Role.UNKNOWN, primary.inside.next_role):
+    if target is not None and role not in (Role.UNKNOWN, primary.contained_or_self.next_role):
         return 0
     sign = -1 if colocation.dependent_role == Role.UNPROMOTED else 1
     if colocation_attribute(node, colocation, dependent) != colocation_attribute(target, colocation, primary):
@@ -128,7 +128,7 @@ def _apply_with_clone(dependent: Resource, clone: Resource, colocation: Colocati
             assign_to_node(dependent, None, force=True)
         return 0
     if colocation.score >= INFINITY:
-        hosts = [instance.only_node() for instance in clone.children if not instance.any("blocked")]
+        hosts = [instance.only_node() for instance in clone.children if not instance.has_flag("blocked")]
         restrict_to_nodes(dependent, {node.id: 0 for node in hosts if node is not None})
         return 0
     return total_score(apply(dependent, instance, colocation, for_dependent=False) for instance in clone.children)
@@ -148,7 +148,7 @@ def _interleaves(colocation: Colocation) -> bool:
 
 
 def _is_compatible_instance(instance: Resource, node: Node | None, role: Role, colocation: Colocation | None) -> bool:
-    if role not in (Role.UNKNOWN, instance.role_of_all()) or instance.any("blocked"):
+    if role not in (Role.UNKNOWN, instance.highest_role()) or instance.has_flag("blocked"):
         return False
     instance_node = instance.only_node()
     if instance_node is None or colocation is None:
@@ -182,7 +182,7 @@ def _colocate_with_role(dependent: Resource, clone: Resource, colocation: Coloca
     hosts: dict[str, int] = {}
     for instance in clone.children:
         node = instance.only_node()
-        if node is None or instance.role_of_all() != colocation.primary_role:
+        if node is None or instance.highest_role() != colocation.primary_role:
             continue
         _add_node_preference(dependent, clone, node, colocation)
         hosts.setdefault(node.id, next(part for part in instance.walk() if not part.children).assigned_score)

@@ -108,7 +108,9 @@ class Assigner:
         elif is_on(cluster.options, "stop-all-resources"):
             assign_to_node(resource, None, force=True, stop_if_fail=stop_if_fail)
         else:
-            self.loads[resource] = {name: node_score.node.assigned for name, node_score in resource.node_scores.items()}
+            self.loads[resource] = {
+                name: node_score.node.assigned_count for name, node_score in resource.node_scores.items()
+            }
             most_free = ban_insufficient_capacity(cluster, resource)
             if resource.unassigned:
                 node_score = self._best_node_score(resource, prefer or most_free)
@@ -122,7 +124,7 @@ class Assigner:
             return None
         best = node_scores[0]
         preferred = resource.node_scores.get(prefer.id) if prefer is not None else None
-        if preferred is not None and preferred.score >= best.score and preferred.is_open:
+        if preferred is not None and preferred.score >= best.score and preferred.is_allowed:
             return preferred
         parent = resource.parent
         is_unique_instance = parent is not None and parent.kind == ResourceKind.CLONE and parent.unique

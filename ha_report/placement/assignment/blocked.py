@@ -42,21 +42,21 @@ class Blocks:
     starts: dict[Resource, StartBlocker] = field(default_factory=dict)
     promotions: dict[Resource, StartBlocker] = field(default_factory=dict)
 
-    def is_up(self, resource: Resource) -> bool:
+    def will_run(self, resource: Resource) -> bool:
         """Return whether a resource will run: for a group all of it, for a clone or bundle any instance."""
         if resource.kind == ResourceKind.BUNDLE:
-            return any(self.is_up(replica.container) for replica in resource.replicas)
+            return any(self.will_run(replica.container) for replica in resource.replicas)
         if resource.children or resource.kind == ResourceKind.GROUP:  # nothing waits for an empty group
             combine = all if resource.kind == ResourceKind.GROUP else any
-            return combine(self.is_up(inner) for inner in resource.children)
+            return combine(self.will_run(inner) for inner in resource.children)
         if not resource.managed:
             return bool(resource.active_on) and not (resource.blocked and resource.failed)
         return resource.assigned_to is not None and resource.next_role != Role.STOPPED and resource not in self.starts
 
-    def is_promoted(self, resource: Resource) -> bool:
+    def will_be_promoted(self, resource: Resource) -> bool:
         """Return whether an instance of a resource will be promoted."""
         return any(
-            inner.next_role == Role.PROMOTED and inner not in self.promotions and self.is_up(inner)
+            inner.next_role == Role.PROMOTED and inner not in self.promotions and self.will_run(inner)
             for inner in resource.walk()
             if not inner.children
         )
@@ -145,7 +145,7 @@ def _order_blockers(
     for ancestor in with_ancestors(resource):
         for order in orders.get(ancestor, ()):
             if order.then_action == action and not _is_order_satisfied(blocks, order, resource):
-                runs_elsewhere = order.first_action == "start" and blocks.is_up(order.first[0])
+                runs_elsewhere = order.first_action == "start" and blocks.will_run(order.first[0])
                 node = resource.assigned_to if runs_elsewhere else None
                 yield StartBlocker("order", order.first[0], order, order.line, node)
 
@@ -155,11 +155,11 @@ def _is_order_satisfied(blocks: Blocks, order: Order, resource: Resource) -> boo
         return True
     if not order.symmetrical and resource.active_on == [resource.assigned_to] and not resource.failed:
         return True
-    reaches_state = blocks.is_promoted if order.first_action == "promote" else blocks.is_up
-    if order.needed and len(order.first) == 1 and order.first[0].kind == ResourceKind.CLONE:
-        return sum(reaches_state(instance) for instance in order.first[0].children) >= order.needed
-    if order.needed:
-        return sum(map(reaches_state, order.first)) >= order.needed
+    reaches_state = blocks.will_be_promoted if order.first_action == "promote" else blocks.will_run
+    if order.required_count and len(order.first) == 1 and order.first[0].kind == ResourceKind.CLONE:
+        return sum(reaches_state(instance) for instance in order.first[0].children) >= order.required_count
+    if order.required_count:
+        return sum(map(reaches_state, order.first)) >= order.required_count
     return all(_first_reaches_state(reaches_state, order, first, resource) for first in order.first)
 
 
@@ -180,18 +180,18 @@ def _nesting_blockers(blocks: Blocks, resource: Resource) -> Iterator[StartBlock
     if group is not None and group.kind == ResourceKind.GROUP and group.ordered:
         number = group.children.index(resource)
         before = group.children[number - 1] if number else None
-        if before is not None and not blocks.is_up(before):
+        if before is not None and not blocks.will_run(before):
             yield StartBlocker("group", before, line=before.element.line)
         after = group.children[number + 1 :]
         stuck = next((member for member in after if member.active_on and not member.managed), None)
         if stuck is not None and resource.assigned_to not in resource.active_on:
             yield StartBlocker("stop", stuck, line=stuck.element.line)
     launcher = resource.launcher
-    if launcher is not None and not blocks.is_up(launcher):
+    if launcher is not None and not blocks.will_run(launcher):
         yield StartBlocker("container", launcher, line=launcher.element.line)
     node = resource.assigned_to
     connection = node.connection if node is not None else None
-    if connection is not None and not blocks.is_up(connection):
+    if connection is not None and not blocks.will_run(connection):
         yield StartBlocker("connection", connection, line=connection.element.line)
 
 
@@ -218,7 +218,7 @@ def order_loop(cluster: ClusterModel) -> OrderLoop | None:
     orders: dict[tuple[_Step, _Step], Order] = {
         ((first, "end"), (order.then, "begin")): order
         for order in cluster.orders
-        if order.first_action == order.then_action == "start" and not order.needed
+        if order.first_action == order.then_action == "start" and not order.required_count
         for first in order.first
     }
     steps = _implicit_start_graph(cluster)

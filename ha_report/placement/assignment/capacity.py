@@ -34,7 +34,7 @@ def ban_insufficient_capacity(cluster: ClusterModel, resource: Resource) -> Node
         return None
     together = colocated_resources(resource)
     need = dict(_total_utilization(together))
-    nodes = [node_score.node for node_score in resource.node_scores.values() if node_score.is_open]
+    nodes = [node_score.node for node_score in resource.node_scores.values() if node_score.is_allowed]
     is_any_capable = any(has_capacity(node, need) for node in nodes)
     for node in nodes:
         if not has_capacity(node, need if is_any_capable else resource.utilization):

@@ -28,7 +28,7 @@ def best_nodes_first(node_scores: NodeScores, active: Node | None, strategy: str
         score = node_score.score if node_score.node.is_available else -INFINITY
         if strategy == "minimal":
             return -score, 0, False, node_score.node.name
-        return -score, node_score.node.assigned, node_score.node is not active, node_score.node.name
+        return -score, node_score.node.assigned_count, node_score.node is not active, node_score.node.name
 
     if strategy != "balanced":
         return sorted(node_scores.values(), key=key)
@@ -62,7 +62,7 @@ def assign_to_node(
         return
     resource.assigned_to, resource.assigned_score = node_score.node, node_score.score
     node_score.count += 1
-    node_score.node.assigned += 1
+    node_score.node.assigned_count += 1
     take_capacity(node_score.node, resource)
 
 
@@ -74,5 +74,5 @@ def unassign(resource: Resource) -> None:
     node = resource.assigned_to
     if node is not None and not resource.children:
         resource.assigned_to = None
-        node.assigned -= 1
+        node.assigned_count -= 1
         take_capacity(node, resource, sign=-1)

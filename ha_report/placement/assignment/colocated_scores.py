@@ -67,16 +67,16 @@ def with_colocated_scores(
     score_options: ScoreOptions,
 ) -> NodeScores:
     """Return `node_scores` plus `factor` times the scores of `source` and of the resources colocated with it."""
-    if source.sharing_scores or (source.kind == ResourceKind.GROUP and not source.children):
+    if source.merging_scores or (source.kind == ResourceKind.GROUP and not source.children):
         return node_scores if node_scores is not None else {}
-    source.sharing_scores = True
+    source.merging_scores = True
     try:
         if source.kind == ResourceKind.GROUP:
             member = source.children[-1 if node_scores is None else 0]
             return with_colocated_scores(member, target, node_scores, colocation, factor, score_options)
         return _add_non_group_scores(source, target, node_scores, colocation, factor, score_options)
     finally:
-        source.sharing_scores = False
+        source.merging_scores = False
 
 
 def _add_non_group_scores(

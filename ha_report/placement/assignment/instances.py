@@ -58,7 +58,7 @@ def compare_instances(
     score = colocated_score or _colocated_score
     return (
         parent_scores[0].count - parent_scores[1].count
-        or first.any("failed") - second.any("failed")
+        or first.has_flag("failed") - second.has_flag("failed")
         or score(second, other) - score(first, node)
         or _instance_number(first) - _instance_number(second)
     )
@@ -127,7 +127,7 @@ def _assign_to_current_node(
 ) -> bool:
     """Try to keep an instance on `node`; if another node wins, reserve that for another instance and retry."""
     node_score = instance.node_scores.get(node.id)
-    if node_score is None or not node_score.is_open:
+    if node_score is None or not node_score.is_allowed:
         return False
     saved_scores = {part: part.node_scores for part in instance.walk()}
     parent_scores, chosen = collective.node_scores, None

@@ -78,13 +78,13 @@ def set_roles(cluster: ClusterModel, clone: Resource) -> None:
 
 
 def _set_initial_priority(clone: Resource, instance: Resource) -> None:
-    if instance.role_of_all(current=True) == Role.STARTED:
+    if instance.highest_role(current=True) == Role.STARTED:
         for part in instance.walk():
             part.role = Role.UNPROMOTED if part.role == Role.STARTED else part.role
     node = instance.only_node()
     if node is None:
         return
-    next_role = instance.role_of_all()
+    next_role = instance.highest_role()
     if next_role in (Role.STARTED, Role.UNKNOWN):
         score = promotion_score(instance, node)
         instance.priority = -1 if score is None else score
@@ -100,7 +100,7 @@ def _set_initial_priority(clone: Resource, instance: Resource) -> None:
 
 def _sort_for_promotion(cluster: ClusterModel, clone: Resource) -> None:
     """Sort the instances by promotion priority, including the preferences of resources colocated with the promoted role."""
-    clone.promotion_sorted = clone.sharing_scores = True
+    clone.promotion_sorted = clone.merging_scores = True
     for instance in clone.children:
         node = instance.only_node()
         if instance.promotion_priority >= 0 and node is not None and node.id in clone.node_scores:
@@ -119,7 +119,7 @@ def _sort_for_promotion(cluster: ClusterModel, clone: Resource) -> None:
     for instance in clone.children:
         _set_final_priority(clone, instance)
     clone.children.sort(key=cmp_to_key(_compare_for_promotion))
-    clone.sharing_scores = False
+    clone.merging_scores = False
 
 
 def _set_final_priority(clone: Resource, instance: Resource) -> None:
@@ -135,7 +135,7 @@ def _set_final_priority(clone: Resource, instance: Resource) -> None:
 def _compare_for_promotion(first: Resource, second: Resource) -> int:
     return (
         second.promotion_priority - first.promotion_priority
-        or second.role_of_all(current=True) - first.role_of_all(current=True)
+        or second.highest_role(current=True) - first.highest_role(current=True)
         or compare_instances(first, second)
     )
 
@@ -163,7 +163,7 @@ def _promotion_node(clone: Resource, instance: Resource) -> NodeScore | None:
     if node is None:
         return None
     if not instance.managed:
-        if instance.role_of_all(current=True) != Role.PROMOTED:
+        if instance.highest_role(current=True) != Role.PROMOTED:
             return None
     elif instance.priority < 0 or not node.is_available or (node.launcher and not node.launcher.assigned_to):
         return None

@@ -194,7 +194,7 @@ def _add_removed_resource(cluster: ClusterModel, entry: Element, name: str) -> R
         node = cluster.node(name) or add_node(cluster, name, name, is_remote=True)
         link_remote_connection(cluster, resource)
         node.shutdown = True
-    resource.removed_launched = "container" in entry.attrib
+    resource.is_orphan_in_container = "container" in entry.attrib
     resource.removed = True
     cluster.resources.append(resource)
     if is_on(cluster.options, "stop-removed-resources"):
@@ -208,7 +208,12 @@ def _link_removed_to_launchers(cluster: ClusterModel, state: Element) -> None:
     for entry in _lrm_resources(state):
         launcher = cluster.resource(entry.attrib.get("container"))
         resource = cluster.resource(entry.attrib.get("id"))
-        if launcher is not None and resource is not None and resource.removed_launched and resource.launcher is None:
+        if (
+            launcher is not None
+            and resource is not None
+            and resource.is_orphan_in_container
+            and resource.launcher is None
+        ):
             resource.run_inside(launcher)
 
 

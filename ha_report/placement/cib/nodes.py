@@ -183,7 +183,7 @@ def mark_for_fencing(node: Node, reason: str) -> None:
         if not launcher.failed and launcher.managed:
             node.needs_reset, launcher.failed = True, True
         return
-    if node.is_remote and connection is not None and connection.removed_launched:
+    if node.is_remote and connection is not None and connection.is_orphan_in_container:
         connection.failed = True
         return
     if node.is_remote and (connection is None or connection.managed):

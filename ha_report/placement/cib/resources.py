@@ -221,9 +221,9 @@ def add_instance(cluster: ClusterModel, clone: Resource) -> Resource | None:
     """Add an instance to a clone; one above clone-max is to be removed."""
     if clone.template is None:
         return None
-    is_surplus = clone.created >= clone.instance_max
-    instance = read_resource(cluster, clone.template, clone, str(clone.created))
-    clone.created += 1
+    is_surplus = clone.instance_count >= clone.instance_max
+    instance = read_resource(cluster, clone.template, clone, str(clone.instance_count))
+    clone.instance_count += 1
     clone.children.append(instance)
     if is_surplus:
         for part in instance.walk():

@@ -44,7 +44,7 @@ class Result:
     interval_ms: int
     status: int
     rc: int
-    expected: int
+    expected_rc: int
 
     @property
     def is_probe(self) -> bool:
@@ -52,7 +52,7 @@ class Result:
         return self.task == "monitor" and self.interval_ms == 0
 
     @property
-    def is_missing_agent(self) -> bool:
+    def is_maskable_probe_failure(self) -> bool:
         """Whether a probe found that the agent or its configuration is missing, which only keeps this node out."""
         if not self.is_probe:
             return False
@@ -72,8 +72,8 @@ def apply_result(
     on_fail = _remap_result(cluster, result, on_fail, expired=expired)
     if expired and _discard_expired(result, original_rc):
         return on_fail, last_failure
-    if result.is_missing_agent:
-        on_fail = _update_role(cluster, result, result.expected, last_failure, on_fail)
+    if result.is_maskable_probe_failure:
+        on_fail = _update_role(cluster, result, result.expected_rc, last_failure, on_fail)
         _ban_from_node(result, "probe-failed")
         return on_fail, last_failure
     if result.status == PENDING:
@@ -132,11 +132,11 @@ def _waits_for_fencing(cluster: ClusterModel, result: Result) -> bool:
 
 def _discard_expired(result: Result, original_rc: int) -> bool:
     """Return whether to discard an expired result. Discarding a failed probe makes a stopped role unknown."""
-    if result.is_missing_agent and original_rc != result.expected:
+    if result.is_maskable_probe_failure and original_rc != result.expected_rc:
         if result.resource.role <= Role.STOPPED:
             result.resource.role = Role.UNKNOWN
         return True
-    if result.rc == result.expected:
+    if result.rc == result.expected_rc:
         return False
     return result.interval_ms == 0 or (result.node.online and not result.node.unclean)
 
@@ -144,21 +144,21 @@ def _discard_expired(result: Result, original_rc: int) -> bool:
 def _remap_result(cluster: ClusterModel, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
     """Set the status that follows from the return code, and the role that it proves."""
     result.rc = {_DEGRADED: _OK, _DEGRADED_PROMOTED: _PROMOTED}.get(result.rc, result.rc)
-    if result.is_missing_agent:
+    if result.is_maskable_probe_failure:
         result.status, result.rc = DONE, _NOT_RUNNING
     if result.status in (_NO_DEVICE, _NO_SECRETS):
         result.status = HARD
     if result.status not in (DONE, ERROR):
         return on_fail
-    result.status = DONE if result.rc == result.expected and result.expected >= 0 else ERROR
+    result.status = DONE if result.rc == result.expected_rc and result.expected_rc >= 0 else ERROR
     return _remap_rc(cluster, result, on_fail, expired=expired)
 
 
 def _remap_rc(cluster: ClusterModel, result: Result, on_fail: OnFail, *, expired: bool) -> OnFail:
     resource = result.resource
-    if result.rc == _OK and result.is_probe and result.expected == _NOT_RUNNING:
+    if result.rc == _OK and result.is_probe and result.expected_rc == _NOT_RUNNING:
         result.status = DONE
-    elif result.rc == _NOT_RUNNING and (result.is_probe or result.expected == result.rc or not resource.managed):
+    elif result.rc == _NOT_RUNNING and (result.is_probe or result.expected_rc == result.rc or not resource.managed):
         result.status, resource.role, resource.next_role = DONE, Role.STOPPED, Role.UNKNOWN
         return OnFail.IGNORE
     elif result.rc in (_PROMOTED, _FAILED_PROMOTED):
@@ -177,11 +177,11 @@ def _remap_rc(cluster: ClusterModel, result: Result, on_fail: OnFail, *, expired
 
 
 def _remap_promoted(result: Result, *, expired: bool) -> None:
-    if result.rc == _PROMOTED and result.is_probe and result.rc != result.expected:
+    if result.rc == _PROMOTED and result.is_probe and result.rc != result.expected_rc:
         result.status = DONE
     if result.rc == _FAILED_PROMOTED:
         result.status = ERROR
-    if not expired or (result.rc == _PROMOTED and result.rc == result.expected):
+    if not expired or (result.rc == _PROMOTED and result.rc == result.expected_rc):
         result.resource.role = Role.PROMOTED
 
 
@@ -240,7 +240,7 @@ def _update_role(
     resource, task = result.resource, result.task
     roles = {"start": Role.STARTED, "stop": Role.STOPPED, "promote": Role.PROMOTED, "migrate_from": Role.STARTED}
     clears_failure = task in roles
-    if rc == _RC_NOT_INSTALLED or result.is_missing_agent:
+    if rc == _RC_NOT_INSTALLED or result.is_maskable_probe_failure:
         resource.role, clears_failure = Role.STOPPED, False
     elif rc == _NOT_RUNNING:
         clears_failure = True
@@ -279,7 +279,7 @@ def _apply_failure(
         on_fail = OnFail.BAN if strategy == OnFail.IGNORE else on_fail
         _ban_from_node(result, "hard-error")
     elif strategy == OnFail.IGNORE or (strategy == OnFail.RESTART_CONTAINER and result.task == "stop"):
-        on_fail = _update_role(cluster, result, result.expected, last_failure, on_fail)
+        on_fail = _update_role(cluster, result, result.expected_rc, last_failure, on_fail)
         resource.ignores_failure = True
         if strategy == OnFail.RESTART_CONTAINER and on_fail <= OnFail.RESTART:
             on_fail = strategy

@@ -189,8 +189,8 @@ def _waiting_for_other_reason(
     element = block.constraint.id if isinstance(block.constraint, (Order, Colocation)) else None
     if block.why == "order" and isinstance(block.constraint, Order) and block.constraint.first_action == "promote":
         text = Phrase("{resource} starts only after {other} is promoted", resource=name, other=other)
-    elif block.why == "order" and isinstance(block.constraint, Order) and block.constraint.needed > 1:
-        text = Phrase("{resource} starts only after {count} instances of {other} are running (clone-min)", resource=name, count=block.constraint.needed, other=other)  # fmt: skip
+    elif block.why == "order" and isinstance(block.constraint, Order) and block.constraint.required_count > 1:
+        text = Phrase("{resource} starts only after {count} instances of {other} are running (clone-min)", resource=name, count=block.constraint.required_count, other=other)  # fmt: skip
     elif block.why == "order" and block.node is not None:
         text = Phrase("{resource} starts only after {other}, which is not running on {node}", resource=name, other=other, node=block.node.name)  # fmt: skip
         because = tuple(cause for cause in because if cause.node == block.node.name) or because

@@ -122,7 +122,7 @@ class Explainer:
 
     def _why_unpromoted(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         reasons: list[Reason] = []
-        for inner in (member.inside for member in unit):
+        for inner in (member.contained_or_self for member in unit):
             inner_node = (inner.assigned_to if inner.is_bundled else None) or node  # the inside of its container
             reasons += promotion_reasons(self._placement, inner, inner_node, self._why_stopped_everywhere)
         return tuple(_distinct(reasons))
@@ -289,7 +289,7 @@ def _is_relevant_node(units: list[list[Resource]], node: Node) -> bool:
 
 
 def _role_name(unit: list[Resource]) -> str | None:
-    return _ROLE_NAMES.get(max((member.inside.role for member in unit), default=Role.UNKNOWN))
+    return _ROLE_NAMES.get(max((member.contained_or_self.role for member in unit), default=Role.UNKNOWN))
 
 
 def _distinct(reasons: Iterable[Reason]) -> Iterator[Reason]:

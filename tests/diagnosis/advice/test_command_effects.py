@@ -39,7 +39,7 @@ LAYOUTS = {
 
 
 def label(command):
-    return remedy_steps([command], ())[0].commands[0].marks[-1]
+    return remedy_steps([command], ())[0].commands[0].labels[-1]
 
 
 def restarted_by_scheduler(path):

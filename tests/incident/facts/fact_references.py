@@ -10,7 +10,9 @@ NO_FACTS = ("decided", "transition", "stopped")  # marks that repeat a line of t
 
 def sentences_with_facts(report):
     """Yield the place, the text and the ids of each sentence that has to tell facts."""
-    yield from (("state", part.whole, part.facts) for part in report.answer if not is_about_files(report, part))
+    yield from (
+        ("state", part.full_text, part.facts) for part in report.state_lines if not is_about_files(report, part)
+    )
     for finding in report.findings:
         impact = (part for part in finding.parts if part.aspect is Aspect.IMPACT)
         yield from ((f"impact of {finding.rule}", part.sentence, part.facts) for part in impact)
@@ -41,7 +43,7 @@ def is_about_files(report, part):
     lacks_names = (report.state.hidden and part.kind == "doubtful") or (
         not report.state.resources and part.kind == "good"
     )
-    return part.kind == "source" or lacks_names or part.whole in (NOTHING_FAILED, NO_FAILURE_LISTED, UNKNOWN_STATE)
+    return part.kind == "source" or lacks_names or part.full_text in (NOTHING_FAILED, NO_FAILURE_LISTED, UNKNOWN_STATE)
 
 
 def without_facts(report):

@@ -6,7 +6,7 @@ from tests.incident.facts.fact_references import without_facts
 
 
 def state_lines(incident):
-    return {part.whole: part.facts for part in build_report(incident, [], version="0").answer}
+    return {part.full_text: part.facts for part in build_report(incident, [], version="0").state_lines}
 
 
 def stopped(*names):

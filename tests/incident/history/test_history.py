@@ -49,7 +49,7 @@ def report_on(incident):
 
 
 def first_line(incident):
-    return [part.whole for part in report_on(incident).answer]
+    return [part.full_text for part in report_on(incident).state_lines]
 
 
 def gaps(incident):

@@ -64,10 +64,10 @@ def test_a_long_line_is_cut_unless_it_is_quoted(more, quoted, is_cut):
 
 def test_the_lines_of_a_log_whose_clock_was_set_back_are_found_by_number_and_by_time():
     reader = reader_of(messages=(50, 60, 10, 20))
-    assert [known.line for known in reader.known_lines("messages")] == [1, 2, 3, 4]
-    assert list(reader.other_stretches([timed(60, quoted=True)])) == [("messages", 2, 2)]
+    assert [known.line for known in reader.events_in_file("messages")] == [1, 2, 3, 4]
+    assert list(reader.ranges_on_other_nodes([timed(60, quoted=True)])) == [("messages", 2, 2)]
 
 
 def test_another_node_is_quoted_from_its_longest_log_with_neighbouring_lines_together():
     reader = reader_of(detail=(0, 1, 2, 3, 4, 5, 30, 30, 30), messages=(30,))
-    assert list(reader.other_stretches([timed(30, quoted=True)])) == [("detail", 7, 9)]
+    assert list(reader.ranges_on_other_nodes([timed(30, quoted=True)])) == [("detail", 7, 9)]

@@ -15,7 +15,7 @@ def test_a_failure_among_thousands_of_routine_lines_is_shown():
     assert len(chosen.shown) == MAX_SHOWN
     assert chosen.total == 5_000
     assert [entry.row.resource for entry in chosen.shown if entry.row.severity == "error"] == ["r_ip"]
-    assert "r_ip" in [entry.row.resource for entry in chosen.key]
+    assert "r_ip" in [entry.row.resource for entry in chosen.key_events]
 
 
 def test_what_is_shown_stands_in_order_of_time():
@@ -27,12 +27,12 @@ def test_what_is_shown_stands_in_order_of_time():
 
 def test_a_failure_that_repeats_is_told_a_few_times_and_listed_every_time():
     chosen = excerpt_of(event_table(repeating().event_rows, repeating().failed_operations))
-    assert (len(chosen.key), len(chosen.shown)) == (MAX_REPEATS, 334)
+    assert (len(chosen.key_events), len(chosen.shown)) == (MAX_REPEATS, 334)
 
 
 def test_routine_is_not_among_what_matters():
     chosen = excerpt_of(event_table(nic_none().event_rows, nic_none().failed_operations))
-    kinds = {entry.row.kind for entry in chosen.key}
+    kinds = {entry.row.kind for entry in chosen.key_events}
     assert "operation-result" in kinds
     assert kinds.isdisjoint({"controller-state", "operation-requested", "transition-ended"})
 
@@ -41,16 +41,16 @@ def test_what_led_to_a_failure_outweighs_errors_far_from_it():
     noise = [event(3_600 + second, f"error {second}", level="error", kind=f"agent-{second}") for second in range(200)]
     before = event(34, "Quorum lost", kind="quorum", level="warning")
     chosen = excerpt_of(event_table([before, START, *noise], [FAILED_START]), [BEGIN.replace(second=35)])
-    assert [entry.row.text for entry in chosen.key] == ["Quorum lost", START.text]
+    assert [entry.row.text for entry in chosen.key_events] == ["Quorum lost", START.text]
 
 
 def test_a_line_without_a_time_is_not_among_what_matters():
-    assert excerpt(START._replace(time_us=None)).key == ()
+    assert excerpt(START._replace(time_us=None)).key_events == ()
 
 
 def test_no_events_make_no_excerpt():
     chosen = excerpt()
-    assert (chosen.key, chosen.shown, chosen.total) == ((), (), 0)
+    assert (chosen.key_events, chosen.shown, chosen.total) == ((), (), 0)
 
 
 def step(minute, severity="notice", text="r_ip started on node01"):

@@ -28,7 +28,7 @@ def test_a_clone_runs_where_it_is_not_stopped():
     ]
     made = build_report(incident(resources=states), (), version=VERSION)
     assert [[resource.id for resource in card.resources] for card in made.cards] == [["p_state"], []]
-    assert [resource.id for resource in made.unplaced] == ["p_off"]
+    assert [resource.id for resource in made.stopped_resources] == ["p_off"]
 
 
 def test_a_threshold_counts_where_failures_can_reach_it():

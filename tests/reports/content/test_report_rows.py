@@ -39,7 +39,7 @@ def test_an_excerpt_prefers_what_is_near_any_failure_and_is_in_order_of_time():
     events = [event(minute * 60, f"event {minute}", resource=f"r{minute}") for minute in range(100)]
     excerpt = excerpt_of(event_table(events), [second(90 * 60), second(60 * 60)])
     assert [merged.numbers[0] for merged in excerpt.shown] == [*range(100)]
-    assert [merged.numbers[0] for merged in excerpt.key] == [60, 61, 90, 91]
+    assert [merged.numbers[0] for merged in excerpt.key_events] == [60, 61, 90, 91]
 
 
 def test_a_short_story_has_the_errors_and_what_happened_near_them():

@@ -102,7 +102,7 @@ def test_findings_are_new_gone_or_still_found():
         ("new", "service-died"),
         ("gone", "node-lost"),
     ]
-    assert found.still == ("r_ip has no route again",)
+    assert found.common_findings == ("r_ip has no route again",)
 
 
 def test_the_differences_are_counted():

@@ -153,7 +153,7 @@ def test_the_events_that_matter_have_the_deciding_line_and_nothing_of_the_start_
         event(second, f"Node {second} is now member", kind="node-state", line=second) for second in range(1, 20)
     ]
     read = replace(nic_none(), event_rows=[*start_up, *nic_none().event_rows])
-    texts = [merged.row.text for merged in build_report(read, [FINDING], version=VERSION).excerpt.key]
+    texts = [merged.row.text for merged in build_report(read, [FINDING], version=VERSION).excerpt.key_events]
     assert SAID.text in texts
     assert not [text for text in texts if "is now member" in text]
 

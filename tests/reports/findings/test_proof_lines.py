@@ -38,7 +38,7 @@ def test_the_line_with_the_symptom_comes_first_and_only_its_deciding_words_are_m
     proof = report.proof(report.verdict.evidence)
     assert [line.line for line in proof.first] == [2, 3, 4]
     assert [line.line for line in proof.rest] == [1]
-    assert proof.marked == ("certificate has expired",)
+    assert proof.highlighted_words == ("certificate has expired",)
 
 
 def test_a_quotation_decides_and_copies_of_a_line_are_folded():
@@ -47,7 +47,7 @@ def test_a_quotation_decides_and_copies_of_a_line_are_folded():
     proof = proof_of(NO_ROUTE._replace(evidence=evidence, parts=(said,)))
     assert [line.line for line in proof.first] == [3, 1, 4]
     assert [line.line for line in proof.rest] == [2, 5]
-    assert proof.marked == ("lock file is stale", "remove it first")
+    assert proof.highlighted_words == ("lock file is stale", "remove it first")
 
 
 @pytest.mark.parametrize(
@@ -60,13 +60,13 @@ def test_a_quotation_decides_and_copies_of_a_line_are_folded():
 def test_without_a_symptom_a_pause_or_an_obstacle_decides(second, marked):
     finding = NO_ROUTE._replace(evidence=lines("link 0 is down", second), claim=Claim(Topic.HELD_BACK))
     proof = proof_of(finding)
-    assert (proof.first[0].text, proof.marked) == (second, (marked,))
+    assert (proof.first[0].text, proof.highlighted_words) == (second, (marked,))
 
 
 def test_the_help_text_of_a_program_decides_nothing():
     with read_incident((str(demo.path("heartbeat")),), None, lambda *_: None) as (read, _):
         report = build_report(read, findings_of(read), version=VERSION)
-    assert report.proof(report.verdict.evidence).marked == ("No interface found",)
+    assert report.proof(report.verdict.evidence).highlighted_words == ("No interface found",)
 
 
 def test_a_long_title_loses_its_quotation_or_the_end_of_its_message_and_can_still_be_translated():

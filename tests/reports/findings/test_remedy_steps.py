@@ -23,7 +23,7 @@ NODES = ("node01", "node02")
 
 def marks(sentence, command):
     [step] = remedy_steps((sentence, command), NODES)
-    return step.commands[0].marks
+    return step.commands[0].labels
 
 
 def test_a_sentence_has_the_commands_that_follow_it():
@@ -71,7 +71,7 @@ def test_commands_run_where_it_failed_unless_their_sentence_says_where(rule, sen
 @pytest.mark.parametrize(("code", "label"), [("en", "on node01, reads only"), ("ja", "実行ノード: node01（参照のみ）")])
 def test_each_language_joins_machine_and_effect_its_own_way(code, label):
     [step] = remedy_steps(("On node01:", Command("ip address")), NODES)
-    assert [language_of(code).text(mark) for mark in step.commands[0].marks_in_line] == [label]
+    assert [language_of(code).text(mark) for mark in step.commands[0].inline_labels] == [label]
 
 
 def test_a_command_without_an_origin_promises_nothing():
@@ -117,8 +117,8 @@ def test_a_placeholder_is_marked_and_makes_its_command_a_comment(command, placeh
     [found] = step.commands
     assert found.pieces[1::2] == placeholders
     assert "".join(found.pieces) == command
-    assert found.guarded == (f"# {command}" if placeholders else command)
-    assert any(mark.startswith("replace ") for mark in found.marks) == bool(placeholders)
+    assert found.paste_safe_text == (f"# {command}" if placeholders else command)
+    assert any(mark.startswith("replace ") for mark in found.labels) == bool(placeholders)
 
 
 def test_every_word_that_a_stock_command_has_in_place_of_a_value_is_known_as_a_placeholder():

@@ -62,7 +62,7 @@ def test_a_failure_from_before_the_logs_never_leads():
         made.verdict.sentence
         == "1 of 1 nodes online, 1 of 1 resources running; no failure is listed, but no log for this period was read"
     )
-    assert made.older == (STILL_LISTED,)
+    assert made.older_failures == (STILL_LISTED,)
     assert "Older, still recorded:" in render(made)
 
 
@@ -95,7 +95,7 @@ def test_the_tab_of_a_split_brain_names_no_node():
 def test_older_failures_are_errors_and_listed_failures_from_before_the_logs():
     error, listed = WEB._replace(time=OLD), STILL_LISTED._replace(resource="db")
     warning = WEB._replace(severity="warning", resource="mail", time=OLD)
-    assert report(NO_ROUTE, error, warning, listed, LOST).older == (error, listed)
+    assert report(NO_ROUTE, error, warning, listed, LOST).older_failures == (error, listed)
 
 
 def test_an_older_failure_to_which_the_headline_links_has_a_card_however_many_findings_there_are():

@@ -49,11 +49,11 @@ def verdict(made, *findings):
     ],
 )  # fmt: skip
 def test_the_answer_counts_only_what_the_status_shows(changes, expected):
-    assert [part.whole for part in answer(**changes)] == expected
+    assert [part.full_text for part in answer(**changes)] == expected
 
 
 def test_resources_of_a_split_cluster_are_not_counted():
-    assert RESOURCES not in [part.whole for part in answer(members=Members(2, 2, sides=(("a",), ("b",))))]
+    assert RESOURCES not in [part.full_text for part in answer(members=Members(2, 2, sides=(("a",), ("b",))))]
 
 
 @pytest.mark.parametrize(("trouble", "kind"), [("down", "bad"), ("unsure", "doubtful")])
@@ -68,7 +68,7 @@ def test_only_an_outage_that_is_certain_is_called_bad(trouble, kind):
 )
 def test_the_answer_does_not_say_that_nothing_failed_above_a_failure(failed, findings):
     report = build_report(replace(shown(node01="online"), failed_operations=failed), findings, version=VERSION)
-    assert NO_FAILURE not in [part.whole for part in report.answer]
+    assert NO_FAILURE not in [part.full_text for part in report.state_lines]
 
 
 def test_a_status_without_nodes_does_not_show_a_healthy_cluster():

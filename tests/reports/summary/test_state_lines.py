@@ -34,7 +34,7 @@ SPLIT = Members(2, 2, sides=(("node01",), ("node02",)))
 
 def shown(has_failures=False, **changes):
     return [
-        part.whole
+        part.full_text
         for part in state_lines_of(
             incident([]),
             CALM._replace(**changes),
@@ -140,7 +140,7 @@ def test_the_answer_stands_before_the_headline_and_the_remedy_before_the_proof()
 @pytest.mark.parametrize(("node", "answer"), [("node02", "Nothing is down"), ("node01", "Nothing is reported down")])
 def test_a_service_that_runs_where_it_has_an_error_may_be_out_of_reach(node, answer):
     report = build_report(nic_none(), [NO_ROUTE._replace(node=node)], version=VERSION)
-    assert report.answer[0].whole == answer
+    assert report.state_lines[0].full_text == answer
 
 
 def test_the_header_counts_a_clone_once_as_the_answer_does():
@@ -163,4 +163,4 @@ def test_each_text_can_be_found_by_the_translators():
 
 
 def test_nothing_known_is_no_good_news():
-    assert build_report(incident(), [], version=VERSION).answer[0].kind == "doubtful"
+    assert build_report(incident(), [], version=VERSION).state_lines[0].kind == "doubtful"

@@ -49,15 +49,15 @@ def test_lanes_in_which_nothing_happened_are_folded():
     made = timeline_of(months(nodes=32, resources=200, days=2))
     failed = {dict(mark.words)["node"] for lane in made.resources for mark in lane.marks}
     assert {lane.name for lane in made.nodes} == failed
-    assert len(made.quiet) == 32 + 200 - len(failed) - len(made.resources)
-    assert all(map(is_quiet, made.quiet))
+    assert len(made.quiet_lanes) == 32 + 200 - len(failed) - len(made.resources)
+    assert all(map(is_quiet, made.quiet_lanes))
     assert not any(map(is_quiet, made.resources))
 
 
 def test_a_small_cluster_in_which_nothing_happened_is_not_folded():
     events = [start(0, "node01"), event(30, "x", kind="controller-state")]
     made = timeline_of(incident(events, nodes=[NodeState("node01", "online")]))
-    assert (len(made.nodes), len(made.resources), made.quiet) == (1, 1, ())
+    assert (len(made.nodes), len(made.resources), made.quiet_lanes) == (1, 1, ())
 
 
 @pytest.mark.parametrize(("nodes", "resources", "days"), [(2, 3, 1), (32, 200, 2), (32, 200, 90)])
@@ -67,7 +67,7 @@ def test_a_timeline_is_bounded_whatever_it_shows(nodes, resources, days):
     lanes = list(with_members(made.lanes))
     assert sum(len(lane.bars) for lane in lanes) <= MAX_BARS
     assert sum(len(lane.marks) for lane in lanes) <= MAX_MARKS
-    failures = sum(mark.times for lane in lanes for mark in lane.marks if mark.kind == "failed")
+    failures = sum(mark.occurrences for lane in lanes for mark in lane.marks if mark.kind == "failed")
     assert failures == len(range(0, resources, 7)) * (days - 1)
 
 
@@ -75,12 +75,12 @@ def test_transitions_of_months_are_counted_each_once():
     made = timeline_of(months(2, 1, 90, events=20_000))
     lane = next(lane for lane in made.cluster if lane.kind == "transitions")
     assert len(lane.marks) < MAX_MARKS
-    assert sum(mark.times for mark in lane.marks) > 19_000
+    assert sum(mark.occurrences for mark in lane.marks) > 19_000
 
 
 def test_short_bars_together_are_one_that_counts_them():
     made = merge_bars([bar(0, 100), *(bar(100 + number, 101 + number) for number in range(5))], timedelta(seconds=10))
-    assert [(merged.state, merged.number) for merged in made] == [("started", 0), ("busy", 5)]
+    assert [(merged.state, merged.quantity) for merged in made] == [("started", 0), ("busy", 5)]
 
 
 def test_a_short_bar_between_two_long_ones_is_left_out():
@@ -94,7 +94,7 @@ def test_marks_of_a_kind_that_are_near_are_one_that_counts_them():
         for number, kind in ((0, "failed"), (1, "change"), (2, "failed"), (50, "failed"))
     ]
     made = merge_marks(marks, timedelta(seconds=10))
-    assert [(mark.kind, mark.times, mark.last) for mark in made] == [
+    assert [(mark.kind, mark.occurrences, mark.last_time) for mark in made] == [
         ("failed", 2, second(2)), ("change", 1, None), ("failed", 1, None),
     ]  # fmt: skip
 
@@ -105,7 +105,7 @@ def test_marks_of_a_kind_that_are_near_are_one_that_counts_them():
         ("resource", [bar(0, 9)]),
         ("node", [bar(0, 2, "starting"), bar(2, 9, "online")]),
         ("group", [bar(0, 2, "part"), bar(2, 9)]),
-        ("clone", [bar(0, 2, "clone")._replace(number=1), bar(2, 9, "clone")._replace(number=2)]),
+        ("clone", [bar(0, 2, "clone")._replace(quantity=1), bar(2, 9, "clone")._replace(quantity=2)]),
     ],
 )
 def test_a_lane_is_quiet_if_it_only_started(kind, bars):
@@ -119,7 +119,7 @@ def test_a_lane_is_quiet_if_it_only_started(kind, bars):
         ("node", [bar(0, 9, "online"), bar(9, 12, "lost")]),
         ("group", [bar(0, 9), bar(9, 12, "part")]),
         ("group", [bar(0, 9, "part")]),
-        ("clone", [bar(0, 9, "clone")._replace(number=2), bar(9, 12, "clone")._replace(number=1)]),
+        ("clone", [bar(0, 9, "clone")._replace(quantity=2), bar(9, 12, "clone")._replace(quantity=1)]),
     ],
 )
 def test_a_lane_in_which_something_ended_or_is_not_whole_is_not_quiet(kind, bars):

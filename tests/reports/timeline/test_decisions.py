@@ -12,7 +12,7 @@ def planned(number, operation, places):
 def decisions(*events):
     """Return the decisions about r_ip, which starts on node01 in the second second."""
     made = timeline_of(incident([event(0, "x", kind="controller-state"), *events, event(60, "x", kind="quorum")]))
-    marks = [mark for lane in (*made.resources, *made.quiet) for mark in lane.marks]
+    marks = [mark for lane in (*made.resources, *made.quiet_lanes) for mark in lane.marks]
     return [
         (dict(mark.words)["how"], dict(mark.words)["places"], mark.time) for mark in marks if mark.kind == "decided"
     ]

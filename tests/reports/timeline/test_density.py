@@ -40,7 +40,7 @@ def test_the_lines_of_every_log_are_added_up_in_their_bins():
     coarse, *_, fine = strip(made)
     assert lines_of(coarse) == {2: 2, 9: 2}
     assert lines_of(fine) == {90: 2, 342: 2}
-    assert coarse.most == (2, 0)
+    assert coarse.maxima == (2, 0)
 
 
 def test_every_grain_tells_of_the_same_lines_and_errors():
@@ -93,8 +93,11 @@ def test_errors_stand_above_the_lines_and_have_a_scale_of_their_own():
     level = strip(made, [True])[0]
     layout = TimelineLayout(build_report(nic_none(), [], version=VERSION).timeline, lambda _: None)
     assert level.counts == ((2, 900, 1),)
-    assert layout.path(level, errors=False) == f"M2 100v-{100 - ERRORS_HEIGHT - GAP}h1v{100 - ERRORS_HEIGHT - GAP}z"
-    assert layout.path(level, errors=True) == f"M2 {ERRORS_HEIGHT}v-{ERRORS_HEIGHT}h1v{ERRORS_HEIGHT}z"
+    assert (
+        layout.density_path(level, errors=False)
+        == f"M2 100v-{100 - ERRORS_HEIGHT - GAP}h1v{100 - ERRORS_HEIGHT - GAP}z"
+    )
+    assert layout.density_path(level, errors=True) == f"M2 {ERRORS_HEIGHT}v-{ERRORS_HEIGHT}h1v{ERRORS_HEIGHT}z"
 
 
 def test_the_page_says_what_is_counted():

@@ -104,14 +104,14 @@ def test_transitions_beyond_the_limit_are_counted_in_the_marks_of_their_status()
     ended = [event(at, "x", kind="transition-ended", value=str(at), status=status[at % 3]) for at in seconds]
     marks = transition_marks(incident(ended))
     assert len(marks) <= 2 * (MAX_TRANSITIONS + 1)
-    assert sum(mark.times for mark in marks if mark.kind == "stopped") == MAX_TRANSITIONS
-    assert sum(mark.times for mark in marks) == len(seconds)
-    assert max(mark.last for mark in marks) == second(seconds[-1])
+    assert sum(mark.occurrences for mark in marks if mark.kind == "stopped") == MAX_TRANSITIONS
+    assert sum(mark.occurrences for mark in marks) == len(seconds)
+    assert max(mark.last_time for mark in marks) == second(seconds[-1])
 
 
 def test_marks_are_merged_that_are_closer_than_the_grain():
     marks = merge_marks([Mark(second(time), "failed", (), ()) for time in (0, 1, 2)], GRAIN)
-    assert [(mark.time, mark.times) for mark in marks] == [(second(0), 2), (second(2), 1)]
+    assert [(mark.time, mark.occurrences) for mark in marks] == [(second(0), 2), (second(2), 1)]
 
 
 @pytest.mark.parametrize("times", [((0, 1), (3, 4)), ((0, 1), (1, 3)), ((0, 2), (2, 3))])
@@ -133,7 +133,7 @@ def test_lines_are_missing_where_a_node_joins_and_none_of_its_logs_says_so(value
 def bars_of_node01(*events):
     made = incident(events)
     bars = list(node_bars(history_of(made).nodes.get("node01", ()), node_spans(made, "node01"), {}, END.time_us))
-    return [(*span, bar.dc) for span, bar in zip(spans(bars), bars, strict=True)]
+    return [(*span, bar.is_dc) for span, bar in zip(spans(bars), bars, strict=True)]
 
 
 def test_a_node_that_starts_and_works_in_the_same_second_is_starting():

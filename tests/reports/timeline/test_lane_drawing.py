@@ -60,16 +60,20 @@ def test_a_mark_links_to_its_first_line_that_the_table_shows():
 
 
 def test_the_legend_explains_only_what_is_drawn():
-    assert layout_of(web(bar(0, 60, "possibly"), marks=[failed(5)])).kinds == ["failed", "possibly"]
+    assert layout_of(web(bar(0, 60, "possibly"), marks=[failed(5)])).legend_kinds == ["failed", "possibly"]
 
 
 @pytest.mark.parametrize(("tracks", "fits"), [(2, "long"), (3, "")])
 def test_a_bar_of_half_the_height_still_has_its_text(tracks, fits):
-    assert layout_of().text(bar(0, 60)._replace(tracks=tracks), "A node01", "A", []).fits == fits
+    assert layout_of().bar_label(bar(0, 60)._replace(tracks=tracks), "A node01", "A", []).fits == fits
 
 
 def test_a_bar_has_the_text_that_fits():
-    assert [layout_of().text(bar(0, end), "A node01", "A", []).fits for end in (10, 2, 0.5)] == ["long", "short", ""]
+    assert [layout_of().bar_label(bar(0, end), "A node01", "A", []).fits for end in (10, 2, 0.5)] == [
+        "long",
+        "short",
+        "",
+    ]
 
 
 @pytest.mark.parametrize(
@@ -90,10 +94,10 @@ def test_a_failure_shows_the_letter_of_its_node_where_that_says_something(bars, 
 
 
 def test_a_mark_for_many_failures_has_their_number_in_its_sentence():
-    lane = web(marks=[failed(10), failed(40)._replace(times=12, evidence=(Evidence("ha-log", 1, "failed"),))])
+    lane = web(marks=[failed(10), failed(40)._replace(occurrences=12, evidence=(Evidence("ha-log", 1, "failed"),))])
     layout = layout_of(lane)
     writer = SvgWriter(layout, str, str, second(0).date(), "")
-    _, many = writer.marks(layout.shown_marks(lane), 13, lambda mark: f"failed {mark.times}x")
+    _, many = writer.marks(layout.shown_marks(lane), 13, lambda mark: f"failed {mark.occurrences}x")
     assert "<title>02:01:40 failed 12x</title>" in many
 
 

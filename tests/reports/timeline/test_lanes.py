@@ -154,7 +154,7 @@ def test_a_clone_counts_its_nodes_and_names_the_promoted_one():
     ]  # fmt: skip
     facts = configured(("c", "master", ("r",)), ("r", "primitive", ()))
     [lane] = timeline_of(incident(events, facts=facts)).resources
-    assert [(bar.state, bar.node, bar.number) for bar in lane.bars] == [
+    assert [(bar.state, bar.node, bar.quantity) for bar in lane.bars] == [
         ("clone", None, 1), ("clone", None, 2), ("promoted", "node02", 2),
     ]  # fmt: skip
     assert [(member.name, member.kind) for member in lane.members] == [("node01", "instance"), ("node02", "instance")]
@@ -170,7 +170,7 @@ def silent(*events):
     events = sorted([*around, *events], key=lambda shown: shown.time_us)
     files = [InputFile("node02/ha-log", "node02", gaps_us=[gap])]
     made = timeline_of(incident(events, inputs=files, nodes=[NodeState("node02", "online")]))
-    lanes = {lane.name: lane for lane in (*made.nodes, *made.quiet)}
+    lanes = {lane.name: lane for lane in (*made.nodes, *made.quiet_lanes)}
     return [(bar.begin, bar.end) for bar in lanes["node02"].bars if bar.state == "silent"]
 
 

@@ -43,7 +43,7 @@ def test_of_marks_that_would_cover_each_other_the_gravest_stands_for_all():
         Mark(second(33), "change", (), ()),
     ]
     shown_marks = TimelineLayout(made, lambda _: None).shown_marks(Lane("transitions", "transitions", (), tuple(marks)))
-    assert [(shown.mark.kind, shown.times) for shown in shown_marks] == [
+    assert [(shown.mark.kind, shown.occurrences) for shown in shown_marks] == [
         ("transition", 0),
         ("stopped", 4),
         ("change", 1),
@@ -67,14 +67,14 @@ def failed(at, node="node01", times=1):
 
 
 def test_a_mark_with_a_number_has_room_for_it_before_the_next():
-    assert [shown.times for shown in shown_marks([failed(10), failed(11.2)])] == [1, 1]
-    assert [shown.times for shown in shown_marks([failed(10, times=12), failed(11.2)])] == [13, 0]
+    assert [shown.occurrences for shown in shown_marks([failed(10), failed(11.2)])] == [1, 1]
+    assert [shown.occurrences for shown in shown_marks([failed(10, occurrences=12), failed(11.2)])] == [13, 0]
 
 
 def test_a_graver_mark_draws_in_those_that_it_would_cover():
     """The change joins the transition, and stands for it; the clean-up is far from the transition, and not from the change."""
     marks = [Mark(second(at), kind, (), ()) for at, kind in ((10, "transition"), (11, "change"), (11.5, "cleaned"))]
-    assert [(shown.mark.kind, shown.times) for shown in shown_marks(marks)] == [
+    assert [(shown.mark.kind, shown.occurrences) for shown in shown_marks(marks)] == [
         ("transition", 0),
         ("change", 3),
         ("cleaned", 0),
@@ -150,7 +150,7 @@ def page_with_lanes(*lanes):
 @pytest.mark.parametrize("dc", [False, True])
 def test_every_state_is_worded(dc):
     html = page_with_lanes(
-        *(Lane("n", "node", (Bar(second(30), second(40), state, "node01", dc=dc, number=2),)) for state in STATES)
+        *(Lane("n", "node", (Bar(second(30), second(40), state, "node01", is_dc=dc, quantity=2),)) for state in STATES)
     )
     titles = re.findall(r'<g class="bar .*?<title>(.*?)</title>', html)
     assert len(titles) == len(STATES)

@@ -31,7 +31,7 @@ def configured(name, **meta):
 
 
 def bars(made):
-    [lane] = [lane for lane in (*made.resources, *made.quiet) if lane.kind == "resource"]
+    [lane] = [lane for lane in (*made.resources, *made.quiet_lanes) if lane.kind == "resource"]
     return [(bar.state, bar.node, (bar.begin - second(0)).total_seconds()) for bar in lane.bars]
 
 

@@ -16,7 +16,7 @@ def timeline_of(made, *findings):
 
 
 def states(lane):
-    return [((bar.begin - BEGIN).total_seconds(), bar.state, bar.dc) for bar in lane.bars]
+    return [((bar.begin - BEGIN).total_seconds(), bar.state, bar.is_dc) for bar in lane.bars]
 
 
 def kinds(lane):
