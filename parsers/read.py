@@ -90,7 +90,7 @@ def read(
     readings = Readings(
         inputs=[file.input for file in files],
         paths={file.found.name: file.found.path for file in files},
-        places={file.found.name: file.log.all_places() for file in files if file.log is not None},
+        line_offsets={file.found.name: file.log.all_places() for file in files if file.log is not None},
         fields_of=fields_of,
         notes=notes,
         line_maps={

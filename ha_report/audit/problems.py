@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.results.audit import Problem, Scenario, ServiceImpact, ServiceOutcome, worst
+from ha_report.incident.results.audit import Problem, Scenario, ServiceImpact, ServiceOutcome, most_severe
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.translation import Phrase
@@ -122,8 +122,10 @@ def _with_levels(outcome: ScenarioOutcome) -> Scenario:
     levels: dict[str, list[CheckLevel]] = {}
     for trouble in outcome.troubles:
         levels.setdefault(trouble.impact.service if trouble.impact else "", []).append(trouble.level)
-    impacts = tuple(impact._replace(level=worst(levels.get(impact.service, ()))) for impact in outcome.scenario.fates)
-    return outcome.scenario._replace(fates=impacts, level=worst(trouble.level for trouble in outcome.troubles))
+    impacts = tuple(
+        impact._replace(level=most_severe(levels.get(impact.service, ()))) for impact in outcome.scenario.fates
+    )
+    return outcome.scenario._replace(fates=impacts, level=most_severe(trouble.level for trouble in outcome.troubles))
 
 
 def _problem_from_draft(incident: Incident, draft: _Draft) -> Problem:

@@ -5,7 +5,7 @@ from datetime import timedelta, timezone
 
 from ha_report.files.rotation import file_order
 from ha_report.incident.canonical_names import expand_clones_in_statuses, normalise_node_names
-from ha_report.incident.history.final_status import last_status, listed_nodes, listed_resources
+from ha_report.incident.history.final_status import final_node_states, final_resource_states, last_status
 from ha_report.incident.history.hidden_resources import add_failed_and_inactive
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.lines.quotes import Quotes
@@ -68,7 +68,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         notes=readings.notes,
         other_hosts=readings.other_hosts,
         caveats=readings.caveats,
-        quotes=Quotes(readings.paths, readings.places),
+        quotes=Quotes(readings.paths, readings.line_offsets),
         fields_of=readings.fields_of,
         gathered=frozenset(readings.gathered),
         counters=readings.counters,
@@ -90,8 +90,8 @@ def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
     status = last_status(incident)
     candidates = (*([status.snapshot] if status else []), *reversed(incident.snapshots))  # an excerpt may list no node
     incident.attributes = next((snapshot.attributes for snapshot in candidates if snapshot.attributes), {})
-    incident.nodes = listed_nodes(incident)
-    incident.resources = listed_resources(incident, agents)
+    incident.nodes = final_node_states(incident)
+    incident.resources = final_resource_states(incident, agents)
 
 
 def _event_sort_key(event: Event) -> tuple[bool, int, str, int]:

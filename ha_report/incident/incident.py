@@ -66,7 +66,7 @@ class Readings:
     facts: list[FileFacts] = field(default_factory=list)
     # The path of each input, by its name in the report.
     paths: dict[str, Path] = field(default_factory=dict)
-    places: dict[str, LineOffsets] = field(default_factory=dict)  # known offsets of lines in the inputs
+    line_offsets: dict[str, LineOffsets] = field(default_factory=dict)  # known offsets of lines in the inputs
     counters: dict[str, LineCounter] = field(default_factory=dict)  # line counters of the uncompressed logs
     cibs: dict[str, CibReader] = field(default_factory=dict)  # a reader for each file that contains a CIB
     fields_of: Callable[[str], LineFields] = LineFields  # splits a line as the reader of logs does

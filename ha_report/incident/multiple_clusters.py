@@ -74,7 +74,12 @@ def readings_by_cluster(readings: Readings, clusters: list[DetectedCluster]) -> 
     """Split the readings by cluster, dropping the rows whose cluster is unknown."""
     owners = _ClusterAssigner(readings, clusters)
     parts = [
-        Readings(paths=readings.paths, places=readings.places, programs=readings.programs, fields_of=readings.fields_of)
+        Readings(
+            paths=readings.paths,
+            line_offsets=readings.line_offsets,
+            programs=readings.programs,
+            fields_of=readings.fields_of,
+        )
         for _ in clusters
     ]
     for name, rows in owners.rows_with_owners().items():

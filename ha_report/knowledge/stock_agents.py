@@ -14,7 +14,7 @@ def stock_parameters(agent: str | None) -> dict[str, str]:
     return {parameter: default for parameter, _, default in (word.partition("=") for word in words)}
 
 
-def programs_of(agent: str | None) -> str | None:
+def required_programs_text(agent: str | None) -> str | None:
     """Return the programs that an agent requires, such as "pg_ctl and psql"; None if they are not known."""
     name = _heartbeat_agent_name(agent)
     return name and _program_table()["programs"].get(name)

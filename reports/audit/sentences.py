@@ -13,7 +13,7 @@ from ha_report.incident.results.audit import (
     ServiceImpact,
     ServiceOutcome,
     StartPrediction,
-    worst,
+    most_severe,
 )
 from ha_report.incident.results.check_result import CheckLevel, CheckResult
 from ha_report.incident.wording.phrases import abbreviated_list, listed
@@ -47,7 +47,7 @@ START_NOT_CHECKED = Phrase(
 
 def worst_level(audit: Audit) -> CheckLevel | None:
     """Return the level of the worst problem that is not accepted."""
-    return worst(problem.level for problem in audit.problems)
+    return most_severe(problem.level for problem in audit.problems)
 
 
 def headline(audit: Audit) -> str:

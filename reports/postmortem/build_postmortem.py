@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.changes.model import TICKET
-from ha_report.incident.facts.at_the_end import lasting, ongoing_facts_of_services
+from ha_report.incident.facts.at_the_end import facts_at_end, ongoing_facts_of_services
 from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
@@ -177,8 +177,12 @@ def _remaining_problems(scope: PostmortemScope, steps: Sequence[FactStep]) -> It
     bans = [fact for fact in scope.of_kind(FactKind.BANNED) if fact.lasts and fact.resource in running]
     holds = ongoing_facts_of_services(incident, sorted(scope.resources), FactKind.HELD)
     certain = [fact for fact in troubles if fact.kind is not FactKind.UNSEEN]
-    links = [] if lasting(incident, FactKind.ABSENT, FactKind.SPLIT) else lasting(incident, FactKind.LINK_DOWN)
-    yield from describe_facts(incident, [*certain, *holds, *bans, *links, *lasting(incident, *_UNRESOLVED_KINDS)], None)
+    links = (
+        [] if facts_at_end(incident, FactKind.ABSENT, FactKind.SPLIT) else facts_at_end(incident, FactKind.LINK_DOWN)
+    )
+    yield from describe_facts(
+        incident, [*certain, *holds, *bans, *links, *facts_at_end(incident, *_UNRESOLVED_KINDS)], None
+    )
     last_us = max((fact.span[1] for fact in scope.of_kind(FactKind.FAILED)), default=scope.onset_us or 0)
     was_changed = any(step.facts[0].kind is FactKind.CHANGED and (step.time_us or 0) > last_us for step in steps)
     if (troubles or bans or scope.report.state.flapping) and has_cause(finding) and not was_changed:

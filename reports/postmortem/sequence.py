@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.incident.changes.model import CHANGED, COMMAND, CONFIGURATION_KINDS, NODE_KINDS
 from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.facts.at_the_end import lasting
+from ha_report.incident.facts.at_the_end import facts_at_end
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_changes_and_jobs import change_facts
@@ -78,7 +78,7 @@ def _trigger_steps(scope: PostmortemScope, story: Sequence[FactStep]) -> list[Fa
         requests = (step for step in changes if step.facts[0].how in (*CONFIGURATION_KINDS, "request"))
         triggers += [step for step in requests if onset_us - (step.time_us or 0) <= BRIEF_OUTAGE][-1:]
     if any(outage.lasts for outage in scope.of_kind(FactKind.DOWN)):
-        standby_times = {fact.time_us for fact in lasting(scope.incident, FactKind.STANDBY)}
+        standby_times = {fact.time_us for fact in facts_at_end(scope.incident, FactKind.STANDBY)}
         triggers += [step for step in changes if step.time_us in standby_times]
     return triggers
 

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from ha_report.incident.facts.all_facts import facts_of, facts_of_node
 from ha_report.incident.facts.at_the_end import (
+    facts_at_end,
     facts_of_services,
     ids_of,
-    lasting,
     ongoing_facts_of_nodes,
     ongoing_facts_of_services,
 )
@@ -90,7 +90,7 @@ def outage_lines(incident: Incident, outages: Sequence[Outage]) -> Iterator[Stat
 
 def _outage_facts(incident: Incident, outage: Outage) -> list[Fact]:
     if outage.trouble == "not monitored":
-        return lasting(incident, FactKind.MAINTENANCE)
+        return facts_at_end(incident, FactKind.MAINTENANCE)
     ongoing_facts = ongoing_facts_of_services(incident, [outage.name], *_FACT_KINDS_BY_TROUBLE[outage.trouble])
     return ongoing_facts or facts_of_services(incident, [outage.name], FactKind.FAILED)[-1:]
 
@@ -169,7 +169,7 @@ def overall_lines(incident: Incident, state: ServiceState, *, is_sure: bool) -> 
     if state.members.is_split:
         sides = Phrase.joined([list_text(side) for side in state.members.sides], " / ")
         yield StateLine(
-            "bad", Phrase("The nodes cannot see each other"), sides, ids_of(lasting(incident, FactKind.SPLIT))
+            "bad", Phrase("The nodes cannot see each other"), sides, ids_of(facts_at_end(incident, FactKind.SPLIT))
         )
     if state.has_trouble:
         return
@@ -200,8 +200,8 @@ def nothing_down_text(state: ServiceState, *, is_sure: bool) -> str:
 def count_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield how many nodes are online and how many resources run, where the files show any of that."""
     members = state.members
-    if members.is_counted and (members.online or members.down):
-        facts = lasting(incident, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
+    if members.is_total_known and (members.online or members.down):
+        facts = facts_at_end(incident, FactKind.MEMBER, FactKind.ABSENT, FactKind.STANDBY, FactKind.MAINTENANCE)
         yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(facts))
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
@@ -232,7 +232,7 @@ def _running_fact_ids(incident: Incident) -> tuple[str, ...]:
     """Return the ids of the facts that show which resources run: the last run of each on each node, and their outages."""
     runs = {(run.resource, run.node): run for run in facts_of(incident, FactKind.RAN)}
     unended = (run for run in runs.values() if run.end is None or run.end.latest_us is None)
-    return ids_of((*unended, *lasting(incident, FactKind.DOWN, FactKind.UNSEEN))) or ids_of(
+    return ids_of((*unended, *facts_at_end(incident, FactKind.DOWN, FactKind.UNSEEN))) or ids_of(
         facts_of(incident, FactKind.FAILED)[-1:]
     )
 
@@ -276,13 +276,13 @@ def _interruptions_text(incident: Incident, by_name: Mapping[str, Sequence[Inter
     all_interruptions = [
         interruption for service_interruptions in by_name.values() for interruption in service_interruptions
     ]
-    longest = max(all_interruptions, key=_likely_length).whole
+    longest = max(all_interruptions, key=_likely_length).combined
     time = time_formatter(incident)(longest.time_us or 0)  # it was surely down then
     words = {"names": list_text(list(by_name)), "length": for_how_long(longest.length), "time": time}
     if (
         len(
             {
-                (for_how_long(interruption.whole.length), (interruption.whole.time_us or 0) // SECOND)
+                (for_how_long(interruption.combined.length), (interruption.combined.time_us or 0) // SECOND)
                 for interruption in all_interruptions
             }
         )
@@ -305,7 +305,7 @@ def _interruptions_of(incident: Incident, name: str) -> list[Interruption]:
 
 
 def _likely_length(interruption: Interruption) -> int:
-    least_us, most_us = interruption.whole.length
+    least_us, most_us = interruption.combined.length
     return ((least_us or 0) + (most_us or least_us or 0)) // 2
 
 

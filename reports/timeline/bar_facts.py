@@ -72,4 +72,4 @@ def _with_outage(bar: Bar, facts: Sequence[Fact]) -> Bar:
         return bar._replace(outage=down[0])
     first, *others = interruptions(down)
     is_single_outage = not others and len({fact.resource for fact in down}) == len(down)
-    return bar._replace(outage=first.whole) if is_single_outage else bar
+    return bar._replace(outage=first.combined) if is_single_outage else bar

@@ -27,7 +27,7 @@ from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Ve
 from ha_report.incident.cluster_config.constraint_graph import MOVE_CONSTRAINT_PREFIXES, is_for_promoted_role
 from ha_report.incident.cluster_config.lookups import primitives_in, properties_of, property_source, states_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of as status_line
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Source
 from ha_report.incident.wording.phrases import listed
@@ -138,7 +138,7 @@ def _node_lines(incident: Incident, name: str, attribute: str) -> list[Source | 
     cib = latest_cib(incident)
     if cib and (node := cib.cluster.node(name)):
         return [cib.source(line_of(node.attributes.get(attribute)) or node.state_line or node.line)]
-    return [Source(line.file, line.line) for line in status_line(incident, name)]
+    return [Source(line.file, line.line) for line in status_line_of(incident, name)]
 
 
 @check("spare-node")

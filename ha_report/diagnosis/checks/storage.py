@@ -36,7 +36,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost_resource
 from ha_report.incident.cluster_config.lookups import machine_facts, properties_of, property_source
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of as status_line
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.configuration import ConfiguredResource, DrbdConnection
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Setting
@@ -250,4 +250,4 @@ def _attribute_line(incident: Incident, node: str, name: str) -> Source | None:
     in_cib = cib.cluster.node(node) if cib else None
     if cib and in_cib and in_cib.attributes.get(name) == value:
         return cib.source(line_of(in_cib.attributes[name]))
-    return next((Source(line.file, line.line) for line in status_line(incident, "", name, value)), None)
+    return next((Source(line.file, line.line) for line in status_line_of(incident, "", name, value)), None)

@@ -13,7 +13,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.ended_units import failed_unit_events, is_about_other_unit
-from ha_report.incident.nodes.membership_changes import label_of, node_names
+from ha_report.incident.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, DAEMON_REACTION_TIME, LATEST_JOIN, START_OR_STOP_NOTICED
 from ha_report.incident.wording.phrases import strip_trailing_punctuation
 from ha_report.knowledge.base import active_site, cached_by_site, daemon_symptoms
@@ -135,7 +135,7 @@ def _problem(
     writer = events[0].writer
     if "nodeid" in names:
         number = names["nodeid"]
-        names = {**names, "peer": node_names(incident).get(number) or label_of(number)}
+        names = {**names, "peer": node_names(incident).get(number) or label_for_node_id(number)}
     return DaemonProblem(symptom, writer, names, events, _restart(incident, events[-1]))
 
 

@@ -3,7 +3,7 @@
 from ha_report.incident.cluster_config.lookups import configurations, known_nodes, parents_of
 from ha_report.incident.cluster_config.typos import similar_names
 from ha_report.incident.event_lookups import quotes
-from ha_report.incident.history.last_state import lists_nodes
+from ha_report.incident.history.last_state import has_node_list
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
 from ha_report.translation import Phrase
@@ -11,7 +11,7 @@ from ha_report.translation import Phrase
 
 def with_misspelt_node(incident: Incident, finding: Finding) -> Finding:
     """Add a constraint with a misspelt node to a finding about held-back resources, with its correction as the first step."""
-    if finding.claim.topic != Topic.HELD_BACK or not lists_nodes(incident):
+    if finding.claim.topic != Topic.HELD_BACK or not has_node_list(incident):
         return finding
     names = {name for name in (finding.resource, *finding.claim.resources) if name}
     names |= {parent.id for name in names for parent in parents_of(incident, name)}

@@ -119,29 +119,31 @@ def _panic_hypothesis(node: str, panic: Panic) -> Hypothesis:
 
 def _watchdog_hypothesis(end: BootEnd) -> Hypothesis:
     node, fix = end.boot.node, tuple(_after_watchdog(end))
-    if "disk" in end.lacked:
+    if "disk" in end.sbd_problems:
         clause = Phrase("sbd had lost its disk, so the machine was reset by its watchdog")
         cause = Phrase("Without most of its disks, sbd keeps a node alive only while the cluster there is healthy.")
-        if "quorum" in end.lacked:
+        if "quorum" in end.sbd_problems:
             cause = Phrase.joined(
                 [cause, Phrase("{node} had lost quorum, or its peer in a two-node cluster.", node=node)]
             )
     else:
-        why = _WATCHDOG_REASONS.get(end.lacked[0], Phrase("sbd did not find the node healthy"))
+        why = _WATCHDOG_REASONS.get(end.sbd_problems[0], Phrase("sbd did not find the node healthy"))
         clause = Phrase("{why}, so the sbd watchdog reset the machine", why=why)
         cause = Phrase("Without a readable disk, sbd keeps a node alive only while the cluster there is healthy.")
     sources = tuple(Source(source.file, source.line) for source in end.sources)
-    confidence = CERTAIN if end.is_stated else LIKELY
-    return Hypothesis(Basis.FAULT, confidence, clause, cause, sources=sources, fix=fix, culprit=f"sbd {end.lacked[0]}")
+    confidence = CERTAIN if end.is_cause_logged else LIKELY
+    return Hypothesis(
+        Basis.FAULT, confidence, clause, cause, sources=sources, fix=fix, culprit=f"sbd {end.sbd_problems[0]}"
+    )
 
 
 def _after_watchdog(end: BootEnd) -> Iterator[str]:
     node = end.boot.node
-    if "disk" in end.lacked:
+    if "disk" in end.sbd_problems:
         yield Phrase("On {node}, look at the disk and the paths to it:", node=node)
         yield from (command.on(node) for command in (cluster_daemons.SBD_SETTINGS, system.DISKS, system.DISK_PATHS))
         yield Phrase("Repair the path to the storage. With three SBD disks, the loss of one resets no node.")
-    elif "quorum" in end.lacked:
+    elif "quorum" in end.sbd_problems:
         yield Phrase("Find out why {node} lost the other nodes. The reset itself worked as intended.", node=node)
     else:
         yield Phrase("Find out why the cluster hung on {node}. The reset itself worked as intended.", node=node)

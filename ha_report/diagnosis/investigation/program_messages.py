@@ -205,11 +205,13 @@ def _merge_multiline(lines: Iterable[tuple[ProgramMessage, str]]) -> list[Progra
         for merged in whole_messages(
             [(line.text, message) for line, message in zip(statements, messages, strict=True)]
         ):
-            level = statements[merged.places[0]].level
+            level = statements[merged.line_indexes[0]].level
             level = LogLevel.ERROR if merged.is_exception and level is LogLevel.NONE else level
-            found.append(statements[merged.deciding]._replace(words=merged.words, level=level, hint=merged.hint))
+            found.append(statements[merged.main_index]._replace(words=merged.words, level=level, hint=merged.hint))
             others = (
-                index for index in merged.places if index != merged.deciding and not is_stack_frame(messages[index])
+                index
+                for index in merged.line_indexes
+                if index != merged.main_index and not is_stack_frame(messages[index])
             )
             found += [statements[index]._replace(level=LogLevel.LOW) for index in others]
     return found

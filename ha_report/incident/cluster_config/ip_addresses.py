@@ -19,7 +19,13 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import Event, OcfRc, Source, base_name
-from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_contains, network_of
+from ha_report.incident.nodes.node_network import (
+    base_interface_name,
+    ip_of,
+    last_networks,
+    network_contains,
+    network_of,
+)
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import DEFAULT_TIMEOUT
 
@@ -136,7 +142,7 @@ def interfaces_in_segment(incident: Incident, address: str) -> dict[str, tuple[s
     """Return for each node of the cluster its first interface in the network of an address, if one is up."""
     nodes = known_nodes(incident)
     return {
-        network.node: (bare_name(interfaces[0][0]), interfaces[0][1])
+        network.node: (base_interface_name(interfaces[0][0]), interfaces[0][1])
         for network in last_networks(incident)
         if network.node in (nodes or [network.node])
         and (interfaces := network.in_segment(address))

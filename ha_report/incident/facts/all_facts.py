@@ -24,8 +24,8 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 
 _BUILDERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
-    FactKind.RAN: partial(of_runs.ran, kind=FactKind.RAN),
-    FactKind.PROMOTED: partial(of_runs.ran, kind=FactKind.PROMOTED),
+    FactKind.RAN: partial(of_runs.run_facts, kind=FactKind.RAN),
+    FactKind.PROMOTED: partial(of_runs.run_facts, kind=FactKind.PROMOTED),
     FactKind.FAILED: of_failures.failed,
     FactKind.DOWN: partial(of_outages.outages, kind=FactKind.DOWN),
     FactKind.UNSEEN: partial(of_outages.outages, kind=FactKind.UNSEEN),
@@ -40,14 +40,14 @@ _BUILDERS: dict[FactKind, Callable[[Incident], list[Fact]]] = {
     FactKind.STANDBY: of_nodes.standbys,
     FactKind.MAINTENANCE: of_nodes.maintenances,
     FactKind.BOOTED: of_nodes.boots,
-    FactKind.DC: of_nodes.dcs,
+    FactKind.DC: of_nodes.dc_terms,
     FactKind.STALLED: of_stalls.stalls,
     FactKind.HUNG: of_stalls.hung_nodes,
     FactKind.DAEMON_DIED: of_daemons.dead_daemons,
     FactKind.PING_LOST: of_ping.ping_losses,
     FactKind.LINK_DOWN: of_cluster.links_down,
     FactKind.SPLIT: of_cluster.splits,
-    FactKind.NO_QUORUM: of_cluster.without_quorum,
+    FactKind.NO_QUORUM: of_cluster.quorum_loss_facts,
     FactKind.FENCING_REQUESTED: of_fencing.requests,
     FactKind.DEVICE_TRIED: of_fencing.devices_tried,
     FactKind.FENCED: partial(of_fencing.results, kind=FactKind.FENCED),

@@ -8,7 +8,7 @@ from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.incident import Incident
 
 
-def lasting(incident: Incident, *kinds: FactKind) -> list[Fact]:
+def facts_at_end(incident: Incident, *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` that are still true at the end."""
     return [fact for fact in facts_of(incident, *kinds) if fact.lasts]
 
@@ -26,7 +26,7 @@ def ongoing_facts_of_services(incident: Incident, names: Iterable[str], *kinds: 
 
 def ongoing_facts_of_nodes(incident: Incident, nodes: Collection[str], *kinds: FactKind) -> list[Fact]:
     """Return the facts of `kinds` about `nodes` that are still true at the end."""
-    return [fact for fact in lasting(incident, *kinds) if fact.node in nodes]
+    return [fact for fact in facts_at_end(incident, *kinds) if fact.node in nodes]
 
 
 def ids_of(facts: Iterable[Fact]) -> tuple[str, ...]:

@@ -43,11 +43,11 @@ class Episode(NamedTuple):
 
     departure: Departure
     absence: Absence | None  # None: only the node's id is known, or it was on the surviving side of a split
-    fact: Fact  # without an absence it is not listed, and has no id
+    fact: Fact  # the ABSENT fact; without `absence`, a stand-in that has no id
     boot_end: BootEnd | None  # how its machine went down, if it has booted since
     stall: Fact | None  # of the node, just before it was lost
     reporter_stall: Fact | None  # of the only node that reported the loss
-    death: Fact | None  # of the daemon without which the other nodes lost it
+    death: Fact | None  # the death of a daemon that caused the loss of the node
 
     @property
     def node(self) -> str:
@@ -68,13 +68,15 @@ class Episode(NamedTuple):
 @per_incident
 def episodes(incident: Incident) -> dict[Departure, Episode]:
     """Return the episode of each departure, in order of time."""
-    reported = {absence.departure: absence for absence in absences(incident)} if departures(incident) else {}
-    found = {}
+    absence_by_departure = (
+        {absence.departure: absence for absence in absences(incident)} if departures(incident) else {}
+    )
+    by_departure = {}
     for departure in departures(incident):
-        absence = reported.get(departure) or absence_at(incident, departure.node, departure.time_us)
-        fact = absent_facts(incident)[absence] if absence else _unlisted_fact(incident, departure)
+        absence = absence_by_departure.get(departure) or absence_at(incident, departure.node, departure.time_us)
+        fact = absent_facts(incident)[absence] if absence else _fact_without_absence(incident, departure)
         death = causing_death(incident, departure)
-        found[departure] = Episode(
+        by_departure[departure] = Episode(
             departure,
             absence,
             fact,
@@ -83,10 +85,10 @@ def episodes(incident: Incident) -> dict[Departure, Episode]:
             reporter_stall=stall_of_reporter(incident, departure),
             death=death and death_facts(incident)[death],
         )
-    return found
+    return by_departure
 
 
-def _unlisted_fact(incident: Incident, departure: Departure) -> Fact:
+def _fact_without_absence(incident: Incident, departure: Departure) -> Fact:
     onset, begin = _ONSET_BY_KIND.get(departure.kind, Onset.LOST), at(departure.time_us)
     if onset in (Onset.LOST, Onset.CUT_OFF):
         begin = within(in_ring_until(incident, departure), silent_since(incident, departure))
@@ -97,11 +99,11 @@ def _unlisted_fact(incident: Incident, departure: Departure) -> Fact:
 
 def episodes_during(incident: Incident, span: tuple[int, int]) -> list[Episode]:
     """Return the episodes that may overlap `span`; a loss precedes its report by at most the token timeout."""
-    return _by_time(incident).overlapping(*span)
+    return _episode_index(incident).overlapping(*span)
 
 
 @per_incident
-def _by_time(incident: Incident) -> TimeIndex[Episode]:
+def _episode_index(incident: Incident) -> TimeIndex[Episode]:
     def span_of(episode: Episode) -> tuple[int, int]:
         return max(episode.fact.span[0], episode.departure.time_us - LONGEST_TOKEN) - CLOCK_SKEW, episode.fact.span[1]
 
@@ -139,11 +141,11 @@ def is_fenced_for_failure(incident: Incident, episode: Episode) -> bool:
     request = episode.absence and episode.absence.request
     if request and request.decision and request.decision.reason:
         return blamed_failure(incident, request.decision) is not None
-    return request is not None and request_facts(incident)[request].id in _effects_of_stops(incident)
+    return request is not None and request_facts(incident)[request].id in _effect_ids_of_failed_stops(incident)
 
 
 @per_incident
-def _effects_of_stops(incident: Incident) -> set[str]:
+def _effect_ids_of_failed_stops(incident: Incident) -> set[str]:
     stops = (fact for fact in facts_of(incident, FactKind.FAILED) if fact.detail in ("stop", "demote"))
     return {fact.id for fact in with_effects(incident, stops)}
 
@@ -187,7 +189,7 @@ def failure_of_fencing(incident: Incident, fencing: Fencing) -> Fact | None:
     return next((fact for fact in result_facts(incident)[fencing] if fact.kind is FactKind.FENCING_FAILED), None)
 
 
-def end_of_wait(incident: Incident, fencing: Fencing) -> int | None:
+def fencing_wait_end_us(incident: Incident, fencing: Fencing) -> int | None:
     """Return when a failed fencing stopped blocking the cluster.  A manual test is over only once a fencing succeeds."""
     failed = failure_of_fencing(incident, fencing)
     if failed is None or failed.end is None:

@@ -11,7 +11,7 @@ class Interruption(NamedTuple):
     """Outages that overlap."""
 
     outages: list[Fact]
-    whole: Fact  # a copy of the first, extended to span them all
+    combined: Fact  # a copy of the first, extended to span them all
 
 
 def interruptions(outages: Iterable[Fact]) -> list[Interruption]:
@@ -23,10 +23,10 @@ def interruptions(outages: Iterable[Fact]) -> list[Interruption]:
             runs.append([])
         runs[-1].append(outage)
         end_us = max(end_us, outage.span[1])
-    return [Interruption(run, _whole(run)) for run in runs]
+    return [Interruption(run, _spanning_outage(run)) for run in runs]
 
 
-def _whole(outages: Sequence[Fact]) -> Fact:
+def _spanning_outage(outages: Sequence[Fact]) -> Fact:
     if len(outages) == 1:
         return outages[0]
     first, last = outages[0], max(outages, key=lambda outage: (outage.span[1], outage.lasts))

@@ -18,13 +18,13 @@ class FactKind(Enum):
     PROMOTED = "promoted"
     FAILED = "failed"
     DOWN = "down"
-    UNSEEN = "unseen"
+    UNSEEN = "unseen"  # the files do not show whether the resource ran
     NOT_PROMOTED = "not-promoted"
     MOVED = "moved"
     RESTARTED = "restarted"
     RAN_TWICE = "ran-twice"
     BANNED = "banned"
-    HELD = "held"
+    HELD = "held"  # disabled, unmanaged or blocked, so the cluster did not start it
 
     MEMBER = "member"
     ABSENT = "absent"
@@ -73,7 +73,7 @@ class Fact(NamedTuple):
 
     @property
     def time_us(self) -> int | None:
-        """The time by which it is listed."""
+        """A single time for lists: the upper bound of `begin` if it is known, else the lower one."""
         return self.begin.earliest_us if self.begin.latest_us is None else self.begin.latest_us
 
     @property
@@ -92,9 +92,9 @@ class Fact(NamedTuple):
         if self.end is None:
             return Bounds()
         (first_begin, last_begin), (first_end, last_end) = self.begin, self.end
-        least = None if last_begin is None or first_end is None else max(first_end - last_begin, 0)
-        most = None if first_begin is None or last_end is None else max(last_end - first_begin, 0)
-        return Bounds(least, most)
+        shortest_us = None if last_begin is None or first_end is None else max(first_end - last_begin, 0)
+        longest_us = None if first_begin is None or last_end is None else max(last_end - first_begin, 0)
+        return Bounds(shortest_us, longest_us)
 
 
 def numbered(facts: Iterable[Fact]) -> list[Fact]:
@@ -114,6 +114,6 @@ def order_of(fact: Fact) -> int:
     return fact.begin.latest_us or fact.begin.earliest_us or END_OF_TIME
 
 
-def distinct_sources(*shown: Source | Event | None) -> tuple[Source, ...]:
+def distinct_sources(*lines: Source | Event | None) -> tuple[Source, ...]:
     """Return the sources of the given lines and events, without duplicates."""
-    return tuple(dict.fromkeys(Source(line.file, line.line) for line in shown if line is not None))
+    return tuple(dict.fromkeys(Source(line.file, line.line) for line in lines if line is not None))

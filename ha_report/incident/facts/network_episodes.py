@@ -35,20 +35,20 @@ def fact_of_partition(incident: Incident, partition: Partition) -> Fact:
 def links_of_split(incident: Incident, partition: Partition) -> list[Fact]:
     """Return one fact for each link that was down when the cluster split."""
     down = facts_during(incident, (partition.begin_us, partition.begin_us), FactKind.LINK_DOWN)
-    return [same[0] for same in grouped(down, lambda fact: fact.detail).values()]
+    return [link_facts[0] for link_facts in grouped(down, lambda fact: fact.detail).values()]
 
 
 def is_part_of_departure(incident: Incident, link: Fact) -> bool:
     """Say whether a link went down as a node left or the cluster split, and had not come back when the others reported that."""
-    went_down = link.span[0], link.time_us or 0
-    splits = facts_during(incident, (went_down[0], went_down[1] + CLOCK_SKEW), FactKind.SPLIT)
+    failure_span = link.span[0], link.time_us or 0
+    splits = facts_during(incident, (failure_span[0], failure_span[1] + CLOCK_SKEW), FactKind.SPLIT)
     if any(link.span[1] >= (split.time_us or 0) for split in splits):
         return True
-    ends = {link.node, *link.others}
+    endpoints = {link.node, *link.others}
     has_unknown_end = not link.others or name_of(link.others[0]) is None
     return any(
-        (has_unknown_end or episode.node in ends) and link.span[1] >= episode.departure.time_us - CLOCK_SKEW
-        for episode in episodes_during(incident, went_down)
+        (has_unknown_end or episode.node in endpoints) and link.span[1] >= episode.departure.time_us - CLOCK_SKEW
+        for episode in episodes_during(incident, failure_span)
     )
 
 
@@ -60,20 +60,20 @@ def last_silences(incident: Incident) -> Iterator[Silence]:
         else []
     )
     for node_reports in grouped(reports, lambda event: event.writer).values():
-        for report in _unanswered(node_reports):
+        for report in _unresolved_loss_reports(node_reports):
             time_us = report.time_us
-            if time_us is not None and not _is_explained(incident, report, time_us):
+            if time_us is not None and not _belongs_to_departure(incident, report, time_us):
                 yield Silence(report, facts_during(incident, (time_us, time_us + LONGEST_TOKEN), FactKind.FENCED))
 
 
-def _is_explained(incident: Incident, report: Event, time_us: int) -> bool:
+def _belongs_to_departure(incident: Incident, report: Event, time_us: int) -> bool:
     """Say whether a loss was reported in time, or the files show how the silent node had left."""
     absence = absence_at(incident, node_names(incident).get(report.value or ""), time_us)
     has_left = absence is not None and absence.onset is not Onset.UNKNOWN
     return has_left or bool(episodes_during(incident, (time_us, time_us + LONGEST_TOKEN)))
 
 
-def _unanswered(events: list[Event]) -> list[Event]:
+def _unresolved_loss_reports(events: list[Event]) -> list[Event]:
     """Return a node's reports since its last line about members or links.  A corosync that starts has no links at first."""
     reports: list[Event] = []
     is_starting = False
@@ -95,14 +95,14 @@ def links_of_node(incident: Incident, node: str | None, time_us: int) -> list[Fa
     ]
 
 
-def outages_from(incident: Incident, node: str | None, time_us: int) -> list[Fact]:
+def outages_after_network_loss(incident: Incident, node: str | None, time_us: int) -> list[Fact]:
     """Return the outages that the scheduler began on a node that had reported a lost network."""
     first_us, last_us = time_us - ROUNDING, time_us + ATTRIBUTE_TO_STOP
     outages = facts_during(incident, (first_us, last_us), FactKind.DOWN, FactKind.UNSEEN, FactKind.NOT_PROMOTED)
     return [fact for fact in outages if fact.node == node and fact.follows is None and first_us <= order_of(fact)]
 
 
-def plans_to_leave(incident: Incident, node: str | None, time_us: int) -> list[Event]:
+def planned_moves_off(incident: Incident, node: str | None, time_us: int) -> list[Event]:
     """Return the planned moves off a node around its report of a lost network; they can precede the report."""
     plans = between(events_of(incident, "action-planned"), time_us - CAUSE_TO_SPLIT, time_us + ATTRIBUTE_TO_STOP)
     return [plan for plan in distinct_events(plans) if plan.operation == "Move" and f"{node} ->" in (plan.value or "")]

@@ -9,14 +9,14 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.operations.cron_and_timer_jobs import ScheduledJob, is_recurring_monitor, jobs_before
 
-_MAX_MONITORS = 20  # the log around each is read again
+_MAX_MONITORS = 20  # failed monitors; limited, as the log is read again around each
 
 
 @per_incident
 def change_facts(incident: Incident) -> dict[Change, Fact]:
     """Return the fact of each change; a boot is a fact of its own."""
     distinct = list(dict.fromkeys(change for change in changes_of(incident) if change.kind != BOOT))
-    return dict(zip(distinct, numbered(map(_changed, distinct)), strict=True))
+    return dict(zip(distinct, numbered(map(_change_fact, distinct)), strict=True))
 
 
 def changes(incident: Incident) -> list[Fact]:
@@ -24,9 +24,9 @@ def changes(incident: Incident) -> list[Fact]:
     return list(change_facts(incident).values())
 
 
-def _changed(change: Change) -> Fact:
-    is_between = change.since_us is not None and change.kind in (*CONFIGURATION_KINDS, TICKET)
-    time = within(change.since_us, change.time_us) if is_between else at(change.time_us)
+def _change_fact(change: Change) -> Fact:
+    is_time_uncertain = change.since_us is not None and change.kind in (*CONFIGURATION_KINDS, TICKET)
+    time = within(change.since_us, change.time_us) if is_time_uncertain else at(change.time_us)
     resource = change.resources[0] if len(change.resources) == 1 else None
     return Fact(
         FactKind.CHANGED,
@@ -46,12 +46,12 @@ def jobs(incident: Incident) -> list[Fact]:
     runs = {
         (failure.node, job.name, job.time_us): job
         for failure in monitors
-        for before in jobs_before(incident, failure)
-        for job in before
+        for preceding_jobs in jobs_before(incident, failure)
+        for job in preceding_jobs
     }
-    return numbered(_job(node, job) for (node, _, _), job in runs.items())
+    return numbered(_job_fact(node, job) for (node, _, _), job in runs.items())
 
 
-def _job(node: str | None, job: ScheduledJob) -> Fact:
+def _job_fact(node: str | None, job: ScheduledJob) -> Fact:
     time = at(job.time_us)
     return Fact(FactKind.JOB, time, time, node=node, detail=job.name, sources=(Source(job.line.file, job.line.line),))

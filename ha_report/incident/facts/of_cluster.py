@@ -10,11 +10,16 @@ from ha_report.incident.facts.of_nodes import absent
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absence_at, absences_of
 from ha_report.incident.history.final_status import last_status, members_of
-from ha_report.incident.history.mode_switches import SwitchObservation, switch_in_change, switch_in_status, times_on
+from ha_report.incident.history.mode_switches import (
+    SwitchObservation,
+    switch_in_change,
+    switch_in_status,
+    switched_on_periods,
+)
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Event, Source
-from ha_report.incident.nodes.membership_changes import join_times, label_of, node_names
+from ha_report.incident.nodes.membership_changes import join_times, label_for_node_id, node_names
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.stalls import token_timeout
@@ -22,18 +27,18 @@ from ha_report.incident.tolerances import CLOCK_SKEW, LINK_DETECTION_TIME, LOSS_
 from ha_report.times import MILLISECOND
 
 _KNET_LINK = lazy_compile(r"host: (?P<host>\d+) link: (?P<link>\d+)")
-_DOWN, _UP = ("down", "dead", "faulty"), ("up", "recovered")
-_WITHOUT_QUORUM = ("lost", "non-primary")
+_LINK_DOWN_STATES, _LINK_UP_STATES = ("down", "dead", "faulty"), ("up", "recovered")
+_NO_QUORUM_VALUES = ("lost", "non-primary")
 
 
 def links_down(incident: Incident) -> list[Fact]:
     """Return when a link between two nodes was down while both were up, merging the reports of its two ends."""
-    seen_by_one = (fact for fact in _links_by_writer(incident) if not _is_due_to_absence(incident, fact))
-    found: list[Fact] = []
-    for link_facts in grouped(seen_by_one, lambda fact: (frozenset((fact.node, *fact.others)), fact.detail)).values():
+    one_sided = (fact for fact in _links_by_writer(incident) if not _is_due_to_absence(incident, fact))
+    merged: list[Fact] = []
+    for link_facts in grouped(one_sided, lambda fact: (frozenset((fact.node, *fact.others)), fact.detail)).values():
         ordered = sorted(link_facts, key=lambda fact: fact.time_us or 0)
-        found += map(_merged, in_runs(ordered, _is_other_end))
-    return numbered(found)
+        merged += map(_merge_link_reports, in_runs(ordered, _is_peer_report))
+    return numbered(merged)
 
 
 def _links_by_writer(incident: Incident) -> Iterator[Fact]:
@@ -44,23 +49,32 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
         if event.kind == "stack-started":
             if "Pacemaker" not in event.text:
                 yield from (fact._replace(end=Bounds(fact.time_us, None)) for fact in down.pop(event.writer).values())
-        elif (link := _link_of(incident, event)) and (event.value or "").lower() in _DOWN:
+        elif (link := _link_of(incident, event)) and (event.value or "").lower() in _LINK_DOWN_STATES:
             peers = (link[0],) if link[0] else ()
             fact = Fact(
-                FactKind.LINK_DOWN, _noticed(incident, event), None, node=event.writer, others=peers, detail=link[1]
+                FactKind.LINK_DOWN,
+                _link_change_bounds(incident, event),
+                None,
+                node=event.writer,
+                others=peers,
+                detail=link[1],
             )
             down_links.setdefault(link, fact._replace(sources=distinct_sources(event)))
-        elif link in down_links and link and (event.kind == "link-joined" or (event.value or "").lower() in _UP):
+        elif (
+            link in down_links
+            and link
+            and (event.kind == "link-joined" or (event.value or "").lower() in _LINK_UP_STATES)
+        ):
             fact = down_links.pop(link)
-            end = _noticed(incident, event)
+            end = _link_change_bounds(incident, event)
             yield fact._replace(
                 end=within(last_of(end.earliest_us, fact.begin.latest_us), end.latest_us),
                 sources=distinct_sources(*fact.sources, event),
             )
-    yield from (_unless_peer_joined(incident, fact) for down_links in down.values() for fact in down_links.values())
+    yield from (_end_if_peer_rejoined(incident, fact) for down_links in down.values() for fact in down_links.values())
 
 
-def _unless_peer_joined(incident: Incident, fact: Fact) -> Fact:
+def _end_if_peer_rejoined(incident: Incident, fact: Fact) -> Fact:
     """Give a link that was never reported up an unknown end, if its peer has joined since."""
     joined_us = last_of(*(time_us for peer in fact.others for time_us in join_times(incident, peer)[-1:]))
     return fact._replace(end=Bounds(fact.time_us, None)) if (joined_us or 0) > (fact.time_us or END_OF_TIME) else fact
@@ -69,9 +83,9 @@ def _unless_peer_joined(incident: Incident, fact: Fact) -> Fact:
 def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
     """Return the node at the other end, if the link has only one, and the number or name of the link."""
     if event.kind == "link-joined" and event.reason and event.value:
-        return node_names(incident).get(event.reason) or label_of(event.reason), event.value
-    if found := _KNET_LINK.search(event.text):
-        return node_names(incident).get(found["host"]) or label_of(found["host"]), found["link"]
+        return node_names(incident).get(event.reason) or label_for_node_id(event.reason), event.value
+    if match := _KNET_LINK.search(event.text):
+        return node_names(incident).get(match["host"]) or label_for_node_id(match["host"]), match["link"]
     if "network interface" in event.text or event.reason is None:
         return None
     is_ring = event.value in ("FAULTY", "recovered")
@@ -80,7 +94,7 @@ def _link_of(incident: Incident, event: Event) -> tuple[str | None, str] | None:
     return (event.node, event.reason) if event.node != event.writer else None
 
 
-def _noticed(incident: Incident, event: Event) -> Bounds:
+def _link_change_bounds(incident: Incident, event: Event) -> Bounds:
     """Return when a link changed: corosync and Heartbeat take at most their timeout to notice."""
     timeout = token_timeout(incident, event.writer)
     delay_us = round(timeout.length_ms * MILLISECOND) + CLOCK_SKEW if timeout else LINK_DETECTION_TIME
@@ -99,19 +113,19 @@ def _is_due_to_absence(incident: Incident, fact: Fact) -> bool:
     return False
 
 
-def _is_other_end(run: list[Fact], fact: Fact) -> bool:
+def _is_peer_report(run: list[Fact], fact: Fact) -> bool:
     first = run[0]
-    is_open = first.end is None or (fact.time_us or 0) <= (first.end.latest_us or first.end.earliest_us or 0) + _width(
-        first
-    )
-    return len(run) == 1 and first.node != fact.node and is_open
+    is_still_down = first.end is None or (fact.time_us or 0) <= (
+        first.end.latest_us or first.end.earliest_us or 0
+    ) + _begin_uncertainty_us(first)
+    return len(run) == 1 and first.node != fact.node and is_still_down
 
 
-def _width(fact: Fact) -> int:
+def _begin_uncertainty_us(fact: Fact) -> int:
     return fact.begin.width_us or 0
 
 
-def _merged(run: list[Fact]) -> Fact:
+def _merge_link_reports(run: list[Fact]) -> Fact:
     """Return a link that was down from when one node noticed until both had it again."""
     ends = [fact.end for fact in run if fact.end and fact.end.latest_us] or [fact.end for fact in run if fact.end]
     end = (
@@ -126,7 +140,7 @@ def _merged(run: list[Fact]) -> Fact:
 def split_facts(incident: Incident) -> dict[Partition | None, Fact]:
     """Return the fact of each partition; None stands for one that only the nodes' last outputs show."""
     by_partition: dict[Partition | None, Fact] = {
-        partition: _split(incident, partition) for partition in partitions(incident) if len(partition.sides) > 1
+        partition: _split_fact(incident, partition) for partition in partitions(incident) if len(partition.sides) > 1
     }
     sides, status = members_of(incident).sides, last_status(incident)
     if sides and not any(fact.lasts for fact in by_partition.values()):
@@ -142,7 +156,7 @@ def splits(incident: Incident) -> list[Fact]:
     return list(split_facts(incident).values())
 
 
-def _split(incident: Incident, partition: Partition) -> Fact:
+def _split_fact(incident: Incident, partition: Partition) -> Fact:
     """Return a split.  It ends when its sides meet again, or when only one of them still runs."""
     earliest_us = first_of(*(in_ring_until(incident, departure) for departure in partition.departures))
     begin = within(earliest_us, min(silent_since(incident, departure) for departure in partition.departures))
@@ -152,7 +166,7 @@ def _split(incident: Incident, partition: Partition) -> Fact:
     end = (
         Bounds(first_of(*(bounds.earliest_us for bounds in ends)), first_of(*(bounds.latest_us for bounds in ends)))
         if ends
-        else _shown_together(incident, partition)
+        else _reunion_by_status(incident, partition)
     )
     return Fact(
         FactKind.SPLIT,
@@ -165,10 +179,10 @@ def _split(incident: Incident, partition: Partition) -> Fact:
 
 def reunion_us(incident: Incident, partition: Partition) -> int | None:
     """Return by when the sides of a split had met again, by the logs or else by the last status."""
-    return partition.end_us or (_shown_together(incident, partition) or Bounds()).latest_us
+    return partition.end_us or (_reunion_by_status(incident, partition) or Bounds()).latest_us
 
 
-def _shown_together(incident: Incident, partition: Partition) -> Bounds | None:
+def _reunion_by_status(incident: Incident, partition: Partition) -> Bounds | None:
     """Return by when a split was over, if the last output of crm_mon is later and has all its nodes as members."""
     status = last_status(incident)
     if status is None or status.is_cib or (status.time_us or 0) <= partition.begin_us + LOSS_REPORTED:
@@ -184,10 +198,12 @@ def _shown_together(incident: Incident, partition: Partition) -> Bounds | None:
 def _side_down_time(incident: Incident, side: tuple[str, ...], since_us: int) -> Bounds | None:
     """Return when the last node of a side went down after a time; None if one never did."""
     halts = [_next_halt(incident, node, since_us) for node in side]
-    known = [halt for halt in halts if halt]
-    if len(known) < len(halts):
+    known_halts = [halt for halt in halts if halt]
+    if len(known_halts) < len(halts):
         return None
-    return Bounds(last_of(*(halt.earliest_us for halt in known)), last_of(*(halt.latest_us for halt in known)))
+    return Bounds(
+        last_of(*(halt.earliest_us for halt in known_halts)), last_of(*(halt.latest_us for halt in known_halts))
+    )
 
 
 def _next_halt(incident: Incident, node: str, since_us: int) -> Bounds | None:
@@ -200,25 +216,28 @@ def _next_halt(incident: Incident, node: str, since_us: int) -> Bounds | None:
 
 
 @per_incident
-def without_quorum(incident: Incident) -> list[Fact]:
-    """Return when nodes ran without quorum after they had had it, or at the end; those that lost it together are one fact."""
+def quorum_loss_facts(incident: Incident) -> list[Fact]:
+    """Return the periods without quorum, except the wait for it after a node's start.
+
+    Nodes that lost quorum together share one fact.
+    """
     losses = sorted(
         (
             fact
-            for node, events in _quorum_lines(incident).items()
+            for node, events in _quorum_events_by_node(incident).items()
             for fact in _quorum_losses_of(incident, node, events)
         ),
         key=lambda fact: fact.time_us or 0,
     )
-    found = [
+    facts = [
         run[0]._replace(others=tuple(sorted(node for loss in run for node in loss.others)))
         for run in in_runs(losses, _is_same_loss)
     ]
     status = last_status(incident)
-    is_covered = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in found)
+    is_covered = status and any(fact.lasts or fact.span[0] <= status.order_us <= fact.span[1] for fact in facts)
     if status and status.snapshot.cluster.quorum is False and not is_covered:
         nodes = tuple(node for node, state in status.node_states.items() if state.startswith(ACTIVE_NODE_STATES))
-        found.append(
+        facts.append(
             Fact(
                 FactKind.NO_QUORUM,
                 Bounds(None, status.time_us and status.order_us),
@@ -227,16 +246,16 @@ def without_quorum(incident: Incident) -> list[Fact]:
                 sources=(status.source,),
             )
         )
-    return numbered(fact._replace(follows=_absence_before(incident, fact)) for fact in found)
+    return numbered(fact._replace(follows=_causing_absence_id(incident, fact)) for fact in facts)
 
 
-def _quorum_lines(incident: Incident) -> dict[str | None, list[Event]]:
+def _quorum_events_by_node(incident: Incident) -> dict[str | None, list[Event]]:
     return grouped(events_of(incident, "quorum"), lambda event: event.writer)
 
 
 def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event]) -> Iterator[Fact]:
-    readings = [
-        SwitchObservation(event.value in _WITHOUT_QUORUM, at(event.time_us), Source(event.file, event.line))
+    observations = [
+        SwitchObservation(event.value in _NO_QUORUM_VALUES, at(event.time_us), Source(event.file, event.line))
         for event in events
     ]
     status = last_status(incident)
@@ -245,13 +264,15 @@ def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event])
         and status.snapshot.cluster.quorum
         and status.node_states.get(node or "", "").startswith(ACTIVE_NODE_STATES)
     ):
-        readings.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=False))
-    for period in times_on(readings):
+        observations.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=False))
+    for period in switched_on_periods(observations):
         if period.end and node and _is_starting(incident, node, period.begin.time_us or 0):
             continue
         halt = _next_halt(incident, node, period.begin.time_us or 0) if node and period.begin.time_us else None
-        is_gone_first = halt and (period.end is None or (halt.latest_us or 0) < (period.end.latest_us or END_OF_TIME))
-        end = halt if is_gone_first else period.end
+        has_halted_first = halt and (
+            period.end is None or (halt.latest_us or 0) < (period.end.latest_us or END_OF_TIME)
+        )
+        end = halt if has_halted_first else period.end
         if (
             end is None or (end.latest_us or END_OF_TIME) - (period.begin.time_us or 0) > CLOCK_SKEW
         ):  # not only while a membership formed
@@ -261,7 +282,9 @@ def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event])
 def _is_starting(incident: Incident, node: str, time_us: int) -> bool:
     """Say whether a node has just started its cluster, and has not had quorum since."""
     recent = logged_by(incident, node, time_us - NEW_MEMBERSHIP, time_us, "stack-started", "quorum")
-    return bool(recent) and {event.kind for event in recent if event.value not in _WITHOUT_QUORUM} == {"stack-started"}
+    return bool(recent) and {event.kind for event in recent if event.value not in _NO_QUORUM_VALUES} == {
+        "stack-started"
+    }
 
 
 def _is_same_loss(run: list[Fact], fact: Fact) -> bool:
@@ -270,32 +293,32 @@ def _is_same_loss(run: list[Fact], fact: Fact) -> bool:
     return (fact.time_us or 0) - (first.time_us or 0) <= ONE_MOMENT and abs(ends[0] - ends[1]) <= ONE_MOMENT
 
 
-def _absence_before(incident: Incident, fact: Fact) -> str | None:
+def _causing_absence_id(incident: Incident, fact: Fact) -> str | None:
     """Return the id of the absence that had begun last when quorum was lost, and still lasted."""
     time_us = (fact.time_us or END_OF_TIME) + CLOCK_SKEW
-    during = (
+    ongoing = (
         absence
         for absence in reversed(absent(incident))
         if (absence.time_us or 0) <= time_us <= absence.span[1] + CLOCK_SKEW
     )
-    return next((absence.id for absence in during), None)
+    return next((absence.id for absence in ongoing), None)
 
 
 def tickets(incident: Incident) -> list[Fact]:
     """Return when the cluster held a ticket."""
-    readings: dict[str, list[SwitchObservation]] = {}
+    by_ticket: dict[str, list[SwitchObservation]] = {}
     for change in ticket_changes(incident):
         if change.name == "granted":
-            readings.setdefault(change.subject, []).append(switch_in_change(change, is_on=change.after == "true"))
+            by_ticket.setdefault(change.subject, []).append(switch_in_change(change, is_on=change.after == "true"))
     last = next(
         (snapshot for snapshot in reversed(incident.snapshots) if snapshot.tickets and not snapshot.input_name), None
     )
     for ticket in last.tickets if last else ():
-        readings.setdefault(ticket.name, []).append(
+        by_ticket.setdefault(ticket.name, []).append(
             switch_in_status(incident.window_us[1], ticket.source, is_on=ticket.is_granted)
         )
     return numbered(
         Fact(FactKind.TICKET, period.begin, period.end, detail=name, sources=period.sources)
-        for name, observations in readings.items()
-        for period in times_on(observations)
+        for name, observations in by_ticket.items()
+        for period in switched_on_periods(observations)
     )

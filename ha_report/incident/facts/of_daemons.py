@@ -41,10 +41,11 @@ def dead_daemons(incident: Incident) -> list[Fact]:
 def death_facts(incident: Incident) -> dict[Event, Fact]:
     """Return the fact for each event of `daemon_deaths` and `corosync_stops_under_pacemaker`."""
     died = {
-        event: _death(event)._replace(occurrences=_death_count(incident, event)) for event in daemon_deaths(incident)
+        event: _death_fact(event)._replace(occurrences=_death_count(incident, event))
+        for event in daemon_deaths(incident)
     }
     stopped = {
-        event: _death(event)._replace(how="stopped", detail=COROSYNC, reason=None)
+        event: _death_fact(event)._replace(how="stopped", detail=COROSYNC, reason=None)
         for event in corosync_stops_under_pacemaker(incident)
     }
     return numbered_by_key(died | stopped)
@@ -59,7 +60,7 @@ def _death_count(incident: Incident, death: Event) -> int:
     return sum((restart.file, restart.value) == (death.file, death.value) for restart in restarts) or 1
 
 
-def _death(event: Event) -> Fact:
+def _death_fact(event: Event) -> Fact:
     signal = event.reason if (event.reason or "").isdigit() else None
     time_us = event.time_us
     # Only its clients report the end of corosync.
@@ -98,19 +99,19 @@ def fencing_notifications(incident: Incident) -> list[Fact]:
 @per_incident
 def notice_facts(incident: Incident) -> dict[FencingNotice, Fact]:
     """Return the fact for each such notice."""
-    notices = (_notice(incident, line) for line in distinct_events(events_of(incident, "fencing-of-itself")))
-    return numbered_by_key({notice: _notified(incident, notice) for notice in notices})
+    notices = (_build_notice(incident, line) for line in distinct_events(events_of(incident, "fencing-of-itself")))
+    return numbered_by_key({notice: _notice_fact(incident, notice) for notice in notices})
 
 
-def _notice(incident: Incident, line: Event) -> FencingNotice:
+def _build_notice(incident: Incident, line: Event) -> FencingNotice:
     time_us = line.time_us or 0
     recent = fencings_while_away(incident, time_us - MAX_FENCING_RETRY_GAP, time_us)
-    of_node = (fencing for fencing in recent if fencing.node == line.writer)
-    fencing = min(of_node, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
+    node_fencings = (fencing for fencing in recent if fencing.node == line.writer)
+    fencing = min(node_fencings, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
     boot = _boot_after(incident, fencing) if fencing else None
     if boot and boot.time_us < time_us:
         return FencingNotice(line, fencing, boot, None)
-    return FencingNotice(line, fencing, None, _last_activity(incident, line))
+    return FencingNotice(line, fencing, None, _last_fencing_activity(incident, line))
 
 
 def _boot_after(incident: Incident, fencing: Fencing) -> Boot | None:
@@ -119,7 +120,7 @@ def _boot_after(incident: Incident, fencing: Fencing) -> Boot | None:
     return next_boot(incident, fencing.node, since_us)
 
 
-def _last_activity(incident: Incident, notice: Event) -> Event | None:
+def _last_fencing_activity(incident: Incident, notice: Event) -> Event | None:
     earlier = logged_by(incident, notice.writer, 0, notice.time_us or 0, "stack-started", *_FENCING_ACTIVITY)
     last = next(
         (event for event in reversed(earlier) if event.kind == "stack-started" or event.node == notice.writer), None
@@ -127,7 +128,7 @@ def _last_activity(incident: Incident, notice: Event) -> Event | None:
     return last if notice.writer and last and last.kind in _FENCING_ACTIVITY else None
 
 
-def _notified(incident: Incident, notice: FencingNotice) -> Fact:
+def _notice_fact(incident: Incident, notice: FencingNotice) -> Fact:
     line, how = notice.line, None
     if notice.boot:
         how = "after boot"

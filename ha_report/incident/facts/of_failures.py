@@ -9,7 +9,12 @@ from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, num
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absences_of
 from ha_report.incident.history.final_status import last_status
-from ha_report.incident.history.mode_switches import SwitchedOnPeriod, SwitchObservation, switch_in_status, times_on
+from ha_report.incident.history.mode_switches import (
+    SwitchedOnPeriod,
+    SwitchObservation,
+    switch_in_status,
+    switched_on_periods,
+)
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.remaining_effects import is_cleaned_up
 from ha_report.incident.history.time_bounds import Bounds, at, first_of, within
@@ -21,18 +26,18 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.times import microseconds
 
-_ResourceAndNode = tuple[str, str]  # resource and node
+_ResourceAndNode = tuple[str, str]
 INFINITY = 1_000_000
 _CLONE_PREFIXES = ("cl-", "cl_", "ms-", "ms_")
-_NO_COUNT = ("0", "(unset)", "(null)")
-_KEEPS_RECORDS = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may come back without a restart
+_CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
+_ONSETS_KEEPING_HISTORY = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may come back without a restart
 
 
 @per_incident
 def failed_facts(incident: Incident) -> dict[Failure, Fact]:
     """Return the fact of each failure."""
     ordered = sorted(failures(incident), key=lambda failure: failure.time_us or END_OF_TIME)
-    return dict(zip(ordered, numbered(map(_failed, ordered)), strict=True))
+    return dict(zip(ordered, numbered(map(_failure_fact, ordered)), strict=True))
 
 
 def failed(incident: Incident) -> list[Fact]:
@@ -48,7 +53,7 @@ def _how_it_failed(failure: Failure) -> str:
     return "not running" if failure.rc == OcfRc.NOT_RUNNING else "error"
 
 
-def _failed(failure: Failure) -> Fact:
+def _failure_fact(failure: Failure) -> Fact:
     last = failure.operations[-1]
     operation = failure.operation if failure.knows_operation else None
     return Fact(
@@ -67,13 +72,13 @@ def _failed(failure: Failure) -> Fact:
 
 def last_failure(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Fact | None:
     """Return the failure of a resource on a node that happened last up to a time."""
-    runs = _runs_at(incident, resource, node)
+    runs = _failure_times(incident, resource, node)
     index = bisect_left(runs, END_OF_TIME + 1 if time_us is None else time_us + CLOCK_SKEW, key=lambda run: run[0])
     return failed_facts(incident)[runs[index - 1][1]] if index else None
 
 
 @per_incident
-def _runs_at(incident: Incident, resource: str, node: str | None) -> list[tuple[int, Failure]]:
+def _failure_times(incident: Incident, resource: str, node: str | None) -> list[tuple[int, Failure]]:
     """Return each time at which a resource failed on a node; a failure without a time counts as the oldest."""
     runs = (
         (microseconds(run.time) if run.time else 0, failure)
@@ -86,14 +91,14 @@ def _runs_at(incident: Incident, resource: str, node: str | None) -> list[tuple[
 def clean_ups(incident: Incident) -> list[Fact]:
     """Return when the records of a resource on a node were erased on request."""
     events = (event for event in distinct_events(events_of(incident, "resource-cleaned")) if _is_about_resource(event))
-    found = []
+    facts = []
     for (resource, node), clean_up_events in grouped(events, _cleaned_resource_and_node).items():
         for first, *_ in in_runs(
             clean_up_events, lambda run, event: (event.time_us or 0) - (run[0].time_us or 0) <= ONE_MOMENT
         ):
             failure = last_failure(incident, resource, node, first.time_us and first.time_us - CLOCK_SKEW)
             time = at(first.time_us)
-            found.append(
+            facts.append(
                 Fact(
                     FactKind.CLEANED_UP,
                     time,
@@ -104,7 +109,7 @@ def clean_ups(incident: Incident) -> list[Fact]:
                     sources=distinct_sources(first),
                 )
             )
-    return numbered(found)
+    return numbered(facts)
 
 
 def _is_about_resource(event: Event) -> bool:
@@ -115,7 +120,7 @@ def _cleaned_resource_and_node(event: Event) -> _ResourceAndNode:
     return base_name(event.resource or ""), event.writer or event.node or ""
 
 
-def failure_effects(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:
+def failures_with_on_fail(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:
     """Yield the failures of operations with this on-fail, each with the time at which its record was erased."""
     for failure, fact in failed_facts(incident).items():
         if failure.node and failure.has_result and _on_fail(incident, failure) == on_fail:
@@ -128,12 +133,14 @@ def failure_effects(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bo
 
 
 def _on_fail(incident: Incident, failure: Failure) -> str | None:
-    """Return the on-fail of a failed operation.  That of a stop is "block" by default where fencing is off."""
+    """Return the on-fail of a failed operation.  Without fencing, the default for a stop is "block"."""
     resource, interval_ms = resource_of(incident, failure.resource), failure.first.interval_ms
     if failure.is_probe:
         return None
-    named = [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
-    settings = {operation.on_fail for operation in named if interval_ms in (None, operation.interval_ms or 0)}
+    operations = (
+        [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
+    )
+    settings = {operation.on_fail for operation in operations if interval_ms in (None, operation.interval_ms or 0)}
     if failure.operation == "stop" and settings <= {None} and fencing_is_off(incident):
         return "block"
     return settings.pop() if len(settings) == 1 else None
@@ -142,7 +149,7 @@ def _on_fail(incident: Incident, failure: Failure) -> str | None:
 def _end_of_record(incident: Incident, failure: Failure, time_us: int | None) -> Bounds | None:
     """Return when the cluster erased its record of a failure; None if it has not."""
     ends = _erasures(incident, failure.resource, failure.node or "")
-    index = bisect_left(ends, time_us or END_OF_TIME, key=lambda reading: reading.time.latest_us or END_OF_TIME)
+    index = bisect_left(ends, time_us or END_OF_TIME, key=lambda observation: observation.time.latest_us or END_OF_TIME)
     if index < len(ends):
         return within(max(ends[index].time.earliest_us or 0, time_us or 0) or None, ends[index].time.latest_us)
     return within(time_us, incident.window_us[1]) if is_cleaned_up(incident, failure) else None
@@ -151,30 +158,30 @@ def _end_of_record(incident: Incident, failure: Failure, time_us: int | None) ->
 @per_incident
 def _erasures(incident: Incident, resource: str, node: str) -> list[SwitchObservation]:
     """Return in order what erased the failures of a resource on a node: a clean-up, their expiry, or the node's restart."""
-    found = [
+    erasures = [
         SwitchObservation(is_on=False, time=at(event.time_us), source=Source(event.file, event.line))
         for event in _fail_count_events(incident).get((resource, node), ())
-        if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in _NO_COUNT)
+        if event.kind == "resource-cleaned" or (event.kind == "fail-count" and event.value in _CLEARED_COUNT_VALUES)
     ]
     for absence in absences_of(incident, node):
-        if absence.onset not in _KEEPS_RECORDS or absence.fenced or absence.boots:
+        if absence.onset not in _ONSETS_KEEPING_HISTORY or absence.fenced or absence.boots:
             latest_us = (
                 first_of(absence.fenced and absence.fenced.end_us, absence.end and absence.end.latest_us)
                 or absence.noticed_us
             )
-            found.append(
+            erasures.append(
                 SwitchObservation(
                     is_on=False, time=within(absence.begin.earliest_us, latest_us), source=absence.periods[0].source
                 )
             )
-    return sorted(found, key=lambda reading: reading.time.latest_us or END_OF_TIME)
+    return sorted(erasures, key=lambda observation: observation.time.latest_us or END_OF_TIME)
 
 
 @per_incident
 def _fail_count_events(incident: Incident) -> dict[_ResourceAndNode, list[Event]]:
     """Return fail counts, bans and clean-ups by resource and node; a clone's lines go to its failed members."""
     kinds = ("fail-count", "resource-cleaned", "banned-by-failures", "restart-prevented")
-    found: dict[_ResourceAndNode, list[Event]] = {}
+    by_key: dict[_ResourceAndNode, list[Event]] = {}
     for event in filter(_is_about_resource, events_of(incident, *kinds)):
         name, node = (
             _cleaned_resource_and_node(event)
@@ -183,19 +190,22 @@ def _fail_count_events(incident: Incident) -> dict[_ResourceAndNode, list[Event]
         )
         members = primitives_in(incident, name)
         if members == [name] and event.kind == "banned-by-failures" and not failures_at(incident, name, node):
-            members = _failed_in(incident, name, node) or members
+            members = _failed_primitive_of_clone(incident, name, node) or members
         for member in (
             members
             if len(members) == 1
             else [primitive for primitive in members if failures_at(incident, primitive, node)]
         ):
-            found.setdefault((member, "" if event.value == "anywhere" else node or ""), []).append(event)
-    return found
+            by_key.setdefault((member, "" if event.value == "anywhere" else node or ""), []).append(event)
+    return by_key
 
 
 @per_incident
-def _failed_in(incident: Incident, clone: str, node: str | None) -> list[str]:
-    """Return what failed on a node in a clone that no configuration shows: pcs and crm name it after its primitive."""
+def _failed_primitive_of_clone(incident: Incident, clone: str, node: str | None) -> list[str]:
+    """Return the failed primitive of a clone whose configuration is unknown.
+
+    pcs and crm name a clone after its primitive.
+    """
     failed = {failure.resource for failure in failures(incident) if failure.node == node}
     names = (
         clone.removesuffix("-clone"),
@@ -209,9 +219,9 @@ def bans_by_failures(incident: Incident) -> Iterator[Fact]:
     """Yield when failures kept a resource off a node, or off all nodes."""
     counts = grouped(incident.fail_counts, lambda count: (base_name(count.resource), count.node))
     for resource, node in dict.fromkeys([*_fail_count_events(incident), *counts]):
-        for ban in _times_banned(incident, resource, node, counts.get((resource, node), [])):
-            where = node or _fatal_node(incident, resource)
-            failure = last_failure(incident, resource, where, ban.begin.latest_us)
+        for ban in _ban_periods(incident, resource, node, counts.get((resource, node), [])):
+            failed_node = node or _node_with_fatal_error(incident, resource)
+            failure = last_failure(incident, resource, failed_node, ban.begin.latest_us)
             begin = ban.begin
             if begin.earliest_us is None and failure and failure.occurrences == 1:
                 begin = within(failure.time_us, begin.latest_us)
@@ -223,46 +233,48 @@ def bans_by_failures(incident: Incident) -> Iterator[Fact]:
                 node or None,
                 how=ban.how,
                 follows=failure and failure.id,
-                sources=distinct_sources(_announcement(incident, (resource, node), ban), *ban.sources),
+                sources=distinct_sources(_scheduler_ban_event(incident, (resource, node), ban), *ban.sources),
             )
 
 
-def _announcement(incident: Incident, key: _ResourceAndNode, ban: SwitchedOnPeriod) -> Event | None:
+def _scheduler_ban_event(incident: Incident, key: _ResourceAndNode, ban: SwitchedOnPeriod) -> Event | None:
     """Return the scheduler's line about a ban that has just begun: it says more than the fail count."""
     time_us = ban.begin.latest_us or 0
     near = between(_fail_count_events(incident).get(key, []), time_us - ROUNDING, time_us + ONE_MOMENT)
     return next((event for event in near if event.kind == "banned-by-failures"), None)
 
 
-def _fatal_node(incident: Incident, resource: str) -> str | None:
+def _node_with_fatal_error(incident: Incident, resource: str) -> str | None:
     fatal = (
         failure for failure in failures(incident) if failure.resource == resource and failure.rc == OcfRc.NOT_CONFIGURED
     )
     return next((failure.node for failure in fatal), None)
 
 
-def _times_banned(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
+def _ban_periods(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
     events = _fail_count_events(incident).get((resource, node), [])
-    limit = _migration_threshold(incident, resource, counts)
-    readings = list(_by_counts(events, limit))
-    if not readings or limit is None:  # fail counts are preferred: the scheduler can repeat a stale ban
-        readings += _by_scheduler(events)
-    readings += (
-        _reading(event, "hard error" if node else "fatal error")
+    threshold = _migration_threshold(incident, resource, counts)
+    observations = list(_bans_from_fail_counts(events, threshold))
+    if not observations or threshold is None:  # fail counts are preferred: the scheduler can repeat a stale ban
+        observations += _bans_from_scheduler(events)
+    observations += (
+        _ban_observation(event, "hard error" if node else "fatal error")
         for event in events
         if event.kind == "restart-prevented"
     )
-    status, failed_on = last_status(incident), node or _fatal_node(incident, resource) or ""
-    if status and any(_is_reached(count, limit) for count in counts):
-        readings.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=True, how="failures"))
-    if not any(reading.is_on for reading in readings):
+    status, failed_on = last_status(incident), node or _node_with_fatal_error(incident, resource) or ""
+    if status and any(_reaches_threshold(count, threshold) for count in counts):
+        observations.append(
+            switch_in_status(status.time_us and status.order_us, status.source, is_on=True, how="failures")
+        )
+    if not any(observation.is_on for observation in observations):
         return []
-    readings += _erasures(incident, resource, failed_on)
-    readings += _later_starts(incident, resource, node)
+    observations += _erasures(incident, resource, failed_on)
+    observations += _start_observations(incident, resource, node)
     node_failures = failures_at(incident, resource, failed_on)
     if node_failures and all(is_cleaned_up(incident, failure) for failure in node_failures):
-        readings.append(switch_in_status(incident.window_us[1], None, is_on=False))
-    return [run[0]._replace(end=run[-1].end) for run in in_runs(times_on(readings), _is_renewed_at_once)]
+        observations.append(switch_in_status(incident.window_us[1], None, is_on=False))
+    return [run[0]._replace(end=run[-1].end) for run in in_runs(switched_on_periods(observations), _is_renewed_at_once)]
 
 
 def _is_renewed_at_once(run: list[SwitchedOnPeriod], ban: SwitchedOnPeriod) -> bool:
@@ -271,56 +283,56 @@ def _is_renewed_at_once(run: list[SwitchedOnPeriod], ban: SwitchedOnPeriod) -> b
     return ban.how == run[-1].how and (ban.begin.latest_us or END_OF_TIME) - (end_us or 0) < ROUNDING // 2
 
 
-def _reading(event: Event, how: str) -> SwitchObservation:
+def _ban_observation(event: Event, how: str) -> SwitchObservation:
     return SwitchObservation(is_on=True, time=at(event.time_us), source=Source(event.file, event.line), how=how)
 
 
-def _by_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
+def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
     """Yield the bans that the scheduler names; each has held since the last failure, unless that was just erased."""
-    counted: Event | None = None
+    last_count: Event | None = None
     for event in events:
         if event.kind == "fail-count":
-            counted = event
-        elif event.kind == "banned-by-failures" and counted and counted.value not in _NO_COUNT:
-            yield _reading(event, "failures")._replace(time=within(counted.time_us, event.time_us))
-        elif event.kind == "banned-by-failures" and not (counted and _is_at_once(counted, event)):
-            yield _reading(event, "failures")
+            last_count = event
+        elif event.kind == "banned-by-failures" and last_count and last_count.value not in _CLEARED_COUNT_VALUES:
+            yield _ban_observation(event, "failures")._replace(time=within(last_count.time_us, event.time_us))
+        elif event.kind == "banned-by-failures" and not (last_count and _is_simultaneous(last_count, event)):
+            yield _ban_observation(event, "failures")
 
 
-def _is_at_once(first: Event, second: Event) -> bool:
+def _is_simultaneous(first: Event, second: Event) -> bool:
     return (second.time_us or 0) - (first.time_us or 0) <= ROUNDING
 
 
 def _migration_threshold(incident: Incident, resource: str, counts: list[FailCount]) -> int | None:
     """Return the migration-threshold, where 0 means none; None if neither a configuration nor a status shows it."""
-    shown = next((count.threshold for count in counts if count.threshold), None)
-    text = shown or migration_threshold_of(incident, resource)
-    return None if text is None else _number(text)
+    in_status = next((count.threshold for count in counts if count.threshold), None)
+    text = in_status or migration_threshold_of(incident, resource)
+    return None if text is None else _parse_count(text)
 
 
-def _number(text: str) -> int:
+def _parse_count(text: str) -> int:
     if "INFINITY" in text.upper():
         return INFINITY
     return min(int(text[:9]), INFINITY) if text.isdecimal() else 0
 
 
-def _is_reached(count: FailCount, limit: int | None) -> bool:
-    return limit != 0 and _number(count.value) >= (limit or INFINITY)
+def _reaches_threshold(count: FailCount, threshold: int | None) -> bool:
+    return threshold != 0 and _parse_count(count.value) >= (threshold or INFINITY)
 
 
-def _by_counts(events: list[Event], limit: int | None) -> Iterator[SwitchObservation]:
+def _bans_from_fail_counts(events: list[Event], threshold: int | None) -> Iterator[SwitchObservation]:
     """Yield when the fail counts of all operations together reached the threshold."""
     counts: dict[tuple[str | None, int | None], int] = {}
     for event in events:
         if event.kind == "fail-count" and event.value != "value++":
-            counts[event.operation, event.interval_ms] = _number(event.value or "")
-            if limit != 0 and _number(event.value or "") and sum(counts.values()) >= (limit or INFINITY):
-                yield _reading(event, "failures")
+            counts[event.operation, event.interval_ms] = _parse_count(event.value or "")
+            if threshold != 0 and _parse_count(event.value or "") and sum(counts.values()) >= (threshold or INFINITY):
+                yield _ban_observation(event, "failures")
         elif event.kind == "resource-cleaned":
             counts.clear()
 
 
-def _later_starts(incident: Incident, resource: str, node: str) -> Iterator[SwitchObservation]:
+def _start_observations(incident: Incident, resource: str, node: str) -> Iterator[SwitchObservation]:
     """Yield a "not banned" observation for each successful start."""
     by_node = history_of(incident).periods.get(resource, {})
     for periods in (by_node.get(node, ()),) if node else by_node.values():

@@ -33,7 +33,7 @@ def request_facts(incident: Incident) -> dict[FenceRequest, Fact]:
         (request for node_requests in fence_requests(incident).values() for request in node_requests),
         key=lambda item: item.time_us,
     )
-    return dict(zip(requests, numbered(_requested(incident, request) for request in requests), strict=True))
+    return dict(zip(requests, numbered(_request_fact(incident, request) for request in requests), strict=True))
 
 
 def requests(incident: Incident) -> list[Fact]:
@@ -41,7 +41,7 @@ def requests(incident: Incident) -> list[Fact]:
     return list(request_facts(incident).values())
 
 
-def _requested(incident: Incident, request: FenceRequest) -> Fact:
+def _request_fact(incident: Incident, request: FenceRequest) -> Fact:
     failure = request.decision and blamed_failure(incident, request.decision)
     return Fact(
         FactKind.FENCING_REQUESTED,
@@ -67,7 +67,7 @@ def devices_tried(incident: Incident) -> list[Fact]:
     originals = [
         event for event in answers if event.rc is not None
     ] or answers  # the others repeat these to the originator
-    found = []
+    facts = []
     for (node, device, has_worked), events in grouped(
         originals, lambda event: (event.node, event.value, device_worked(event))
     ).items():
@@ -82,10 +82,10 @@ def devices_tried(incident: Incident) -> list[Fact]:
                 detail=device,
                 occurrences=len(run),
             )
-            found.append(
+            facts.append(
                 fact._replace(follows=id_of_absence(incident, node, first.time_us), sources=distinct_sources(first))
             )
-    return numbered(found)
+    return numbered(facts)
 
 
 def _is_retry(run: list[Event], event: Event) -> bool:
@@ -100,25 +100,25 @@ def results(incident: Incident, kind: FactKind) -> list[Fact]:
 @per_incident
 def result_facts(incident: Incident) -> dict[Fencing, list[Fact]]:
     """Return the facts of each fencing: that it failed, that it succeeded, or first one and then the other."""
-    episodes = {
+    absence_ids = {
         fencing: absent_facts(incident)[absence].id for absence in absences(incident) for fencing in absence.fencings
     }
     pairs = [
         (
             fencing,
             fact._replace(
-                follows=episodes.get(fencing) or (fencing.request and request_facts(incident)[fencing.request].id)
+                follows=absence_ids.get(fencing) or (fencing.request and request_facts(incident)[fencing.request].id)
             ),
         )
         for fencing in fencings(incident)
-        for fact in _results(incident, fencing)
+        for fact in _facts_of_fencing(incident, fencing)
     ]
-    found: dict[Fencing, list[Fact]] = {fencing: [] for fencing in fencings(incident)}
+    by_fencing: dict[Fencing, list[Fact]] = {fencing: [] for fencing in fencings(incident)}
     for kind in (FactKind.FENCING_FAILED, FactKind.FENCED, FactKind.FENCING_CONFIRMED):
         pairs_of_kind = sorted((pair for pair in pairs if pair[1].kind is kind), key=lambda pair: pair[1].time_us or 0)
         for (fencing, _), fact in zip(pairs_of_kind, numbered(fact for _, fact in pairs_of_kind), strict=True):
-            found[fencing].append(fact)
-    return found
+            by_fencing[fencing].append(fact)
+    return by_fencing
 
 
 def _how_it_failed(fencing: Fencing) -> str | None:
@@ -129,21 +129,21 @@ def _how_it_failed(fencing: Fencing) -> str | None:
     return None if fencing.is_from_status_only else "error"  # a status need not say why
 
 
-def _results(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
+def _facts_of_fencing(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
     failed = [event for event in fencing.results if not fencing_succeeded(event)]
-    if failed and (not fencing.done or (failed[-1].time_us or 0) < fencing.end_us):
+    if failed and (not fencing.succeeded or (failed[-1].time_us or 0) < fencing.end_us):
         how = _how_it_failed(fencing)
         fact = Fact(
             FactKind.FENCING_FAILED, at(failed[-1].time_us), _end_of_wait(incident, fencing), node=fencing.node, how=how
         )
         yield fact._replace(occurrences=fencing.failed_tries, sources=distinct_sources(failed[-1]))
-    if fencing.done:
-        kind, by = (
+    if fencing.succeeded:
+        kind, executors = (
             FactKind.FENCING_CONFIRMED if fencing.by_hand else FactKind.FENCED,
             (fencing.fenced_by,) if fencing.fenced_by else (),
         )
         time = _time_of_success(incident, fencing)
-        yield Fact(kind, time, time, node=fencing.node, others=by, sources=distinct_sources(fencing.results[0]))
+        yield Fact(kind, time, time, node=fencing.node, others=executors, sources=distinct_sources(fencing.results[0]))
 
 
 def _time_of_success(incident: Incident, fencing: Fencing) -> Bounds:
@@ -157,7 +157,7 @@ def _time_of_success(incident: Incident, fencing: Fencing) -> Bounds:
 
 def _end_of_wait(incident: Incident, fencing: Fencing) -> Bounds | None:
     """Return when a failed fencing no longer mattered: a later one succeeded, or the node joined."""
-    if fencing.done:
+    if fencing.succeeded:
         return at(fencing.end_us)
     absence = absence_at(incident, fencing.node, fencing.end_us)
     if fencing.rejoined_us:  # the node that reports this may have been away itself
@@ -168,8 +168,8 @@ def _end_of_wait(incident: Incident, fencing: Fencing) -> Bounds | None:
     later = (
         attempt for attempt in fencings(incident) if attempt.node == fencing.node and attempt.end_us > fencing.end_us
     )
-    if done := next((attempt for attempt in later if attempt.done), None):
-        return at(done.end_us)
+    if success := next((attempt for attempt in later if attempt.succeeded), None):
+        return at(success.end_us)
     status = last_status(incident)
     state = status.node_states.get(fencing.node, "unclean") if status else "unclean"
     if status and "unclean" not in state and state != "offline" and (status.time_us or 0) > fencing.end_us:

@@ -8,7 +8,7 @@ from ha_report.incident.cluster_config.constraint_graph import MINUS_INFINITY, c
 from ha_report.incident.cluster_config.lookups import FALSE, configurations, primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
-from ha_report.incident.facts.of_failures import bans_by_failures, failure_effects
+from ha_report.incident.facts.of_failures import bans_by_failures, failures_with_on_fail
 from ha_report.incident.facts.of_outages import outages
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.disabled_periods import REMOVED
@@ -20,8 +20,8 @@ from ha_report.incident.history.mode_switches import (
     configuration_changes,
     switch_in_change,
     switch_in_status,
-    switched,
-    times_on,
+    switched_on_periods,
+    switches_in_changes,
 )
 from ha_report.incident.history.model import Span
 from ha_report.incident.history.periods import history_of
@@ -34,17 +34,17 @@ _BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P
 
 def bans(incident: Incident) -> list[Fact]:
     """Return when failures or a location constraint kept a resource off a node."""
-    return numbered([*bans_by_failures(incident), *_by_constraints(incident)])
+    return numbered([*bans_by_failures(incident), *_bans_by_constraints(incident)])
 
 
-def _by_constraints(incident: Incident) -> Iterator[Fact]:
-    readings: dict[tuple[str | None, str, str], list[SwitchObservation]] = {}
+def _bans_by_constraints(incident: Incident) -> Iterator[Fact]:
+    by_key: dict[tuple[str | None, str, str], list[SwitchObservation]] = {}
     for change in configuration_changes(incident)[0]:
         is_constraint_change = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
         if is_constraint_change and (ban := _BAN.fullmatch(change.after or change.before or "")):
             key: tuple[str | None, str, str] = change.subject, ban["resource"], ban["node"]
-            readings.setdefault(key, []).append(switch_in_change(change, is_on=change.effect == ADDED))
-    lasting: dict[tuple[str | None, str, str], Source] = {
+            by_key.setdefault(key, []).append(switch_in_change(change, is_on=change.effect == ADDED))
+    current_bans: dict[tuple[str | None, str, str], Source] = {
         (row.id, name, row.node): row.source
         for row in constraints(incident, "location")
         if row.node and row.score in MINUS_INFINITY and not is_for_promoted_role(row)
@@ -53,11 +53,13 @@ def _by_constraints(incident: Incident) -> Iterator[Fact]:
     has_constraints = any(
         configuration.source_format == "cib" or configuration.constraints for configuration in configurations(incident)
     )
-    for key in dict.fromkeys([*readings, *lasting]):
-        observations = readings.get(key, [])
-        if has_constraints and not (observations and observations[-1].is_on == (key in lasting)):
-            observations.append(switch_in_status(incident.window_us[1], lasting.get(key), is_on=key in lasting))
-        for period in times_on(observations):
+    for key in dict.fromkeys([*by_key, *current_bans]):
+        observations = by_key.get(key, [])
+        if has_constraints and not (observations and observations[-1].is_on == (key in current_bans)):
+            observations.append(
+                switch_in_status(incident.window_us[1], current_bans.get(key), is_on=key in current_bans)
+            )
+        for period in switched_on_periods(observations):
             yield Fact(
                 FactKind.BANNED,
                 period.begin,
@@ -73,14 +75,19 @@ def _by_constraints(incident: Incident) -> Iterator[Fact]:
 def holds(incident: Incident) -> list[Fact]:
     """Return when a resource was disabled, deleted or unmanaged, held by its on-fail, or not started for lack of quorum."""
     return numbered(
-        [*_disabled_or_removed(incident), *_unmanaged(incident), *_by_on_fail(incident), *_without_quorum(incident)]
+        [
+            *_disabled_or_removed_holds(incident),
+            *_unmanaged_holds(incident),
+            *_on_fail_holds(incident),
+            *_no_quorum_holds(incident),
+        ]
     )
 
 
-def _disabled_or_removed(incident: Incident) -> Iterator[Fact]:
+def _disabled_or_removed_holds(incident: Incident) -> Iterator[Fact]:
     status_files = {snapshot.file for snapshot in incident.snapshots}
-    for name, spans in history_of(incident).unwanted.items():
-        for span in (candidate for candidate in spans if _is_real(candidate, status_files)):
+    for name, spans in history_of(incident).disabled_spans.items():
+        for span in (candidate for candidate in spans if _is_real_hold(candidate, status_files)):
             begin_us, end_us = (time_us if time_us < END_OF_TIME - 1 else None for time_us in span[:2])
             begin = at(begin_us) if span.is_exact else Bounds(None, begin_us)
             yield Fact(
@@ -93,36 +100,36 @@ def _disabled_or_removed(incident: Incident) -> Iterator[Fact]:
             )
 
 
-def _is_real(span: Span, status_files: set[str]) -> bool:
+def _is_real_hold(span: Span, status_files: set[str]) -> bool:
     """Say whether a resource was really disabled or deleted, and not just temporarily missing from a status."""
     return span.lasts or span.what != REMOVED or span.source is None or span.source.file not in status_files
 
 
-def _unmanaged(incident: Incident) -> Iterator[Fact]:
-    readings: dict[str, list[SwitchObservation]] = {}
+def _unmanaged_holds(incident: Incident) -> Iterator[Fact]:
+    by_key: dict[str, list[SwitchObservation]] = {}
     for subject, changes in changes_of_setting(incident, "meta is-managed").items():
         for name in primitives_in(incident, subject):
-            readings.setdefault(name, []).extend(switched(changes, FALSE))
+            by_key.setdefault(name, []).extend(switches_in_changes(changes, FALSE))
     status = last_status(incident)
-    is_maintained = any(period.end is None for period in cluster_maintenance(incident))
-    maintained = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}
-    for row in status.snapshot.resources if status and not is_maintained else ():
-        if row.managed is False and not (row.failed or row.blocked or row.node in maintained):
-            readings.setdefault(base_name(row.id), []).append(
+    is_cluster_in_maintenance = any(period.end is None for period in cluster_maintenance(incident))
+    maintenance_nodes = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}
+    for row in status.snapshot.resources if status and not is_cluster_in_maintenance else ():
+        if row.managed is False and not (row.failed or row.blocked or row.node in maintenance_nodes):
+            by_key.setdefault(base_name(row.id), []).append(
                 switch_in_status(status and status.time_us, status and status.source, is_on=True)
             )
-    for name, observations in readings.items():
+    for name, observations in by_key.items():
         yield from (
             Fact(FactKind.HELD, period.begin, period.end, name, how="unmanaged", sources=period.sources)
-            for period in times_on(observations)
+            for period in switched_on_periods(observations)
         )
 
 
-def _by_on_fail(incident: Incident) -> Iterator[Fact]:
-    lasting = set()
+def _on_fail_holds(incident: Incident) -> Iterator[Fact]:
+    ongoing = set()
     for on_fail, how in (("block", "blocked"), ("stop", "stopped by on-fail")):
-        for failed, end in failure_effects(incident, on_fail):
-            lasting |= {(failed.resource, failed.node)} if end is None else set()
+        for failed, end in failures_with_on_fail(incident, on_fail):
+            ongoing |= {(failed.resource, failed.node)} if end is None else set()
             yield Fact(
                 FactKind.HELD,
                 failed.begin,
@@ -135,7 +142,7 @@ def _by_on_fail(incident: Incident) -> Iterator[Fact]:
             )
     status = last_status(incident)
     for row in incident.resources if status else ():
-        if status and row.blocked and row.failed and (base_name(row.id), row.node) not in lasting:
+        if status and row.blocked and row.failed and (base_name(row.id), row.node) not in ongoing:
             yield Fact(
                 FactKind.HELD,
                 Bounds(None, status.time_us),
@@ -147,7 +154,7 @@ def _by_on_fail(incident: Incident) -> Iterator[Fact]:
             )
 
 
-def _without_quorum(incident: Incident) -> Iterator[Fact]:
+def _no_quorum_holds(incident: Incident) -> Iterator[Fact]:
     """Yield the starts that were blocked for lack of quorum while the resource ran in no partition."""
     plans = events_of(incident, "action-planned")
     blocked = (
@@ -160,22 +167,23 @@ def _without_quorum(incident: Incident) -> Iterator[Fact]:
     for name, blocked_starts in by_resource.items():
         times = TimeIndex(blocked_starts, lambda plan: (plan.time_us or 0, plan.time_us or 0))
         for outage in down.get(name, ()):
-            if during := times.overlapping(outage.time_us or 0, outage.span[1]):
+            if starts_in_outage := times.overlapping(outage.time_us or 0, outage.span[1]):
                 end = (
-                    within(during[-1].time_us, outage.end.latest_us)
+                    within(starts_in_outage[-1].time_us, outage.end.latest_us)
                     if outage.end
-                    else _without_end(incident, during[-1].time_us)
+                    else _end_of_no_quorum_hold(incident, starts_in_outage[-1].time_us)
                 )
                 yield Fact(
                     FactKind.HELD,
-                    at(during[0].time_us),
+                    at(starts_in_outage[0].time_us),
                     end,
                     name,
                     how="no quorum",
                     follows=outage.id,
-                    sources=distinct_sources(during[0]),
+                    sources=distinct_sources(starts_in_outage[0]),
                 )
 
 
-def _without_end(incident: Incident, last_us: int | None) -> Bounds | None:
+def _end_of_no_quorum_hold(incident: Incident, last_us: int | None) -> Bounds | None:
+    """Return an unknown end after `last_us`; None if the cluster still has no quorum."""
     return None if incident.cluster.quorum is False else Bounds(last_us, None)

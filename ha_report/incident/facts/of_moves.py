@@ -17,15 +17,15 @@ from ha_report.incident.incident import Incident, per_incident
 
 def moves(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return when a resource went from one node to another, or with RESTARTED when it started again on its node."""
-    return numbered(fact for fact in _moves(incident) if fact.kind is kind)
+    return numbered(fact for fact in _moves_and_restarts(incident) if fact.kind is kind)
 
 
 @per_incident
-def _moves(incident: Incident) -> list[Fact]:
+def _moves_and_restarts(incident: Incident) -> list[Fact]:
     gaps = {
         (fact.resource, fact.end): fact for kind in (FactKind.UNSEEN, FactKind.DOWN) for fact in outages(incident, kind)
     }
-    found: list[Fact] = []
+    facts: list[Fact] = []
     for name, runs in runs_of(incident, FactKind.RAN).items():
         is_clone = name in multi_node_resources(incident)
         for sequence in grouped(runs, lambda run: run.first.node).values() if is_clone else (runs,):
@@ -34,14 +34,17 @@ def _moves(incident: Incident) -> list[Fact]:
                 for before, after in pairwise(sequence)
                 if run_end_us(before) <= (after.first.begin_us or 0)
             )
-            found += filter(
+            facts += filter(
                 None,
-                (_move(incident, *pair, gaps.get((name, pair[1].fact.begin)), is_clone=is_clone) for pair in pairs),
+                (
+                    _move_or_restart_fact(incident, *pair, gaps.get((name, pair[1].fact.begin)), is_clone=is_clone)
+                    for pair in pairs
+                ),
             )
-    return found
+    return facts
 
 
-def _move(
+def _move_or_restart_fact(
     incident: Incident, before: BoundedRun, after: BoundedRun, gap: Fact | None, *, is_clone: bool
 ) -> Fact | None:
     """Return the move or restart between two runs; none if the resource was disabled, or ran where no log shows it."""
@@ -62,27 +65,27 @@ def _move(
     ):
         return None
     fact = fact._replace(follows=gap and gap.id)
-    between = run_end_us(before), after.fact.begin.earliest_us or 0
-    is_seen = after.fact.how == "started" and (
-        is_clone or not may_have_run_until(incident, after.first.resource, *between)
+    gap_span = run_end_us(before), after.fact.begin.earliest_us or 0
+    is_fully_logged = after.fact.how == "started" and (
+        is_clone or not may_have_run_until(incident, after.first.resource, *gap_span)
     )
-    is_seen = is_seen and not killed_starts(incident, after.first.resource).touches(*between)
+    is_fully_logged = is_fully_logged and not killed_starts(incident, after.first.resource).touches(*gap_span)
     if source != target:
-        return fact._replace(others=(source,), how="started" if is_seen else "found")
+        return fact._replace(others=(source,), how="started" if is_fully_logged else "found")
     has_failed = before.ended_by is not None and before.ended_by.cause == PeriodCause.FAILURE
-    return fact._replace(kind=FactKind.RESTARTED) if is_seen and (has_failed or not is_clone) else None
+    return fact._replace(kind=FactKind.RESTARTED) if is_fully_logged and (has_failed or not is_clone) else None
 
 
 def ran_twice(incident: Incident) -> list[Fact]:
     """Return when a service that is not a clone certainly ran on two nodes at once."""
-    found: list[Fact] = []
+    facts: list[Fact] = []
     for name, runs in runs_of(incident, FactKind.RAN).items():
         if name not in multi_node_resources(incident) and is_user_service(incident, name):
-            found += _overlaps(runs)
-    return numbered(found)
+            facts += _overlap_facts(runs)
+    return numbered(facts)
 
 
-def _overlaps(runs: list[BoundedRun]) -> Iterator[Fact]:
+def _overlap_facts(runs: list[BoundedRun]) -> Iterator[Fact]:
     running: list[Fact] = []
     for fact in (run.fact for run in runs if run.fact.node):
         running = [

@@ -5,15 +5,15 @@ from collections.abc import Iterator
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, logged_about
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
-from ha_report.incident.facts.of_failures import failure_effects
+from ha_report.incident.facts.of_failures import failures_with_on_fail
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
 from ha_report.incident.history.dc_and_modes import dc_times
 from ha_report.incident.history.mode_switches import (
     changes_of_setting,
     cluster_maintenance,
     switch_in_status,
-    switched,
-    times_on,
+    switched_on_periods,
+    switches_in_changes,
 )
 from ha_report.incident.history.model import Membership, Span
 from ha_report.incident.history.periods import history_of
@@ -22,7 +22,7 @@ from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.time_bounds import Bounds, at, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Source
-from ha_report.incident.nodes.membership_changes import label_of, node_names
+from ha_report.incident.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.incident.tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
 
 _MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
@@ -32,7 +32,7 @@ _MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
 def absent_facts(incident: Incident) -> dict[Absence, Fact]:
     """Return the fact of each absence."""
     ordered = sorted(absences(incident), key=lambda absence: absence.begin.time_us or END_OF_TIME)
-    return dict(zip(ordered, numbered(map(_absent, ordered)), strict=True))
+    return dict(zip(ordered, numbered(map(_absence_fact, ordered)), strict=True))
 
 
 def absent(incident: Incident) -> list[Fact]:
@@ -46,7 +46,7 @@ def id_of_absence(incident: Incident, node: str | None, time_us: int | None) -> 
     return absence and absent_facts(incident)[absence].id
 
 
-def _absent(absence: Absence) -> Fact:
+def _absence_fact(absence: Absence) -> Fact:
     departure, end = absence.departure, absence.boots[0] if absence.boots else None
     shutdown = None
     if end and end.request:
@@ -67,11 +67,11 @@ def _absent(absence: Absence) -> Fact:
 
 def members(incident: Incident) -> list[Fact]:
     """Return when nodes were members, of the cluster or of their side of a split."""
-    found = (fact for node in history_of(incident).nodes for fact in _as_member(incident, node))
-    return numbered(part for fact in found for part in _unless_in_minority(incident, fact))
+    facts = (fact for node in history_of(incident).nodes for fact in _membership_facts(incident, node))
+    return numbered(part for fact in facts for part in _without_minority_periods(incident, fact))
 
 
-def _unless_in_minority(incident: Incident, fact: Fact) -> Iterator[Fact]:
+def _without_minority_periods(incident: Incident, fact: Fact) -> Iterator[Fact]:
     """Yield a membership without the periods in which the node had lost most others: it may have been cut off."""
     for lost in _minority_views(incident).get(fact.node, ()):
         if (fact.begin.latest_us or 0) <= (lost.noticed_us or 0) <= fact.span[1]:
@@ -85,31 +85,40 @@ def _unless_in_minority(incident: Incident, fact: Fact) -> Iterator[Fact]:
 
 @per_incident
 def _minority_views(incident: Incident) -> dict[str | None, list[Absence]]:
-    found: dict[str | None, list[Absence]] = {}
+    """Return, by reporting node, the absences in which that node lost most of the cluster at once."""
+    by_observer: dict[str | None, list[Absence]] = {}
     for absence in absences(incident):
         for node in absence.observers if is_view_of_minority(incident, absence) else ():
-            found.setdefault(node, []).append(absence)
-    return found
+            by_observer.setdefault(node, []).append(absence)
+    return by_observer
 
 
-def _as_member(incident: Incident, node: str) -> Iterator[Fact]:
+def _membership_facts(incident: Incident, node: str) -> Iterator[Fact]:
     periods = history_of(incident).nodes[node]
-    away = {period: absence for absence in absences_of(incident, node) for period in absence.periods}
-    doubtful = {period for period, absence in away.items() if is_view_of_minority(incident, absence)}
+    absence_by_period = {period: absence for absence in absences_of(incident, node) for period in absence.periods}
+    doubtful = {period for period, absence in absence_by_period.items() if is_view_of_minority(incident, absence)}
     current: Fact | None = None
     for before, period in zip([None, *periods], periods, strict=False):
-        if current is None and period.state in (Membership.ONLINE, Membership.CUT_OFF) and period not in away:
-            back = away[before].end if before in away and before else None
-            back = None if before in doubtful else back
+        if (
+            current is None
+            and period.state in (Membership.ONLINE, Membership.CUT_OFF)
+            and period not in absence_by_period
+        ):
+            rejoin = absence_by_period[before].end if before in absence_by_period and before else None
+            rejoin = None if before in doubtful else rejoin
             current = Fact(
                 FactKind.MEMBER,
-                back or Bounds(None, period.begin_us),
+                rejoin or Bounds(None, period.begin_us),
                 None,
                 node=node,
                 sources=distinct_sources(period.source),
             )
-        elif current is not None and (period in away or period.state == Membership.UNKNOWN):
-            end = away[period].begin if period in away else Bounds(current.begin.latest_us, None)
+        elif current is not None and (period in absence_by_period or period.state == Membership.UNKNOWN):
+            end = (
+                absence_by_period[period].begin
+                if period in absence_by_period
+                else Bounds(current.begin.latest_us, None)
+            )
             yield current._replace(end=Bounds(end.earliest_us, None) if period in doubtful else end)
             current = None
     yield from [current] if current else []
@@ -131,9 +140,9 @@ def boots(incident: Incident) -> list[Fact]:
     )
 
 
-def dcs(incident: Incident) -> list[Fact]:
+def dc_terms(incident: Incident) -> list[Fact]:
     """Return when each node was the DC."""
-    found = []
+    facts = []
     for node, periods in history_of(incident).nodes.items():
         for span in dc_times(incident, node, periods):
             absence = None if span.lasts else absence_at(incident, node, span.end_us)
@@ -150,14 +159,14 @@ def dcs(incident: Incident) -> list[Fact]:
                     if end and (not absence or absence.onset in _MAY_KEEP_RUNNING)
                     else end
                 )
-            found.append(Fact(FactKind.DC, begin, end, node=node, sources=distinct_sources(span.source)))
-    return numbered(found)
+            facts.append(Fact(FactKind.DC, begin, end, node=node, sources=distinct_sources(span.source)))
+    return numbered(facts)
 
 
 def _accepted_as_dc_us(incident: Incident, node: str, span: Span) -> int:
     """Return when a node that had won an election was named as the DC; that waits for a stable membership."""
-    named = logged_about(incident, node, span.begin_us, min(span.end_us, span.begin_us + LONGEST_TOKEN), "dc-set")
-    return (named[0].time_us if named else None) or span.begin_us
+    dc_reports = logged_about(incident, node, span.begin_us, min(span.end_us, span.begin_us + LONGEST_TOKEN), "dc-set")
+    return (dc_reports[0].time_us if dc_reports else None) or span.begin_us
 
 
 def _has_seen_election(incident: Incident, span: Span) -> bool:
@@ -178,46 +187,47 @@ def standbys(incident: Incident) -> list[Fact]:
             follows=failed.id,
             sources=failed.sources[:1],
         )
-        for failed, end in failure_effects(incident, "standby")
+        for failed, end in failures_with_on_fail(incident, "standby")
     ]
-    return numbered([*_in_mode(incident, FactKind.STANDBY, "standby"), *by_failure])
+    return numbered([*_mode_facts(incident, FactKind.STANDBY, "standby"), *by_failure])
 
 
 def maintenances(incident: Incident) -> list[Fact]:
     """Return when the cluster, or a node, was in maintenance mode."""
-    whole = (
+    cluster_wide = (
         Fact(FactKind.MAINTENANCE, period.begin, period.end, sources=period.sources)
         for period in cluster_maintenance(incident)
     )
-    return numbered([*whole, *_in_mode(incident, FactKind.MAINTENANCE, "maintenance")])
+    return numbered([*cluster_wide, *_mode_facts(incident, FactKind.MAINTENANCE, "maintenance")])
 
 
-def _in_mode(incident: Incident, kind: FactKind, mode: str) -> Iterator[Fact]:
+def _mode_facts(incident: Incident, kind: FactKind, mode: str) -> Iterator[Fact]:
     names = node_names(incident)  # without a CIB, a change has only the id of its node
     by_subject = changes_of_setting(incident, f"attributes {mode}")
     changes = {
-        names.get(node, label_of(node)) if node.isdecimal() else node: node_changes
+        names.get(node, label_for_node_id(node)) if node.isdecimal() else node: node_changes
         for node, node_changes in by_subject.items()
     }
-    shown = _shown_modes(incident)
+    observed = _observed_modes(incident)
     for node in dict.fromkeys([*known_nodes(incident), *changes]):
-        readings = [
-            switch_in_status(time_us, source, is_on=what == mode) for time_us, what, source in shown.get(node, ())
+        observations = [
+            switch_in_status(time_us, source, is_on=seen_mode == mode)
+            for time_us, seen_mode, source in observed.get(node, ())
         ]
-        for period in times_on([*readings, *switched(changes.get(node, ()))]):
+        for period in switched_on_periods([*observations, *switches_in_changes(changes.get(node, ()))]):
             yield Fact(kind, period.begin, period.end, node=node, how="request", sources=period.sources)
 
 
 @per_incident
-def _shown_modes(incident: Incident) -> dict[str, list[tuple[int | None, str, Source]]]:
+def _observed_modes(incident: Incident) -> dict[str, list[tuple[int | None, str, Source]]]:
     """Return the mode of each member in the scheduler's lines and in the statuses."""
-    found: dict[str, list[tuple[int | None, str, Source]]] = {}
+    by_node: dict[str, list[tuple[int | None, str, Source]]] = {}
     for event in events_of(incident, "online-status"):
         if event.node and event.value in ACTIVE_NODE_STATES and event.time_us is not None:
-            found.setdefault(event.node, []).append((event.time_us, event.value, Source(event.file, event.line)))
+            by_node.setdefault(event.node, []).append((event.time_us, event.value, Source(event.file, event.line)))
     for status in statuses(incident):
         for node, state in status.node_states.items():
             if state.startswith(ACTIVE_NODE_STATES) and "on-fail" not in state:
                 time_us = None if status.time_us is None else status.order_us
-                found.setdefault(node, []).append((time_us, state.partition(" ")[0], status.source))
-    return found
+                by_node.setdefault(node, []).append((time_us, state.partition(" ")[0], status.source))
+    return by_node

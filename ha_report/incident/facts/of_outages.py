@@ -7,10 +7,10 @@ from itertools import accumulate, pairwise
 from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
-from ha_report.incident.facts.of_cluster import without_quorum
+from ha_report.incident.facts.of_cluster import quorum_loss_facts
 from ha_report.incident.facts.of_failures import last_failure
 from ha_report.incident.facts.of_nodes import absent, id_of_absence
-from ha_report.incident.facts.of_runs import BoundedRun, done_us, killed_starts, runs_of, unanswered_start_us
+from ha_report.incident.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us, unanswered_start_us
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, all_gaps_of
@@ -27,19 +27,19 @@ from ha_report.incident.tolerances import ROUND_TRIP, ROUNDING
 
 def outages(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return when resources ran nowhere, or with UNSEEN when the files do not show whether they ran."""
-    return _outages(incident)[kind]
+    return _outages_by_kind(incident)[kind]
 
 
 @per_incident
-def _outages(incident: Incident) -> dict[FactKind, list[Fact]]:
+def _outages_by_kind(incident: Incident) -> dict[FactKind, list[Fact]]:
     names = dict.fromkeys([*history_of(incident).periods, *(base_name(row.id) for row in incident.resources)])
-    whole = (fact for name in names for fact in _outages_of(incident, name))
-    found = [part for fact in whole for part in _split_at_killed_starts(incident, fact)]
-    return {kind: numbered(fact for fact in found if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)}
+    unsplit = (fact for name in names for fact in _outages_of(incident, name))
+    parts = [part for fact in unsplit for part in _split_at_killed_starts(incident, fact)]
+    return {kind: numbered(fact for fact in parts if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)}
 
 
 def _outages_of(incident: Incident, name: str) -> Iterator[Fact]:
-    runs, gaps = _Runs(runs_of(incident, FactKind.RAN).get(name, [])), all_gaps_of(incident, name)
+    runs, gaps = _RunIndex(runs_of(incident, FactKind.RAN).get(name, [])), all_gaps_of(incident, name)
     stopped = Bounds()
     for before, gap, after in zip([None, *gaps], gaps, [*gaps[1:], None], strict=False):
         continues = before is not None and runs.has_none_between(before, gap)
@@ -51,16 +51,16 @@ def _outages_of(incident: Incident, name: str) -> Iterator[Fact]:
             fact = fact._replace(end=Bounds(gap.end_us, after.end_us))
         for part in _split_at_unobserved(incident, fact, stopped.latest_us):
             yield from _split_at_unanswered_start(incident, part)
-    yield from _before_found_runs(incident, name)
+    yield from _outages_ended_by_status(incident, name)
     is_down = is_down_now(incident, name)
     if is_down is not False and not (gaps and gaps[-1].end_us is None):
-        fact = _at_the_end(incident, name, runs, is_down=bool(is_down))
+        fact = _final_outage(incident, name, runs, is_down=bool(is_down))
         yield from _split_at_unobserved(incident, fact, fact.begin.latest_us)
 
 
 def _split_at_unobserved(incident: Incident, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
     """Yield an outage, as UNSEEN for the part in which the resource may have run without being logged."""
-    end_us, until_us = fact.end.earliest_us if fact.end else _as_of_us(incident), None
+    end_us, until_us = fact.end.earliest_us if fact.end else _last_state_us(incident), None
     status = last_status(incident)
     is_unconfirmed = (
         fact.lasts
@@ -98,10 +98,10 @@ def _split_at_unanswered_start(incident: Incident, fact: Fact) -> Iterator[Fact]
     yield fact
 
 
-def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
+def _outages_ended_by_status(incident: Incident, name: str) -> Iterator[Fact]:
     """Yield the outages whose end no log has: only a later status shows the service running again."""
-    is_single = name not in multi_node_resources(incident) and is_user_service(incident, name)
-    for before, after in pairwise(runs_of(incident, FactKind.RAN).get(name, ()) if is_single else ()):
+    is_uncloned = name not in multi_node_resources(incident) and is_user_service(incident, name)
+    for before, after in pairwise(runs_of(incident, FactKind.RAN).get(name, ()) if is_uncloned else ()):
         begin, stop, found_us = before.fact.end, before.after, after.fact.time_us or 0
         if after.first.is_exact or not (
             stop and stop.is_exact and begin and begin.latest_us and begin.latest_us < found_us
@@ -113,9 +113,9 @@ def _before_found_runs(incident: Incident, name: str) -> Iterator[Fact]:
         requested_us = unanswered_start_us(incident, name, begin.latest_us, found_us)
         if logged_us and logged_us < found_us:
             end = within(requested_us or logged_us, found_us)
-            is_seen = is_observed(incident, name, begin.latest_us, end.earliest_us or 0)
+            is_logged = is_observed(incident, name, begin.latest_us, end.earliest_us or 0)
             fact = Fact(
-                FactKind.DOWN if is_seen else FactKind.UNSEEN, begin, end, name, how=stop.cause and stop.cause.value
+                FactKind.DOWN if is_logged else FactKind.UNSEEN, begin, end, name, how=stop.cause and stop.cause.value
             )
             yield _with_cause(incident, fact, before)
 
@@ -131,11 +131,11 @@ def _split_at_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:
     yield fact
 
 
-class _Runs:
+class _RunIndex:
     """The runs of one resource, indexed by their start and end times."""
 
     def __init__(self, runs: Sequence[BoundedRun]) -> None:
-        self._beginning = {run.first.begin_us: run for run in reversed(runs)}
+        self._by_begin = {run.first.begin_us: run for run in reversed(runs)}
         self._ended = sorted((run for run in runs if run.fact.end), key=run_end_us)
         ends = [run.fact.end or Bounds() for run in self._ended]
         self._by_latest_end = dict(zip((end.latest_us for end in ends), self._ended, strict=True))
@@ -144,11 +144,11 @@ class _Runs:
 
     def begun_at(self, time_us: int | None) -> BoundedRun | None:
         """Return the run that began at a time."""
-        return None if time_us is None else self._beginning.get(time_us)
+        return None if time_us is None else self._by_begin.get(time_us)
 
     def has_none_between(self, gap: Downtime, following: Downtime) -> bool:
         """Say whether no run separates two gaps, as when the resource is disabled or enabled while it is down."""
-        return gap.end_us == following.begin_us and following.begin_us not in self._beginning
+        return gap.end_us == following.begin_us and following.begin_us not in self._by_begin
 
     def ended_by(self, time_us: int) -> tuple[BoundedRun, Bounds] | None:
         """Return the last run that had ended by `time_us`, and the bounds of the time when all such runs had ended."""
@@ -156,13 +156,13 @@ class _Runs:
         if index < 0:
             return None
         run = self._ended[index]
-        is_open = run.fact.end is not None and run.fact.end.latest_us is None
+        is_end_unknown = run.fact.end is not None and run.fact.end.latest_us is None
         run = (
             run
-            if is_open or (run.fact.end or Bounds()).latest_us == self._latest[index]
+            if is_end_unknown or (run.fact.end or Bounds()).latest_us == self._latest[index]
             else self._by_latest_end[self._latest[index]]
         )
-        return run, within(self._earliest[index], None if is_open else self._latest[index])
+        return run, within(self._earliest[index], None if is_end_unknown else self._latest[index])
 
 
 def run_end_us(run: BoundedRun) -> int:
@@ -170,7 +170,7 @@ def run_end_us(run: BoundedRun) -> int:
     return (run.after.begin_us if run.after else None) or END_OF_TIME
 
 
-def _fact_of_gap(incident: Incident, gap: Downtime, runs: _Runs, *, continues: bool) -> Fact:
+def _fact_of_gap(incident: Incident, gap: Downtime, runs: _RunIndex, *, continues: bool) -> Fact:
     """Return the fact of a gap; one that `continues` another began when the resource was disabled or enabled."""
     following, ended = (
         runs.begun_at(gap.end_us),
@@ -186,12 +186,12 @@ def _fact_of_gap(incident: Incident, gap: Downtime, runs: _Runs, *, continues: b
     else:
         begin = Bounds(None, _first_stopped_us(incident, gap))
     if begin.latest_us is None and gap.kind != UNSURE and gap.end_us is None:
-        begin = within(begin.earliest_us, _as_of_us(incident))
-    is_known = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
-    is_sure = is_known and begin.latest_us is not None and (begin.latest_us <= (gap.end_us or END_OF_TIME))
+        begin = within(begin.earliest_us, _last_state_us(incident))
+    has_stopped = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
+    is_certainly_down = has_stopped and begin.latest_us is not None and (begin.latest_us <= (gap.end_us or END_OF_TIME))
     how = gap.kind if gap.kind not in (DOWN, UNSURE) else gap.cause and gap.cause.value
     fact = Fact(
-        FactKind.DOWN if is_sure else FactKind.UNSEEN,
+        FactKind.DOWN if is_certainly_down else FactKind.UNSEEN,
         begin,
         end,
         gap.resource,
@@ -200,14 +200,16 @@ def _fact_of_gap(incident: Incident, gap: Downtime, runs: _Runs, *, continues: b
     )
     if ended:
         return _with_cause(incident, fact, ended[0])
-    return _after_failed_start(incident, fact) if gap.cause == PeriodCause.FAILURE else fact
+    return _with_first_failure(incident, fact) if gap.cause == PeriodCause.FAILURE else fact
 
 
 def _first_stopped_us(incident: Incident, gap: Downtime) -> int | None:
     """Return by when a resource was down, for a gap that no known run precedes."""
     by_node = {} if gap.ran_before else history_of(incident).periods[gap.resource]
     first = (period for periods in by_node.values() for period in periods if period.begin_us == gap.begin_us)
-    return last_of(gap.begin_us, *(done_us(incident, period) for period in first if period.operation == "stop"))
+    return last_of(
+        gap.begin_us, *(stop_finished_us(incident, period) for period in first if period.operation == "stop")
+    )
 
 
 def _with_cause(incident: Incident, fact: Fact, run: BoundedRun) -> Fact:
@@ -252,7 +254,7 @@ def _failed_us(incident: Incident, run: BoundedRun) -> int | None:
     )
 
 
-def _after_failed_start(incident: Incident, fact: Fact) -> Fact:
+def _with_first_failure(incident: Incident, fact: Fact) -> Fact:
     name = fact.resource or ""
     failed = (
         last_failure(incident, name, node, fact.end.latest_us if fact.end else None)
@@ -262,10 +264,12 @@ def _after_failed_start(incident: Incident, fact: Fact) -> Fact:
     return fact._replace(follows=first and first.id)
 
 
-def _at_the_end(incident: Incident, name: str, runs: _Runs, *, is_down: bool) -> Fact:
+def _final_outage(incident: Incident, name: str, runs: _RunIndex, *, is_down: bool) -> Fact:
     """Return the DOWN or UNSEEN fact at the end of the files, for a resource whose stop no line shows."""
     ended = runs.ended_by(END_OF_TIME)
-    begin = within(ended[1].earliest_us if ended else None, first_of(ended and ended[1].latest_us, _as_of_us(incident)))
+    begin = within(
+        ended[1].earliest_us if ended else None, first_of(ended and ended[1].latest_us, _last_state_us(incident))
+    )
     if not is_down:
         begin = at(begin.earliest_us)
     how, sources = history_of(incident).unwanted_now(name), resource_location(incident, name).sources[:1]
@@ -273,14 +277,14 @@ def _at_the_end(incident: Incident, name: str, runs: _Runs, *, is_down: bool) ->
     return _with_cause(incident, fact, ended[0]) if ended else fact
 
 
-def _as_of_us(incident: Incident) -> int | None:
+def _last_state_us(incident: Incident) -> int | None:
     status = last_status(incident)
     return (status.time_us and status.order_us) if status else incident.window_us[1]
 
 
 @per_incident
 def _quorum_losses(incident: Incident) -> TimeIndex[Fact]:
-    return TimeIndex(without_quorum(incident), lambda fact: fact.span)
+    return TimeIndex(quorum_loss_facts(incident), lambda fact: fact.span)
 
 
 @per_incident
@@ -298,10 +302,10 @@ def not_promoted(incident: Incident) -> list[Fact]:
     """Return when a promotable resource had no promoted instance, after it had had one or at the end."""
     promoted = runs_of(incident, FactKind.PROMOTED)
     names = dict.fromkeys([*promoted, *sorted(promoted_nowhere(incident))])
-    return numbered(fact for name in names for fact in _without_promoted(incident, name, promoted.get(name, [])))
+    return numbered(fact for name in names for fact in _unpromoted_periods(incident, name, promoted.get(name, [])))
 
 
-def _without_promoted(incident: Incident, name: str, runs: list[BoundedRun]) -> Iterator[Fact]:
+def _unpromoted_periods(incident: Incident, name: str, runs: list[BoundedRun]) -> Iterator[Fact]:
     last: BoundedRun | None = None  # the run so far that ends last
     for run in runs:
         end = last.fact.end if last else None
@@ -314,8 +318,8 @@ def _without_promoted(incident: Incident, name: str, runs: list[BoundedRun]) -> 
             last = run
     end = last.fact.end if last else None
     if _ends_unpromoted(incident, name) and (last is None or end is not None):
-        is_known = end and end.latest_us and is_observed(incident, name, end.latest_us, _as_of_us(incident) or 0)
-        begin = end if end and is_known else within(end and end.earliest_us, _as_of_us(incident))
+        is_logged = end and end.latest_us and is_observed(incident, name, end.latest_us, _last_state_us(incident) or 0)
+        begin = end if end and is_logged else within(end and end.earliest_us, _last_state_us(incident))
         fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=resource_location(incident, name).sources[:1])
         yield _with_cause(incident, fact, last) if last else fact
 
@@ -323,6 +327,8 @@ def _without_promoted(incident: Incident, name: str, runs: list[BoundedRun]) -> 
 def _ends_unpromoted(incident: Incident, name: str) -> bool:
     """Say whether instances run at the end but none is promoted; a status may still list a dead one as promoted."""
     location = resource_location(incident, name)
-    is_known = location.runs and location.every_node_known and not (location.possibly or location.unknown)
+    is_location_known = location.runs and location.every_node_known and not (location.possibly or location.unknown)
     is_promoted = any(period.role == "Promoted" for period in history_of(incident).last(name).values())
-    return name in promoted_nowhere(incident) or (is_known and not is_promoted and last_status(incident) is not None)
+    return name in promoted_nowhere(incident) or (
+        is_location_known and not is_promoted and last_status(incident) is not None
+    )

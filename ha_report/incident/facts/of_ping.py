@@ -17,9 +17,9 @@ def ping_losses(incident: Incident) -> list[Fact]:
     """Return when a ping attribute was 0, by the logs or else by the last status."""
     changes = _attribute_changes(incident)
     if not changes:
-        return numbered(_from_status(incident))
+        return numbered(_losses_from_status(incident))
     by_attribute = grouped(changes, lambda event: event.reason)
-    return numbered(fact for events in by_attribute.values() for fact in _from_log(incident, events))
+    return numbered(fact for events in by_attribute.values() for fact in _losses_from_log(incident, events))
 
 
 def _attribute_changes(incident: Incident) -> list[Event]:
@@ -28,7 +28,7 @@ def _attribute_changes(incident: Incident) -> list[Event]:
     return distinct_events(event for event in changes if event.reason in configured or "ping" in (event.reason or ""))
 
 
-def _from_status(incident: Incident) -> Iterator[Fact]:
+def _losses_from_status(incident: Incident) -> Iterator[Fact]:
     status = last_status(incident)
     begin, sources = Bounds(None, status.time_us if status else None), distinct_sources(status and status.source)
     for name, nodes, _ in nodes_without_ping(incident):
@@ -36,7 +36,7 @@ def _from_status(incident: Incident) -> Iterator[Fact]:
             yield Fact(FactKind.PING_LOST, begin, None, node=node, how="found", detail=name, sources=sources)
 
 
-def _from_log(incident: Incident, changes: list[Event]) -> Iterator[Fact]:
+def _losses_from_log(incident: Incident, changes: list[Event]) -> Iterator[Fact]:
     """Yield the periods in which one attribute was 0.  An initial 0 counts only if another node reached the target."""
     ever_connected = {event.node for event in changes if event.value != "0"}
     for node, events in grouped(changes, lambda event: event.node).items():
@@ -44,7 +44,7 @@ def _from_log(incident: Incident, changes: list[Event]) -> Iterator[Fact]:
         for event in events:
             if event.value != "0":
                 if loss:
-                    yield _ended(loss, event)
+                    yield _with_end(loss, event)
                 is_reachable, loss = True, None
             elif loss is None and (is_reachable or not _is_initial_value(event)):
                 loss = Fact(
@@ -57,20 +57,20 @@ def _from_log(incident: Incident, changes: list[Event]) -> Iterator[Fact]:
                     sources=distinct_sources(event),
                 )
         if loss:
-            yield _checked_against_status(incident, loss)
+            yield _with_end_from_status(incident, loss)
 
 
 def _is_initial_value(change: Event) -> bool:
     return "(unset)" in change.text or "(null)" in change.text
 
 
-def _ended(loss: Fact, change: Event) -> Fact:
+def _with_end(loss: Fact, change: Event) -> Fact:
     """End a loss.  An attribute that is deleted does not show when the target answered again."""
     is_connected = (change.value or "").isdecimal()
     return loss._replace(end=Bounds(change.time_us, change.time_us if is_connected else None))
 
 
-def _checked_against_status(incident: Incident, loss: Fact) -> Fact:
+def _with_end_from_status(incident: Incident, loss: Fact) -> Fact:
     """End a loss if a later status shows the attribute above 0."""
     status, value = last_status(incident), incident.attributes.get(loss.node or "", {}).get(loss.detail or "", "0")
     if status and value != "0" and (status.time_us or 0) > order_of(loss) + ATTRIBUTE_TO_STOP:

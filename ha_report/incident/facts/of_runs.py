@@ -19,7 +19,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import absence_at, absences
 from ha_report.incident.history.downtime import Downtime
 from ha_report.incident.history.mode_switches import cluster_maintenance
-from ha_report.incident.history.model import DOES_NOT_RUN, RUNS, PeriodCause, ResourcePeriod, State
+from ha_report.incident.history.model import INACTIVE_STATES, RUNNING_STATES, PeriodCause, ResourcePeriod, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.incident.history.statuses import recorded_operation_times
@@ -31,19 +31,18 @@ from ha_report.incident.nodes.ended_units import kill_of_unit
 from ha_report.incident.tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_MOMENT, ROUNDING
 from ha_report.times import MILLISECOND
 
-_REQUESTS = ("action-requested", "operation-requested", "operation-started")
-_ANSWERS = ("operation-result", "action-confirmed", "action-failed")
-_BEGINNING = {FactKind.RAN: ("start", "migrate_from"), FactKind.PROMOTED: ("promote",)}
+_REQUEST_KINDS = ("action-requested", "operation-requested", "operation-started")
+_RESULT_KINDS = ("operation-result", "action-confirmed", "action-failed")
+_STARTING_OPERATIONS = {FactKind.RAN: ("start", "migrate_from"), FactKind.PROMOTED: ("promote",)}
 
 
 class BoundedRun(NamedTuple):
     """A time in which a resource ran, or was promoted, on a node."""
 
-    fact: Fact  # without an id, as `ran` may split it where logs are missing
+    fact: Fact  # without an id, as `run_facts` may split it where logs are missing
     first: ResourcePeriod
-    ended_by: (
-        ResourcePeriod | None
-    )  # the first period after it was last known to run: a stop, a failure, the loss of its node
+    # The first period after it was last known to run: a stop, a failure, or the loss of its node.
+    ended_by: ResourcePeriod | None
     after: ResourcePeriod | None  # the first period in which it no longer had its role
     confirmed_us: int | None  # by the last line or status that shows it
     was_killed: bool = False  # just before an orderly stop, so that no monitor noticed
@@ -55,17 +54,17 @@ def runs_of(incident: Incident, kind: FactKind) -> dict[str, list[BoundedRun]]:
     has_role: Callable[[ResourcePeriod], bool] = (
         (lambda period: period.role is not None) if kind is FactKind.RAN else (lambda period: period.role == "Promoted")
     )
-    found = [
+    runs = [
         run
         for by_node in history_of(incident).periods.values()
         for periods in by_node.values()
-        for run in _runs(incident, kind, periods, has_role)
+        for run in _bounded_runs(incident, kind, periods, has_role)
     ]
-    found.sort(key=lambda run: order_of(run.fact))
-    return grouped(found, lambda run: run.first.resource)
+    runs.sort(key=lambda run: order_of(run.fact))
+    return grouped(runs, lambda run: run.first.resource)
 
 
-def ran(incident: Incident, kind: FactKind) -> list[Fact]:
+def run_facts(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return when resources ran on nodes, or when they were promoted there."""
     runs = (run for resource_runs in runs_of(incident, kind).values() for run in resource_runs)
     return numbered(part for run in runs for part in _observed_parts(incident, run))
@@ -90,7 +89,7 @@ def _observed_parts(incident: Incident, run: BoundedRun) -> Iterator[Fact]:
     yield fact
 
 
-def _runs(
+def _bounded_runs(
     incident: Incident, kind: FactKind, periods: Sequence[ResourcePeriod], has_role: Callable[[ResourcePeriod], bool]
 ) -> Iterator[BoundedRun]:
     for is_run, group in groupby(range(len(periods)), key=lambda index: has_role(periods[index])):
@@ -99,19 +98,19 @@ def _runs(
             continue
         first, last = (
             periods[indexes[0]],
-            max((index for index in indexes if periods[index].state in RUNS), default=indexes[0]),
+            max((index for index in indexes if periods[index].state in RUNNING_STATES), default=indexes[0]),
         )
         following = periods[last + 1 : indexes[-1] + 4]
         after = periods[indexes[-1] + 1] if indexes[-1] + 1 < len(periods) else None
-        begin = _begin(incident, kind, periods[indexes[0] - 1] if indexes[0] else None, first)
-        end = _end(incident, periods[last], following, has_role)
+        begin = _begin_bounds(incident, kind, periods[indexes[0] - 1] if indexes[0] else None, first)
+        end = _end_bounds(incident, periods[last], following, has_role)
         if end and _lacks_demotion(kind, following[0]):
             end = within(_last_monitored_us(incident, periods[last], periods[last].confirmed_us), end.latest_us)
         kill = _kill_before_stop(incident, periods[last], following[0]) if following else None
         end = within(kill.time_us, end.latest_us) if kill and end else end
-        end = _without_monitor(incident, begin, end)
+        end = _widen_for_maintenance(incident, begin, end)
         end = end and within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
-        how = "started" if first.operation in _BEGINNING[kind] else "found"
+        how = "started" if first.operation in _STARTING_OPERATIONS[kind] else "found"
         fact = Fact(
             kind,
             begin,
@@ -124,16 +123,16 @@ def _runs(
         yield BoundedRun(fact, first, next(iter(following), None), after, periods[last].confirmed_us, kill is not None)
 
 
-def _begin(incident: Incident, kind: FactKind, before: ResourcePeriod | None, first: ResourcePeriod) -> Bounds:
-    if first.is_exact and first.operation in _BEGINNING[kind]:
+def _begin_bounds(incident: Incident, kind: FactKind, before: ResourcePeriod | None, first: ResourcePeriod) -> Bounds:
+    if first.is_exact and first.operation in _STARTING_OPERATIONS[kind]:
         return _recorded_time(incident, first) or within(
             _requested_us(incident, first, before) or first.begin_us, first.begin_us
         )
-    is_known = before is not None and (before.state in DOES_NOT_RUN or before.state in RUNS)
-    return within(before.begin_us if before and is_known else None, first.begin_us)
+    was_state_known = before is not None and (before.state in INACTIVE_STATES or before.state in RUNNING_STATES)
+    return within(before.begin_us if before and was_state_known else None, first.begin_us)
 
 
-def _end(
+def _end_bounds(
     incident: Incident,
     last: ResourcePeriod,
     following: Sequence[ResourcePeriod],
@@ -153,9 +152,9 @@ def _end(
                 last_of(halt.earliest_us, last.begin_us) if is_first and halt.earliest_us else earliest_us,
                 halt.latest_us or _found_stopped_us(following),
             )
-        if period.state in DOES_NOT_RUN or (period.state in RUNS and not has_role(period)):
-            return within(earliest_us, done_us(incident, period))
-        if period.state in RUNS:
+        if period.state in INACTIVE_STATES or (period.state in RUNNING_STATES and not has_role(period)):
+            return within(earliest_us, stop_finished_us(incident, period))
+        if period.state in RUNNING_STATES:
             break
     return Bounds(earliest_us, None)
 
@@ -167,8 +166,8 @@ def _lacks_demotion(kind: FactKind, ended_by: ResourcePeriod) -> bool:
 
 def _kill_before_stop(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> Event | None:
     """Return systemd's line that a unit was killed between its last monitor and the request to stop it."""
-    is_possible = after.operation == "stop" and events_of(incident, "unit-failed")
-    if not is_possible or (request_us := _requested_us(incident, after, last)) is None:
+    may_be_killed = after.operation == "stop" and events_of(incident, "unit-failed")
+    if not may_be_killed or (request_us := _requested_us(incident, after, last)) is None:
         return None
     since_us = max(last.begin_us or 0, request_us - (_interval_us(incident, last, None) or ONE_MOMENT))
     return kill_of_unit(incident, last.resource, last.node, since_us, request_us - 1)
@@ -176,8 +175,8 @@ def _kill_before_stop(incident: Incident, last: ResourcePeriod, after: ResourceP
 
 def _found_stopped_us(following: Sequence[ResourcePeriod]) -> int | None:
     """Return when the resource of a lost node was next known not to run there."""
-    known = next((period for period in following if period.state in (*DOES_NOT_RUN, *RUNS)), None)
-    return known.begin_us if known and known.state in DOES_NOT_RUN else None
+    settled = next((period for period in following if period.state in (*INACTIVE_STATES, *RUNNING_STATES)), None)
+    return settled.begin_us if settled and settled.state in INACTIVE_STATES else None
 
 
 def _last_known_us(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> int | None:
@@ -185,7 +184,11 @@ def _last_known_us(incident: Incident, last: ResourcePeriod, after: ResourcePeri
     if after.state == State.UNKNOWN or not after.is_exact or after.operation is None:
         return _last_monitored_us(incident, last, last.end_us if after.state == State.UNKNOWN else last.confirmed_us)
     if after.operation == "monitor":
-        return after.begin_us if after.source in _ends_of_units(incident) else _last_good_check(incident, last, after)
+        return (
+            after.begin_us
+            if after.source in _unit_exit_sources(incident)
+            else _last_good_monitor_us(incident, last, after)
+        )
     if after.cause == PeriodCause.FAILURE and after.state == State.POSSIBLY_RUNNING and after.operation != "stop":
         request_us = _requested_us(incident, after, last) if _interval_us(incident, last, None) else None
         return _last_monitored_us(incident, last, request_us)  # it may have failed because the service was dead
@@ -207,10 +210,10 @@ def _recorded_time(incident: Incident, period: ResourcePeriod) -> Bounds | None:
     return recorded and within(recorded.earliest_us, last_of(recorded.latest_us, period.begin_us))
 
 
-def _last_good_check(incident: Incident, last: ResourcePeriod, failed: ResourcePeriod) -> int | None:
+def _last_good_monitor_us(incident: Incident, last: ResourcePeriod, failed: ResourcePeriod) -> int | None:
     """Return when the monitor before a failed one ran.  Only the first success of a recurring monitor is logged."""
     time_us = failed.begin_us or 0
-    results = _results(incident, failed.resource).get(failed.node, [])
+    results = _results_by_node(incident, failed.resource).get(failed.node, [])
     index = bisect_left(results, time_us, key=time_or_end)
     monitor = results[index] if index < len(results) and results[index].operation == "monitor" else None
     before = next(
@@ -229,7 +232,7 @@ def _last_good_check(incident: Incident, last: ResourcePeriod, failed: ResourceP
 
 
 def _interval_us(incident: Incident, failed: ResourcePeriod, result: Event | None) -> int | None:
-    """Return the interval of a failed monitor; syslog lacks it, so then the longest that is configured."""
+    """Return a monitor's interval from its result line, else the longest configured one: syslog omits it."""
     resource = resource_of(incident, failed.resource)
     configured = [
         operation.interval_ms or 0
@@ -255,18 +258,18 @@ def _timeout_us(incident: Incident, failed: ResourcePeriod, result: Event | None
 
 def _requested_us(incident: Incident, period: ResourcePeriod, before: ResourcePeriod | None) -> int | None:
     """Return when the operation was requested whose result began a period, if that was after `before` began."""
-    requests = _requests(incident, period.resource).get((period.node, period.operation), [])
+    requests = _requests_by_action(incident, period.resource).get((period.node, period.operation), [])
     time_us = period.begin_us or 0
     since_us = max(time_us - LONGEST_OPERATION, (before.begin_us or 0) - ROUNDING if before and before.is_exact else 0)
     index = bisect_right(requests, time_us, key=time_or_end)
     return requests[index - 1].time_us if index and (requests[index - 1].time_us or 0) >= since_us else None
 
 
-def done_us(incident: Incident, period: ResourcePeriod) -> int | None:
+def stop_finished_us(incident: Incident, period: ResourcePeriod) -> int | None:
     """Return by when a stop had finished.  If only its request is logged, that is the time of the DC's next step."""
     if recorded := _recorded_time(incident, period):
         return recorded.latest_us
-    requests = _requests(incident, period.resource).get((period.node, period.operation), [])
+    requests = _requests_by_action(incident, period.resource).get((period.node, period.operation), [])
     index = bisect_left(requests, period.begin_us or 0, key=time_or_end)
     if not any(Source(request.file, request.line) == period.source for request in requests[index : index + 3]):
         return period.begin_us
@@ -281,58 +284,60 @@ def unanswered_start_us(incident: Incident, resource: str, begin_us: int, end_us
     lines_of_starts = _lines_of_starts(incident, resource)
     index = bisect_right(lines_of_starts, end_us, key=time_or_end)
     last = lines_of_starts[index - 1] if index else None
-    return last.time_us if last and last.kind in _REQUESTS and time_or_end(last) >= begin_us else None
+    return last.time_us if last and last.kind in _REQUEST_KINDS and time_or_end(last) >= begin_us else None
 
 
 @per_incident
 def _lines_of_starts(incident: Incident, resource: str) -> list[Event]:
     """Return the requests and results of a resource's starts in order; within one instant, results come last."""
     starts = (
-        event for event in events_about(incident, [resource], *_REQUESTS, *_ANSWERS) if event.operation == "start"
+        event
+        for event in events_about(incident, [resource], *_REQUEST_KINDS, *_RESULT_KINDS)
+        if event.operation == "start"
     )
-    return sorted(starts, key=lambda event: (time_or_end(event), event.kind in _ANSWERS))
+    return sorted(starts, key=lambda event: (time_or_end(event), event.kind in _RESULT_KINDS))
 
 
 @per_incident
 def killed_starts(incident: Incident, resource: str) -> TimeIndex[tuple[ResourcePeriod, Bounds]]:
     """Return the starts that failed as their unit was killed while it ran, each with the time within which it ran."""
-    found = []
+    starts = []
     by_node = history_of(incident).periods.get(resource, {}) if events_of(incident, "unit-failed") else {}
     for periods in by_node.values():
         for before, period in zip([None, *periods], periods, strict=False):
             is_failed_start = period.operation == "start" and period.cause == PeriodCause.FAILURE
             request_us = _requested_us(incident, period, before) if is_failed_start else None
             if request_us and (kill := kill_of_unit(incident, resource, period.node, request_us, period.begin_us or 0)):
-                found.append((period, within(request_us, kill.time_us)))
-    found.sort(key=lambda start: start[0].begin_us or 0)
-    return TimeIndex(found, lambda start: (start[1].latest_us or 0, start[1].latest_us or 0))
+                starts.append((period, within(request_us, kill.time_us)))
+    starts.sort(key=lambda start: start[0].begin_us or 0)
+    return TimeIndex(starts, lambda start: (start[1].latest_us or 0, start[1].latest_us or 0))
 
 
-def _without_monitor(incident: Incident, begin: Bounds, end: Bounds | None) -> Bounds | None:
+def _widen_for_maintenance(incident: Incident, begin: Bounds, end: Bounds | None) -> Bounds | None:
     """Widen the end of a run that reaches into maintenance mode: without monitors, nothing proves that it ran."""
     until_us = (end.earliest_us or 0) if end else END_OF_TIME
     for span in cluster_maintenance(incident):
-        is_begun = (span.begin.earliest_us or END_OF_TIME) < until_us
-        is_over = span.end is not None and (span.end.latest_us or END_OF_TIME) < until_us
-        if is_begun and not is_over:
+        has_begun = (span.begin.earliest_us or END_OF_TIME) < until_us
+        has_ended = span.end is not None and (span.end.latest_us or END_OF_TIME) < until_us
+        if has_begun and not has_ended:
             return within(last_of(span.begin.earliest_us, begin.latest_us), end and end.latest_us)
     return end
 
 
 @per_incident
-def _requests(incident: Incident, resource: str) -> dict[tuple[str | None, str | None], list[Event]]:
+def _requests_by_action(incident: Incident, resource: str) -> dict[tuple[str | None, str | None], list[Event]]:
     return grouped(
-        events_about(incident, [resource], *_REQUESTS), lambda event: (event.node or event.writer, event.operation)
+        events_about(incident, [resource], *_REQUEST_KINDS), lambda event: (event.node or event.writer, event.operation)
     )
 
 
 @per_incident
-def _results(incident: Incident, resource: str) -> dict[str | None, list[Event]]:
+def _results_by_node(incident: Incident, resource: str) -> dict[str | None, list[Event]]:
     return grouped(results_of(incident, resource), lambda event: event.node)
 
 
 @per_incident
-def _ends_of_units(incident: Incident) -> set[Source]:
+def _unit_exit_sources(incident: Incident) -> set[Source]:
     return {Source(event.file, event.line) for event in events_of(incident, "unit-failed", "unit-stopped")}
 
 

@@ -44,7 +44,7 @@ class Hang(NamedTuple):
 def stalls(incident: Incident) -> list[Fact]:
     """Return when a machine or its cluster daemon did not run.  Overlapping reports are one stall."""
     events = distinct_events(events_of(incident, "process-paused", "cpu-stuck", "late-heartbeat"))
-    by_node = grouped(map(_stall, filter(_is_stall, events)), lambda fact: fact.node)
+    by_node = grouped(map(_stall_fact, filter(_is_stall, events)), lambda fact: fact.node)
     runs = (run for reports in by_node.values() for run in in_runs(reports, _overlaps))
     return numbered(max(run, key=stall_seconds) for run in runs)
 
@@ -70,7 +70,7 @@ def _is_stall(report: Event) -> bool:
     return pause_ms(report) >= shortest_ms
 
 
-def _stall(report: Event) -> Fact:
+def _stall_fact(report: Event) -> Fact:
     length_ms, end_us = pause_ms(report), report.time_us
     is_stuck = report.kind == "cpu-stuck"  # the kernel reports this while it lasts
     return Fact(
@@ -93,13 +93,13 @@ def _reported_us(stall: Fact) -> int:
 
 
 @per_incident
-def _by_report_time(incident: Incident) -> TimeIndex[Fact]:
-    named = (stall for stall in stalls(incident) if stall.node)
-    return TimeIndex(named, lambda stall: (_reported_us(stall), _reported_us(stall)))
+def _stalls_by_report_time(incident: Incident) -> TimeIndex[Fact]:
+    with_node = (stall for stall in stalls(incident) if stall.node)
+    return TimeIndex(with_node, lambda stall: (_reported_us(stall), _reported_us(stall)))
 
 
 def _longest_by_node(incident: Incident, first_us: int, last_us: int) -> dict[str | None, Fact]:
-    reported = _by_report_time(incident).overlapping(first_us, last_us)
+    reported = _stalls_by_report_time(incident).overlapping(first_us, last_us)
     return {stall.node: stall for stall in sorted(reported, key=stall_seconds)}
 
 
@@ -142,8 +142,8 @@ def hangs(incident: Incident) -> list[Hang]:
     )
     by_node = grouped(timeouts, lambda failure: failure.node)
     runs = (run for on_node in by_node.values() for run in in_runs(on_node, _is_soon_after))
-    found = {hang: hang.fact for run in runs if (hang := _hang(incident, run))}
-    return [hang._replace(fact=fact) for hang, fact in numbered_by_key(found).items()]
+    fact_by_hang = {hang: hang.fact for run in runs if (hang := _hang_from_timeouts(incident, run))}
+    return [hang._replace(fact=fact) for hang, fact in numbered_by_key(fact_by_hang).items()]
 
 
 def _failed_us(failure: Failure) -> int:
@@ -154,7 +154,7 @@ def _is_soon_after(run: list[Failure], failure: Failure) -> bool:
     return _failed_us(failure) - _failed_us(run[-1]) <= TIMEOUTS_TOGETHER
 
 
-def _hang(incident: Incident, timeouts: list[Failure]) -> Hang | None:
+def _hang_from_timeouts(incident: Incident, timeouts: list[Failure]) -> Hang | None:
     if len({failure.resource for failure in timeouts}) == 1:
         return None
     node, first_us, last_us = timeouts[0].node, _failed_us(timeouts[0]), _failed_us(timeouts[-1])

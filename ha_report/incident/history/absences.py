@@ -62,7 +62,7 @@ _ONSET_BY_STATE = {
     Membership.CUT_OFF: Onset.CUT_OFF,
     Membership.LOST: Onset.LOST,
 }
-_WENT_DOWN = (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
+_CRASH_ONSETS = (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
 
 
 class Absence(NamedTuple):
@@ -88,7 +88,7 @@ class Absence(NamedTuple):
     @property
     def fenced(self) -> Fencing | None:
         """The first fencing that succeeded, or was confirmed by hand."""
-        return next((fencing for fencing in self.fencings if fencing.done), None)
+        return next((fencing for fencing in self.fencings if fencing.succeeded), None)
 
     @property
     def observers(self) -> tuple[str, ...]:
@@ -100,31 +100,33 @@ class Absence(NamedTuple):
 @per_incident
 def absences(incident: Incident) -> tuple[Absence, ...]:
     """Return the absences of all nodes in order of time."""
-    found = (absence for node in history_of(incident).nodes for absence in absences_of(incident, node))
-    return tuple(sorted(found, key=lambda absence: absence.begin.time_us or 0))
+    unsorted = (absence for node in history_of(incident).nodes for absence in absences_of(incident, node))
+    return tuple(sorted(unsorted, key=lambda absence: absence.begin.time_us or 0))
 
 
 @per_incident
 def absences_of(incident: Incident, node: str) -> list[Absence]:
     """Return the absences of a node in order of time."""
     runs = list(away_periods(incident, node))
-    spans = list(_end_times(runs))
-    departures = _by_episode(spans, _departures(incident).get(node, []), lambda item: item.time_us)
-    requests = _by_episode(spans, fence_requests(incident).get(node, []), lambda item: item.time_us)
-    fenced = _by_episode(spans, _fencings(incident).get(node, []), lambda item: item.end_us)
-    boots = _by_episode(spans, boots_by_node(incident).get(node, []), lambda item: item.time_us)
-    found = []
+    end_times = list(_end_times(runs))
+    departures = _split_by_absence(end_times, _departures_by_node(incident).get(node, []), lambda item: item.time_us)
+    requests = _split_by_absence(end_times, fence_requests(incident).get(node, []), lambda item: item.time_us)
+    fenced = _split_by_absence(end_times, _fencings_by_node(incident).get(node, []), lambda item: item.end_us)
+    boots = _split_by_absence(end_times, boots_by_node(incident).get(node, []), lambda item: item.time_us)
+    node_absences = []
     for number, run in enumerate(runs):
         ends = tuple(boot_ends(incident)[boot] for boot in boots[number])
-        known = Absence(node, Onset.UNKNOWN, Bounds(), None, Bounds(), run.periods, boots=ends)
+        draft = Absence(node, Onset.UNKNOWN, Bounds(), None, Bounds(), run.periods, boots=ends)
         current = (
             departure
             for departure in departures[number]
-            if (departure.back_us or END_OF_TIME) >= (known.noticed_us or 0)
+            if (departure.back_us or END_OF_TIME) >= (draft.noticed_us or 0)
         )
-        known = known._replace(departure=next(current, None))
-        found.append(_completed(incident, _with_fencings(known, requests[number], fenced[number]), run))
-    return found
+        draft = draft._replace(departure=next(current, None))
+        node_absences.append(
+            _with_onset_and_bounds(incident, _with_fencings(draft, requests[number], fenced[number]), run)
+        )
+    return node_absences
 
 
 def absence_at(incident: Incident, node: str | None, time_us: int) -> Absence | None:
@@ -160,11 +162,12 @@ def _end_times(runs: Sequence[AwayPeriods]) -> Iterator[int]:
     return ((run.after.begin_us if run.after else None) or END_OF_TIME for run in runs)
 
 
-def _by_episode(ends_us: list[int], rows: Sequence[Row], time_of: Callable[[Row], int]) -> list[list[Row]]:
-    found: list[list[Row]] = [[] for _ in range(len(ends_us) + 1)]
+def _split_by_absence(ends_us: list[int], rows: Sequence[Row], time_of: Callable[[Row], int]) -> list[list[Row]]:
+    """Return the rows of each absence, split at `ends_us`.  An extra list has the rows after the last absence."""
+    buckets: list[list[Row]] = [[] for _ in range(len(ends_us) + 1)]
     for row in rows:
-        found[bisect_left(ends_us, time_of(row))].append(row)
-    return found
+        buckets[bisect_left(ends_us, time_of(row))].append(row)
+    return buckets
 
 
 def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: list[Fencing]) -> Absence:
@@ -176,23 +179,25 @@ def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: lis
         if attempt.end_us >= since_us and (attempt.rejoined_us or END_OF_TIME) > (absence.noticed_us or 0)
     )
     answered = {attempt.request for attempt in attempts if attempt not in related}
-    asked = (request for request in requests if request not in answered and request.last_us >= since_us)
+    open_requests = (request for request in requests if request not in answered and request.last_us >= since_us)
     return absence._replace(
         fencings=related,
-        request=next((attempt.request for attempt in related if attempt.request), None) or next(asked, None),
+        request=next((attempt.request for attempt in related if attempt.request), None) or next(open_requests, None),
     )
 
 
-def _completed(incident: Incident, absence: Absence, run: AwayPeriods) -> Absence:
+def _with_onset_and_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Absence:
     restart_us = _restart_us(absence)
-    until_us = first_of(restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, _end_time(run))
+    until_us = first_of(
+        restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, _just_before_rejoin_us(run)
+    )
     absence = absence._replace(last_sign=last_sign_of_life(incident, absence.node, until_us or END_OF_TIME - 1))
-    absence = absence._replace(onset=_onset(incident, absence, run), end=_end(incident, absence, run))
-    begin = _begin(incident, absence, run)
-    return absence._replace(begin=begin, halt=_halt(absence, begin))
+    absence = absence._replace(onset=_onset(incident, absence, run), end=_end_bounds(incident, absence, run))
+    begin = _begin_bounds(incident, absence, run)
+    return absence._replace(begin=begin, halt=_halt_bounds(absence, begin))
 
 
-def _end_time(run: AwayPeriods) -> int | None:
+def _just_before_rejoin_us(run: AwayPeriods) -> int | None:
     return run.after.begin_us - ROUNDING if run.after and run.after.begin_us else None
 
 
@@ -202,7 +207,7 @@ def _restart_us(absence: Absence) -> int | None:
     return first_of(*(end.boot.time_us for end in absence.boots), *starts)
 
 
-def _alive_us(absence: Absence) -> int | None:
+def _last_alive_us(absence: Absence) -> int | None:
     """Return the time of the last line of a node before it went down."""
     logged_us = absence.boots[0].boot.last_us if absence.boots else None
     return last_of(absence.last_sign and absence.last_sign.time_us, logged_us)
@@ -270,9 +275,9 @@ def _exited_on_late_fencing_notice(incident: Incident, absence: Absence, run: Aw
 def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departure) -> bool:
     """Say whether the node's own log is there, and ends before the others noticed anything."""
     last = last_event_logged_by(incident, absence.node, departure.time_us)
-    is_shared = last is not None and any(report.file == last.file for report in departure.reports)
+    is_central_log = last is not None and any(report.file == last.file for report in departure.reports)
     has_log = last is not None and not (
-        is_shared and _restart_us(absence) is None
+        is_central_log and _restart_us(absence) is None
     )  # a central log also loses an isolated node
     has_log = has_log or (bool(absence.boots) and absence.boots[0].how is ShutdownKind.ABRUPT)
     silent_us = silent_since(incident, departure)
@@ -281,15 +286,17 @@ def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departur
         incident, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited"
     )
     slack_us = -ROUNDING if absence.node in remote_nodes(incident) else CLOCK_SKEW  # a closed connection shows at once
-    return has_log and not has_exit_messages and (_alive_us(absence) or 0) <= silent_us + slack_us
+    return has_log and not has_exit_messages and (_last_alive_us(absence) or 0) <= silent_us + slack_us
 
 
-def _begin(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
+def _begin_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
     first, departure = absence.periods[0], absence.departure
     if absence.onset is Onset.FENCED:
         done_us = absence.fenced.end_us if absence.fenced else None
-        asked_us = absence.request.time_us if absence.request else None
-        return within(last_of(_alive_us(absence), asked_us), first_of(done_us, first.begin_us, _restart_us(absence)))
+        requested_us = absence.request.time_us if absence.request else None
+        return within(
+            last_of(_last_alive_us(absence), requested_us), first_of(done_us, first.begin_us, _restart_us(absence))
+        )
     if absence.onset is Onset.LEFT and first.is_exact:
         return at(first.begin_us)
     if absence.node in remote_nodes(incident) and first.state in (Membership.LOST, Membership.FENCED):
@@ -298,8 +305,8 @@ def _begin(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
         return within(last_of(checked_us, run.before and run.before.begin_us), first.begin_us)
     if departure is not None and first.state in (Membership.LOST, Membership.CUT_OFF):
         silent_us = silent_since(incident, departure)
-        if absence.onset in _WENT_DOWN:
-            alive_us = last_of(_alive_us(absence), in_ring_until(incident, departure))
+        if absence.onset in _CRASH_ONSETS:
+            alive_us = last_of(_last_alive_us(absence), in_ring_until(incident, departure))
             dead_us = silent_us if (alive_us or 0) <= silent_us else None  # its network may have gone first
             member_us = _in_contact_until(incident, absence, alive_us)
             return within(member_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
@@ -312,7 +319,7 @@ def _begin(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
     if run.before is None or run.before.state != Membership.ONLINE:
         return Bounds(None, first.begin_us)
     is_unnoticed = first.state in (Membership.BOOTED, Membership.STARTING, Membership.FENCED)
-    seen_us = _alive_us(absence) if is_unnoticed else run.before.end_us
+    seen_us = _last_alive_us(absence) if is_unnoticed else run.before.end_us
     quorum = logged_by(incident, absence.node, run.before.begin_us or 0, seen_us or 0, "quorum")
     if absence.onset is Onset.UNKNOWN and quorum and quorum[-1].value in ("lost", "non-primary"):  # perhaps cut off
         seen_us = last_of(run.before.begin_us, (quorum[-1].time_us or 0) - LONGEST_TOKEN)
@@ -332,12 +339,13 @@ def _in_contact_until(incident: Incident, absence: Absence, alive_us: int | None
     return min(alive_us, in_ring_us or (last.time_us or alive_us) - LINK_DETECTION_TIME)
 
 
-def _halt(absence: Absence, begin: Bounds) -> Bounds:
-    if absence.onset in (*_WENT_DOWN, Onset.FENCED):
-        return within(last_of(begin.earliest_us, _alive_us(absence)), begin.latest_us)
+def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
+    """Return when the resources of an absent node stopped running."""
+    if absence.onset in (*_CRASH_ONSETS, Onset.FENCED):
+        return within(last_of(begin.earliest_us, _last_alive_us(absence)), begin.latest_us)
     booted_us = absence.boots[0].boot.time_us if absence.boots else None
     fenced = absence.fenced
-    asked_us = None
+    requested_us = None
     if (
         absence.onset is Onset.CUT_OFF
         and fenced
@@ -345,13 +353,13 @@ def _halt(absence: Absence, begin: Bounds) -> Bounds:
         and absence.boots
         and absence.boots[0].how is ShutdownKind.FENCING
     ):
-        asked_us = absence.request.time_us if absence.request else None
+        requested_us = absence.request.time_us if absence.request else None
     return within(
-        last_of(begin.earliest_us, _alive_us(absence), asked_us), first_of(fenced and fenced.end_us, booted_us)
+        last_of(begin.earliest_us, _last_alive_us(absence), requested_us), first_of(fenced and fenced.end_us, booted_us)
     )
 
 
-def _end(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds | None:
+def _end_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds | None:
     last, after = absence.periods[-1], run.after
     away_us = last_of(*(period.begin_us for period in absence.periods if period.state != Membership.UNKNOWN))
     if after is None:
@@ -363,14 +371,14 @@ def _end(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds | Non
     back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)
     if back_us is None or abs(back_us - (after.begin_us or 0)) > LOSS_REPORTED:
         return at(after.begin_us)
-    return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it can be its own DC first
+    return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it may elect itself first
 
 
 @per_incident
-def _departures(incident: Incident) -> dict[str, list[Departure]]:
+def _departures_by_node(incident: Incident) -> dict[str, list[Departure]]:
     return grouped(departures_of_absent(incident), lambda departure: departure.node)
 
 
 @per_incident
-def _fencings(incident: Incident) -> dict[str, list[Fencing]]:
+def _fencings_by_node(incident: Incident) -> dict[str, list[Fencing]]:
     return grouped(fencings(incident), lambda fencing: fencing.node)

@@ -11,7 +11,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.partitions import Partition, partitions
 
-_BEFORE_ABSENCE = (Membership.STARTING, Membership.PENDING, Membership.UNKNOWN, Membership.UNCLEAN)
+_INCONCLUSIVE_STATES = (Membership.STARTING, Membership.PENDING, Membership.UNKNOWN, Membership.UNCLEAN)
 _LAYER_START_MESSAGES = ("Corosync Cluster ", "Starting heartbeat")
 
 
@@ -36,22 +36,26 @@ def away_periods(incident: Incident, node: str) -> Iterator[AwayPeriods]:
 
 
 def _is_member(incident: Incident, period: NodePeriod) -> bool:
-    """Say whether a node was a member; of two equal sides of a split, neither is the one that is away."""
+    """Say whether a node was a member.  In a split with equal sides, the nodes of both sides count as members."""
     if period.state != Membership.CUT_OFF:
         return period.state == Membership.ONLINE
-    during = _splits(incident).overlapping(period.begin_us or 0, period.end_us or END_OF_TIME)
-    return not any(period.node in partition.cut_off for partition in during)
+    splits = _partition_index(incident).overlapping(period.begin_us or 0, period.end_us or END_OF_TIME)
+    return not any(period.node in partition.cut_off for partition in splits)
 
 
 def _begins_absence(incident: Incident, periods: Sequence[NodePeriod], index: int) -> bool:
     period = periods[index]
     if period.state == Membership.STARTING:  # a member that starts again had gone down unnoticed
-        return index > 0 and periods[index - 1].state == Membership.ONLINE and period.source in _layer_starts(incident)
+        return (
+            index > 0
+            and periods[index - 1].state == Membership.ONLINE
+            and period.source in _cluster_layer_starts(incident)
+        )
     if period.state == Membership.UNCLEAN:  # a member is unclean, too, while it waits to be fenced
         return index == len(periods) - 1 and not _is_shown_online(incident, period.node)
     if period.state == Membership.BOOTED and index == 0:  # the logs begin with a boot
         return all(later.state != Membership.ONLINE for later in periods)
-    return period.state not in _BEFORE_ABSENCE
+    return period.state not in _INCONCLUSIVE_STATES
 
 
 def _is_shown_online(incident: Incident, node: str) -> bool:
@@ -59,12 +63,12 @@ def _is_shown_online(incident: Incident, node: str) -> bool:
 
 
 @per_incident
-def _splits(incident: Incident) -> TimeIndex[Partition]:
+def _partition_index(incident: Incident) -> TimeIndex[Partition]:
     return TimeIndex(partitions(incident), lambda item: (item.begin_us, item.end_us or END_OF_TIME))
 
 
 @per_incident
-def _layer_starts(incident: Incident) -> set[Source]:
+def _cluster_layer_starts(incident: Incident) -> set[Source]:
     starts = events_of(incident, "stack-started")
     return {
         Source(event.file, event.line)

@@ -9,7 +9,7 @@ from ha_report.incident.event_lookups import (
     events_of,
 )
 from ha_report.incident.grouping import in_runs
-from ha_report.incident.history.model import AWAY, Membership, NodePeriod, Span
+from ha_report.incident.history.model import AWAY_STATES, Membership, NodePeriod, Span
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Event, Source
@@ -21,7 +21,7 @@ from ha_report.incident.tolerances import (
 _MODES = ("standby", "maintenance")
 
 
-def modes(incident: Incident) -> dict[str, list[Span]]:
+def node_mode_spans(incident: Incident) -> dict[str, list[Span]]:
     """Return when each node was in standby or maintenance mode, by the scheduler's log and the statuses."""
     changes = [
         (event.time_us, event.node, event.value or "", Source(event.file, event.line))
@@ -34,14 +34,14 @@ def modes(incident: Incident) -> dict[str, list[Span]]:
         for node, text in status.node_states.items()
         if text.startswith(ACTIVE_NODE_STATES)
     ]
-    found: dict[str, list[Span]] = defaultdict(list)
+    by_node: dict[str, list[Span]] = defaultdict(list)
     for time_us, node, mode, source in sorted(changes, key=lambda change: change[0]):
-        spans = found[node]
+        spans = by_node[node]
         if spans and spans[-1].lasts and spans[-1].what != mode:
             spans[-1] = spans[-1]._replace(end_us=time_us)
         if mode in _MODES and not (spans and spans[-1].lasts):
             spans.append(Span(time_us, END_OF_TIME, mode, source))
-    return dict(found)
+    return dict(by_node)
 
 
 def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> list[Span]:
@@ -55,11 +55,11 @@ def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> li
         for event in relevant
         if event.time_us is not None
     ]
-    ending = {Membership.STARTING, *AWAY} - {Membership.CUT_OFF, Membership.UNCLEAN, Membership.OFFLINE}
+    ending_states = {Membership.STARTING, *AWAY_STATES} - {Membership.CUT_OFF, Membership.UNCLEAN, Membership.OFFLINE}
     ends = (
         candidate
         for candidate in periods
-        if candidate.state in ending or (candidate.state == Membership.OFFLINE and candidate.is_exact)
+        if candidate.state in ending_states or (candidate.state == Membership.OFFLINE and candidate.is_exact)
     )
     changes += [(period.begin_us, None) for period in ends if period.begin_us]
     spans: list[Span] = []
@@ -68,11 +68,13 @@ def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> li
             spans[-1] = spans[-1]._replace(end_us=END_OF_TIME if source else time_us)
         elif source:
             spans.append(Span(time_us, END_OF_TIME, "dc", source))
-    others = [event.time_us or 0 for event in events_of(incident, "dc-set", "second-dc") if event.node != node]
+    other_dc_times = [event.time_us or 0 for event in events_of(incident, "dc-set", "second-dc") if event.node != node]
 
     def is_same_term(run: list[Span], span: Span) -> bool:
         gap_us = span.begin_us - run[-1].end_us
-        return gap_us <= ROUNDING or (gap_us <= DC_GAP and not any_between(others, run[-1].end_us, span.begin_us))
+        return gap_us <= ROUNDING or (
+            gap_us <= DC_GAP and not any_between(other_dc_times, run[-1].end_us, span.begin_us)
+        )
 
     return [run[0]._replace(end_us=run[-1].end_us) for run in in_runs(spans, is_same_term)]
 

@@ -15,7 +15,7 @@ from ha_report.incident.cluster_config.lookups import (
 )
 from ha_report.incident.event_lookups import failed_by_resource
 from ha_report.incident.history.last_state import is_node_up, resource_location
-from ha_report.incident.history.model import RUNS, PeriodCause
+from ha_report.incident.history.model import RUNNING_STATES, PeriodCause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.tolerances import MAX_FLAPPING_INTERVAL
@@ -44,33 +44,33 @@ class Flapping(NamedTuple):
 
 def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
     """Return the clones that run, but are missing on a node that is ready for them."""
-    found: dict[str, Degraded] = {}
+    by_clone: dict[str, Degraded] = {}
     for name in sorted(multi_node_resources(incident)):
         running = len(resource_location(incident, name).running)
         if running and is_user_service(incident, name) and history_of(incident).unwanted_now(name) is None:
             clone = next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
             clone_max = clone and (clone.meta.get("clone-max") or clone.parameters.get("replicas"))
-            wanted = running + len(list(_missing_on(incident, name)))
+            wanted = running + len(list(_nodes_missing_instance(incident, name)))
             wanted = min(wanted, int(clone_max[:9])) if clone_max and clone_max.isdecimal() else wanted
             clone_name = (
                 clone.id if clone else next((row.parent for row in states_of(incident, name) if row.parent), name)
             )
-            if running < min(wanted, found[clone_name].running if clone_name in found else wanted):
-                found[clone_name] = Degraded(clone_name, running, wanted)
-    return tuple(found.values())
+            if running < min(wanted, by_clone[clone_name].running if clone_name in by_clone else wanted):
+                by_clone[clone_name] = Degraded(clone_name, running, wanted)
+    return tuple(by_clone.values())
 
 
-def _missing_on(incident: Incident, name: str) -> Iterator[str]:
+def _nodes_missing_instance(incident: Incident, name: str) -> Iterator[str]:
     """Yield the active nodes on which an instance failed, or is stopped though nothing is known to keep it away."""
     ready = {node.name: node for node in incident.nodes if node.state == "online" and is_node_up(incident, node.name)}
     failed = {failed.node for failed in failed_by_resource(incident).get(name, ())}
-    is_free = _may_run_everywhere(incident, name)
+    may_run_anywhere = _may_run_everywhere(incident, name)
     for node, period in history_of(incident).last(name).items():
-        if node in ready and period.state not in RUNS:
+        if node in ready and period.state not in RUNNING_STATES:
             is_remote = not {"remote", "guest"}.isdisjoint(ready[node].roles)
-            if period.cause == PeriodCause.FAILURE or node in failed or (is_free and not is_remote):
+            if period.cause == PeriodCause.FAILURE or node in failed or (may_run_anywhere and not is_remote):
                 yield node
-        elif node in failed and period.state not in RUNS and not any(listed.state for listed in incident.nodes):
+        elif node in failed and period.state not in RUNNING_STATES and not any(row.state for row in incident.nodes):
             yield node  # a pasted status may lack the list of nodes
 
 
@@ -89,13 +89,15 @@ def _may_run_everywhere(incident: Incident, name: str) -> bool:
 
 def flapping_services(incident: Incident) -> tuple[Flapping, ...]:
     """Return the resources that run now, but have failed at short intervals up to the end of the files."""
-    found = (
-        _flapping(incident, name) for name in sorted(history_of(incident).periods) if is_user_service(incident, name)
+    candidates = (
+        _detect_flapping(incident, name)
+        for name in sorted(history_of(incident).periods)
+        if is_user_service(incident, name)
     )
-    return tuple(flapping for flapping in found if flapping and resource_location(incident, flapping.name).runs)
+    return tuple(flapping for flapping in candidates if flapping and resource_location(incident, flapping.name).runs)
 
 
-def _flapping(incident: Incident, name: str) -> Flapping | None:
+def _detect_flapping(incident: Incident, name: str) -> Flapping | None:
     times = sorted(
         period.begin_us
         for periods in history_of(incident).periods[name].values()
@@ -109,5 +111,5 @@ def _flapping(incident: Incident, name: str) -> Flapping | None:
     if len(run) < _MIN_FAILURES or run[-1] - run[0] < _MIN_FAILURES * SECOND:  # instances of a clone can fail together
         return None
     every_us = (run[-1] - run[0]) // (len(run) - 1)
-    is_over = (incident.window_us[1] or 0) - run[-1] > _QUIET_INTERVALS * every_us
-    return None if is_over else Flapping(name, len(run), every_us, run[0])
+    has_calmed_down = (incident.window_us[1] or 0) - run[-1] > _QUIET_INTERVALS * every_us
+    return None if has_calmed_down else Flapping(name, len(run), every_us, run[0])

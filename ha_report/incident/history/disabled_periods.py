@@ -16,10 +16,10 @@ from ha_report.incident.tolerances import ROUNDING, START_UNDER_WAY
 DISABLED, REMOVED = "disabled", "removed"
 
 
-class _Change(NamedTuple):
+class _IntentChange(NamedTuple):
     time_us: int
     resource: str
-    what: str | None  # None: it is meant to run
+    what: str | None  # DISABLED or REMOVED; None: it is meant to run
     source: Source | None
     is_start: bool = False
     is_exact: bool = True
@@ -28,7 +28,7 @@ class _Change(NamedTuple):
 def disabled_or_removed_spans(incident: Incident, results: Iterable[Observation]) -> dict[str, list[Span]]:
     """Return when each resource was disabled or removed, in order; the latest configuration decides the final state."""
     starts = [
-        _Change(result.time_us, result.resource, None, result.source, is_start=True)
+        _IntentChange(result.time_us, result.resource, None, result.source, is_start=True)
         for result in results
         if result.operation == "start" and result.time_us is not None
     ]
@@ -36,14 +36,14 @@ def disabled_or_removed_spans(incident: Incident, results: Iterable[Observation]
     changes = [*_changes_in_logs(incident), *_changes_in_statuses(incident, names), *starts]
     spans: dict[str, list[Span]] = defaultdict(list)
     for change in sorted(changes, key=lambda change: change.time_us):
-        _apply(spans[change.resource], change)
+        _apply_change(spans[change.resource], change)
     for name in names | {name for status in statuses(incident) for name in shown_resources(status)}:
         if not spans[name] and resource_of(incident, name) is not None and is_disabled(incident, name):
             spans[name].append(Span(END_OF_TIME - 1, END_OF_TIME, DISABLED, is_exact=False))  # nothing shows since when
     return {name: resource_spans for name, resource_spans in spans.items() if resource_spans}
 
 
-def _apply(spans: list[Span], change: _Change) -> None:
+def _apply_change(spans: list[Span], change: _IntentChange) -> None:
     current = spans[-1] if spans and spans[-1].lasts else None
     if current is not None:
         if current.what == change.what or (change.is_start and change.time_us - current.begin_us < START_UNDER_WAY):
@@ -57,7 +57,7 @@ def _apply(spans: list[Span], change: _Change) -> None:
         )
 
 
-def _changes_in_logs(incident: Incident) -> Iterator[_Change]:
+def _changes_in_logs(incident: Incident) -> Iterator[_IntentChange]:
     """Yield the changes of the configuration that the logs show."""
     events = events_of(incident, "target-role-changed", "resource-added", "resource-deleted")
     for event in distinct_events(events):
@@ -68,12 +68,12 @@ def _changes_in_logs(incident: Incident) -> Iterator[_Change]:
                 what = REMOVED
             source, names = Source(event.file, event.line), primitives_in(incident, event.resource)
             if what == REMOVED and names == [event.resource]:  # no configuration has it any longer
-                names += _added_with(incident).get(event.resource, ())
-            yield from (_Change(event.time_us, name, what, source) for name in names)
+                names += _initial_members(incident).get(event.resource, ())
+            yield from (_IntentChange(event.time_us, name, what, source) for name in names)
 
 
 @per_incident
-def _added_with(incident: Incident) -> dict[str | None, list[str]]:
+def _initial_members(incident: Incident) -> dict[str | None, list[str]]:
     """Return the primitives with which each group or clone was added: their lines follow its line, without a path."""
     members: dict[str | None, list[str]] = {}
     current: dict[str, list[str]] = {}
@@ -87,16 +87,16 @@ def _added_with(incident: Incident) -> dict[str | None, list[str]]:
     return members
 
 
-def _changes_in_statuses(incident: Incident, names: set[str]) -> Iterator[_Change]:
+def _changes_in_statuses(incident: Incident, names: set[str]) -> Iterator[_IntentChange]:
     """Yield the changes that statuses show; only consecutive scheduler inputs of one DC date a change exactly."""
-    known, lost = set(names), resources_lost_by_rollback(incident)
+    known_names, lost = set(names), resources_lost_by_rollback(incident)
     inputs = (status.snapshot for status in statuses(incident) if status.snapshot.input_name)
     exactly_dated = {after.file for before, after in pairwise(inputs) if before.cluster.dc == after.cluster.dc}
     for status in statuses(incident):
         shown = shown_resources(status)
-        known |= shown.keys()
+        known_names |= shown.keys()
         time_us = END_OF_TIME if status.time_us is None else status.time_us
-        change = _Change(time_us, "", None, status.source, is_exact=status.snapshot.file in exactly_dated)
+        change = _IntentChange(time_us, "", None, status.source, is_exact=status.snapshot.file in exactly_dated)
         for name, instances in shown.items():
             if all(instance.orphaned for instance in instances):
                 yield change._replace(resource=name, what=REMOVED)
@@ -104,8 +104,10 @@ def _changes_in_statuses(incident: Incident, names: set[str]) -> Iterator[_Chang
                 yield change._replace(resource=name, what=DISABLED)
             elif status.is_cib or any(instance.runs for instance in instances):
                 yield change._replace(resource=name)
-        if _lists_all(status):
-            yield from (change._replace(resource=name, what=REMOVED) for name in known - shown.keys() - lost.keys())
+        if _lists_all_resources(status):
+            yield from (
+                change._replace(resource=name, what=REMOVED) for name in known_names - shown.keys() - lost.keys()
+            )
 
 
 @per_incident
@@ -114,22 +116,24 @@ def resources_lost_by_rollback(incident: Incident) -> dict[str, tuple[Revision, 
 
     Each maps to the last revision that had it, and the current one.  A deletion would have raised the epoch.
     """
-    whole = [
+    complete_cibs = [
         (status, revision)
         for status in statuses(incident)
-        if _lists_all(status) and (revision := status.snapshot.revision)
+        if _lists_all_resources(status) and (revision := status.snapshot.revision)
     ]
-    last_with = {
-        name: (instances, revision) for status, revision in whole for name, instances in shown_resources(status).items()
+    last_seen = {
+        name: (instances, revision)
+        for status, revision in complete_cibs
+        for name, instances in shown_resources(status).items()
     }
     return {
-        name: (revision, whole[-1][1])
-        for name, (instances, revision) in last_with.items()
-        if revision.epoch > whole[-1][1].epoch
+        name: (revision, complete_cibs[-1][1])
+        for name, (instances, revision) in last_seen.items()
+        if revision.epoch > complete_cibs[-1][1].epoch
         and not any(candidate.orphaned or candidate.disabled for candidate in instances)
     }
 
 
-def _lists_all(status: ClusterStatus) -> bool:
+def _lists_all_resources(status: ClusterStatus) -> bool:
     """Say whether a status has every resource that is configured: a part of a CIB has no DC."""
     return status.is_cib and status.snapshot.cluster.dc is not None and status.time_us is not None

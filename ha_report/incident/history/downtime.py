@@ -29,7 +29,7 @@ class Downtime(NamedTuple):
     ended_by: Source | None
     kind: str  # "down", "disabled", "removed"; "unsure": it may have run on a node whose log is missing
     cause: PeriodCause | None
-    ran_before: bool = True  # False: it begins with a failed start, or with a stop that is the first line about it
+    ran_before: bool = True  # False: the resource's first line is a failed start or a stop
 
     @property
     def begin(self) -> datetime | None:
@@ -46,32 +46,34 @@ class Downtime(NamedTuple):
 def downtime(incident: Incident) -> tuple[Downtime, ...]:
     """Return the times that a service was down after it had run; clones are left out, and so are stops by target-role."""
     cloned = multi_node_resources(incident)
-    found = [
+    outages = [
         gap
-        for name, gaps in _gaps(incident).items()
+        for name, gaps in _gaps_by_resource(incident).items()
         if name not in cloned
         for gap in gaps
         if gap.ran_before
         and gap.begin_us != gap.end_us
         and (gap.kind == DOWN or (gap.kind == UNSURE and gap.end_us is None))
     ]
-    return tuple(sorted(found, key=lambda gap: (gap.begin_us, run_intervals_of(incident, gap.resource)[0].begin_us)))
+    return tuple(sorted(outages, key=lambda gap: (gap.begin_us, run_intervals_of(incident, gap.resource)[0].begin_us)))
 
 
-def downtime_from(incident: Incident, begin_us: int, end_us: int) -> list[Downtime]:
+def downtime_begun_between(incident: Incident, begin_us: int, end_us: int) -> list[Downtime]:
     """Return the downtime that began between two times."""
-    return _ends_and_begins(incident)[1].overlapping(begin_us, end_us)
+    return _run_ends_and_gap_begins(incident)[1].overlapping(begin_us, end_us)
 
 
 def downtime_after_leaving(incident: Incident, node: str, time_us: int, slack_us: int = 0) -> list[Downtime]:
     """Return the downtime of the resources that ran on a node until it left, give or take `slack_us`."""
-    intervals = _ends_and_begins(incident)[0].overlapping(time_us - slack_us, time_us + slack_us)
+    intervals = _run_ends_and_gap_begins(incident)[0].overlapping(time_us - slack_us, time_us + slack_us)
     names = {interval.resource for interval in intervals if interval.node == node and interval.begin_us < time_us}
-    return [gap for gap in downtime_from(incident, time_us - slack_us, time_us + slack_us) if gap.resource in names]
+    return [
+        gap for gap in downtime_begun_between(incident, time_us - slack_us, time_us + slack_us) if gap.resource in names
+    ]
 
 
 @per_incident
-def _ends_and_begins(incident: Incident) -> tuple[TimeIndex[RunInterval], TimeIndex[Downtime]]:
+def _run_ends_and_gap_begins(incident: Incident) -> tuple[TimeIndex[RunInterval], TimeIndex[Downtime]]:
     intervals = TimeIndex(
         all_run_intervals(incident), lambda interval: (interval.end_us or END_OF_TIME, interval.end_us or END_OF_TIME)
     )
@@ -86,7 +88,7 @@ def gaps_of(incident: Incident, resource: str) -> list[Downtime]:
 
 def all_gaps_of(incident: Incident, resource: str) -> list[Downtime]:
     """Return the downtime of a service, including gaps of zero length in logs with whole seconds."""
-    return _gaps(incident).get(resource, [])
+    return _gaps_by_resource(incident).get(resource, [])
 
 
 def is_superseded(incident: Incident, resource: str, time_us: int) -> bool:
@@ -110,13 +112,13 @@ def is_superseded(incident: Incident, resource: str, time_us: int) -> bool:
 
 
 @per_incident
-def _gaps(incident: Incident) -> dict[str, list[Downtime]]:
+def _gaps_by_resource(incident: Incident) -> dict[str, list[Downtime]]:
     history = history_of(incident)
     return {
         name: [
             part
             for gap in _gaps_between_runs(incident, name)
-            for part in _split_by_intent(incident, gap, history.unwanted.get(name, ()))
+            for part in _split_by_intent(incident, gap, history.disabled_spans.get(name, ()))
         ]
         for name in history.periods
         if is_user_service(incident, name)
@@ -127,19 +129,19 @@ def _gaps_between_runs(incident: Incident, name: str) -> Iterator[Downtime]:
     intervals = run_intervals_of(incident, name)
     first = _first_sign_of_outage(incident, name, intervals[0].begin_us if intervals else END_OF_TIME)
     if first is not None:
-        yield from _gap(incident, first, intervals[0] if intervals else None, ran_before=False)
+        yield from _gap_until_run(incident, first, intervals[0] if intervals else None, ran_before=False)
     latest: RunInterval | None = None  # the run so far that ends last
     for interval in (*intervals, None):
         after = latest.after if latest is not None and latest.has_exact_end else None
-        if after is not None and (interval is None or _is_later(interval, after)):
-            yield from _gap(incident, after, interval, ran_before=True)
+        if after is not None and (interval is None or _begins_after(interval, after)):
+            yield from _gap_until_run(incident, after, interval, ran_before=True)
         if interval is not None and (
             latest is None or (interval.end_us or END_OF_TIME) >= (latest.end_us or END_OF_TIME)
         ):
             latest = interval
 
 
-def _is_later(interval: RunInterval, after: ResourcePeriod) -> bool:
+def _begins_after(interval: RunInterval, after: ResourcePeriod) -> bool:
     """Say whether a run began after another had ended; a log in whole seconds gives a quick move one time."""
     has_stopped = after.operation == "stop" or after.cause == PeriodCause.LOST_NODE
     is_stop_and_start = has_stopped and interval.first.operation == "start"
@@ -166,7 +168,7 @@ def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
     return period.operation == "stop" and period.state == State.STOPPED
 
 
-def _gap(
+def _gap_until_run(
     incident: Incident, first: ResourcePeriod, interval: RunInterval | None, *, ran_before: bool
 ) -> Iterator[Downtime]:
     """Yield the gap from the period `first` to `interval`, unless its end is unknown or the resource turned out to have kept running."""
@@ -184,31 +186,31 @@ def _gap(
         yield Downtime(name, begin_us, interval.begin_us, interval.source, kind, first.cause, ran_before)
 
 
-def _split_by_intent(incident: Incident, gap: Downtime, unwanted: Sequence[Span]) -> Iterator[Downtime]:
+def _split_by_intent(incident: Incident, gap: Downtime, disabled_spans: Sequence[Span]) -> Iterator[Downtime]:
     """Yield a gap in parts: while the resource was meant to run, and while it was disabled or removed.
 
     The time needed to start a re-enabled resource counts as part of the intended stop, unless a start failed.
     """
     begin_us, end_us = gap.begin_us, gap.end_us or END_OF_TIME
-    for span in unwanted:
+    for span in disabled_spans:
         if span.end_us <= begin_us or span.begin_us >= end_us:
             continue
-        is_its_cause = not span.is_exact and gap.cause not in (
+        has_caused_gap = not span.is_exact and gap.cause not in (
             PeriodCause.FAILURE,
             PeriodCause.LOST_NODE,
             PeriodCause.DEPENDENCY,
         )
-        since_us = begin_us if is_its_cause else span.begin_us
+        since_us = begin_us if has_caused_gap else span.begin_us
         if since_us >= END_OF_TIME - 1:
             break
         if since_us > begin_us:
             yield gap._replace(begin_us=begin_us, end_us=since_us, ended_by=span.source)
         has_failed = span.end_us < end_us and _failed_starts(incident, gap.resource).touches(span.end_us, end_us)
-        is_prompt = gap.end_us is not None and end_us - span.end_us <= PROMPT_START and not has_failed
-        is_last = span.end_us >= end_us or is_prompt
-        until_us = gap.end_us if is_last else span.end_us
+        has_started_promptly = gap.end_us is not None and end_us - span.end_us <= PROMPT_START and not has_failed
+        is_last_part = span.end_us >= end_us or has_started_promptly
+        until_us = gap.end_us if is_last_part else span.end_us
         yield gap._replace(begin_us=max(since_us, begin_us), end_us=until_us, kind=span.what, cause=PeriodCause.REQUEST)
-        if is_last:
+        if is_last_part:
             return
         begin_us, gap = span.end_us, gap._replace(cause=PeriodCause.FAILURE if has_failed else None)
     yield gap._replace(begin_us=begin_us)

@@ -8,8 +8,8 @@ from ha_report.incident.cluster_config.lookups import configurations, corosync_n
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.disabled_periods import REMOVED
-from ha_report.incident.history.last_state import absence_of, cluster_nodes, is_down_now, is_node_up
-from ha_report.incident.history.model import AWAY, RUNS, Membership, PeriodCause, ResourcePeriod, State
+from ha_report.incident.history.last_state import cluster_nodes, current_away_periods, is_down_now, is_node_up
+from ha_report.incident.history.model import AWAY_STATES, RUNNING_STATES, Membership, PeriodCause, ResourcePeriod, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import ClusterStatus, statuses
 from ha_report.incident.incident import Incident, per_incident
@@ -27,12 +27,12 @@ def last_status(incident: Incident) -> ClusterStatus | None:
 
     If the cluster is split, the side with quorum is preferred.
     """
-    shown = tuple(status for status in statuses(incident) if not status.snapshot.is_cut_off) or statuses(incident)
-    printed = [status for status in shown if status.snapshot.nodes and not status.is_cib]
-    dated = [status for status in printed if status.time_us is not None]
+    candidates = tuple(status for status in statuses(incident) if not status.snapshot.is_cut_off) or statuses(incident)
+    crm_mon_outputs = [status for status in candidates if status.snapshot.nodes and not status.is_cib]
+    dated = [status for status in crm_mon_outputs if status.time_us is not None]
     if dated and dated[-1].snapshot.cluster.quorum is False:
         return next((status for status in reversed(dated) if _is_quorate_side(status, dated[-1])), dated[-1])
-    return (dated or printed or shown)[-1] if shown else None
+    return (dated or crm_mon_outputs or candidates)[-1] if candidates else None
 
 
 def _is_quorate_side(status: ClusterStatus, last: ClusterStatus) -> bool:
@@ -42,14 +42,16 @@ def _is_quorate_side(status: ClusterStatus, last: ClusterStatus) -> bool:
     return set(View("", status.snapshot).members).isdisjoint(View("", last.snapshot).members)
 
 
-def listed_nodes(incident: Incident) -> list[NodeState]:
+def final_node_states(incident: Incident) -> list[NodeState]:
     """Return the nodes with their last state."""
     status, history = last_status(incident), history_of(incident)
     if status is not None and status.snapshot.nodes:
-        return [_updated(incident, node, status) for node in status.snapshot.nodes]
+        return [_updated_from_logs(incident, node, status) for node in status.snapshot.nodes]
     ping_hosts = sorted({event.reason for event in events_of(incident, "ping-node") if event.reason})
     logged = [
-        NodeState(name, "offline" if periods[-1].state in AWAY else "online", ("DC",) * (name == incident.cluster.dc))
+        NodeState(
+            name, "offline" if periods[-1].state in AWAY_STATES else "online", ("DC",) * (name == incident.cluster.dc)
+        )
         for name, periods in sorted(history.nodes.items())
         if periods[-1].state != Membership.UNKNOWN
     ]
@@ -58,55 +60,67 @@ def listed_nodes(incident: Incident) -> list[NodeState]:
     return [*logged, *unseen, *(NodeState(name, _PING, (_PING,)) for name in ping_hosts)]
 
 
-def _updated(incident: Incident, node: NodeState, status: ClusterStatus) -> NodeState:
+def _updated_from_logs(incident: Incident, node: NodeState, status: ClusterStatus) -> NodeState:
     """Return a node of a status, as offline or online if the logs show that it left or came back afterwards."""
     periods = history_of(incident).nodes.get(node.name)
     if not periods or not periods[-1].is_exact or (periods[-1].begin_us or 0) <= status.order_us:
         return node
-    is_away, was_away = periods[-1].state in AWAY, "offline" in (node.state or "")
+    is_away, was_away = periods[-1].state in AWAY_STATES, "offline" in (node.state or "")
     if is_away == was_away or periods[-1].state in (Membership.UNCLEAN, Membership.STARTING, Membership.UNKNOWN):
         return node
     return node._replace(state="offline" if is_away else "online")
 
 
-def listed_resources(incident: Incident, agents: Mapping[str, str]) -> list[ResourceState]:
+def final_resource_states(incident: Incident, agents: Mapping[str, str]) -> list[ResourceState]:
     """Return a row for each instance that runs, and one for each resource that does not."""
     status, history = last_status(incident), history_of(incident)
-    shown = status.snapshot.resources if status is not None else []
-    since_us = status.order_us if status is not None and shown else 0
+    status_rows = status.snapshot.resources if status is not None else []
+    since_us = status.order_us if status is not None and status_rows else 0
     configured = next((snapshot.resources for snapshot in reversed(incident.snapshots) if snapshot.resources), [])
-    rows = grouped(shown or configured, lambda instance: base_name(instance.id))
-    later = {result.resource for result in history.results if result.is_logged and (result.time_us or 1) > since_us}
-    for name in sorted(later - rows.keys()):
+    rows = grouped(status_rows or configured, lambda instance: base_name(instance.id))
+    changed_since = {
+        result.resource for result in history.results if result.is_logged and (result.time_us or 1) > since_us
+    }
+    for name in sorted(changed_since - rows.keys()):
         if history.unwanted_now(name) != REMOVED:
             rows[name] = [ResourceState(name, agents.get(name))]
-    updated = {name: list(_rows(incident, name, known, since_us)) for name, known in rows.items()}
-    if updated == rows and later <= {base_name(instance.id) for instance in shown}:
-        return shown or configured  # in the order of the status
+    updated = {name: list(_updated_rows(incident, name, old_rows, since_us)) for name, old_rows in rows.items()}
+    if updated == rows and changed_since <= {base_name(instance.id) for instance in status_rows}:
+        return status_rows or configured  # in the order of the status
     return [row for resource_rows in updated.values() for row in resource_rows]
 
 
-def _rows(incident: Incident, name: str, known: list[ResourceState], since_us: int) -> Iterator[ResourceState]:
+def _updated_rows(
+    incident: Incident, name: str, old_rows: list[ResourceState], since_us: int
+) -> Iterator[ResourceState]:
     """Yield the rows of a resource: those of the status that still hold, and one for each other node that runs it."""
     last = history_of(incident).last(name)
-    kept = [row for row in known if row.runs and _still_holds(last.get(row.node or ""), since_us)]
+    kept = [row for row in old_rows if row.runs and _is_unchanged_since(last.get(row.node or ""), since_us)]
     added = [
-        known[0]._replace(
-            id=name, node=node or None, role=period.role, failed=period.state not in RUNS or None, blocked=None
+        old_rows[0]._replace(
+            id=name,
+            node=node or None,
+            role=period.role,
+            failed=period.state not in RUNNING_STATES or None,
+            blocked=None,
         )
         for node, period in sorted(last.items())
         if period.role and node not in {row.node or "" for row in kept}
     ]
-    if not added and kept == [row for row in known if row.runs] and (known[0].role or known[0].failed or not last):
-        yield from known
+    if (
+        not added
+        and kept == [row for row in old_rows if row.runs]
+        and (old_rows[0].role or old_rows[0].failed or not last)
+    ):
+        yield from old_rows
     elif kept or added:
         yield from (*kept, *added)
     else:
         role = "Stopped" if is_down_now(incident, name) else None
-        yield known[0]._replace(id=name, node=None, role=role, failed=None, blocked=None)
+        yield old_rows[0]._replace(id=name, node=None, role=role, failed=None, blocked=None)
 
 
-def _still_holds(period: ResourcePeriod | None, since_us: int) -> bool:
+def _is_unchanged_since(period: ResourcePeriod | None, since_us: int) -> bool:
     """Say whether nothing has changed on a node since the status that shows a resource there."""
     if period is None or (period.begin_us or 0) <= since_us:
         return True
@@ -129,7 +143,7 @@ class Members(NamedTuple):
     down: tuple[NodeOutage, ...] = ()
     standby: tuple[str, ...] = ()  # nodes that are up, but in standby or maintenance mode
     sides: tuple[tuple[str, ...], ...] = ()  # parts of the cluster that are up, but do not see each other
-    is_counted: bool = True  # False: there may be more nodes than the logs name
+    is_total_known: bool = True  # False: there may be more nodes than the logs name
 
     @property
     def is_split(self) -> bool:
@@ -144,33 +158,36 @@ def members_of(incident: Incident) -> Members:
     has_list = status is not None and bool(status.snapshot.nodes)
     names = [node.name for node in incident.nodes] if has_list else cluster_nodes(incident)
     up = [name for name in names if is_node_up(incident, name)]
-    down = [_outage(incident, name) for name in names if name not in up and absence_of(incident, name)]
-    logged = 0 if has_list else _logged_members(incident)
+    down = [_node_outage(incident, name) for name in names if name not in up and current_away_periods(incident, name)]
+    logged = 0 if has_list else _logged_member_count(incident)
     online = max(len(up), logged)
-    listed = 0 if has_list else len(corosync_node_list(incident))
-    is_listed = bool(logged or listed) or any(known.nodes for known in configurations(incident))
+    configured_count = 0 if has_list else len(corosync_node_list(incident))
+    has_member_count = bool(logged or configured_count) or any(config.nodes for config in configurations(incident))
     modes = {node.name: (node.state or "").lower() for node in incident.nodes}
     return Members(
-        total=max(len(names), listed, online + len(down)),
+        total=max(len(names), configured_count, online + len(down)),
         online=online,
         down=tuple(down),
         standby=tuple(name for name in up if modes.get(name, "").startswith(("standby", "maintenance"))),
-        sides=_sides(incident),
-        is_counted=has_list or (is_listed and not _lost_unnamed(incident)),
+        sides=_split_sides(incident),
+        is_total_known=has_list or (has_member_count and not _has_lost_unnamed_node(incident)),
     )
 
 
-def _lost_unnamed(incident: Incident) -> bool:
+def _has_lost_unnamed_node(incident: Incident) -> bool:
     """Say whether a node is away that the logs know only by its id."""
-    return any(left.back_us is None and left.node not in history_of(incident).nodes for left in departures(incident))
+    return any(
+        departure.back_us is None and departure.node not in history_of(incident).nodes
+        for departure in departures(incident)
+    )
 
 
-def _outage(incident: Incident, name: str) -> NodeOutage:
-    first = absence_of(incident, name)[0]
+def _node_outage(incident: Incident, name: str) -> NodeOutage:
+    first = current_away_periods(incident, name)[0]
     return NodeOutage(name, is_node_up(incident, name) is False, first.begin_us if first.is_exact else None)
 
 
-def _logged_members(incident: Incident) -> int:
+def _logged_member_count(incident: Incident) -> int:
     """Return the size of the last membership logged by a node that is still up; 0 if there is none."""
     for event in reversed(events_of(incident, "membership", "node-state")):
         if event.kind == "node-state" and event.value in ("lost", "dead"):
@@ -180,11 +197,11 @@ def _logged_members(incident: Incident) -> int:
     return 0
 
 
-def _sides(incident: Incident) -> tuple[tuple[str, ...], ...]:
+def _split_sides(incident: Incident) -> tuple[tuple[str, ...], ...]:
     """Return the parts of the cluster that are up and still apart; none if it is whole."""
     for partition in partitions(incident):
         names = [name for side in partition.sides for name in side]
-        lasts = partition.end_us is None and any(absence_of(incident, name) for name in names)
+        lasts = partition.end_us is None and any(current_away_periods(incident, name) for name in names)
         if lasts and all(is_node_up(incident, name) for name in names):
             return partition.sides
     for view, other in combinations(last_views(incident), 2):

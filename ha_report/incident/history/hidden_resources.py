@@ -9,11 +9,13 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import ResourceState, Source, base_name
 
-_LINES = 400  # of a status that are read
-_COUNT = lazy_compile(r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \((?P<more>[^)]*)\))?")
+_MAX_STATUS_LINES = 400
+_CONFIGURED_COUNT = lazy_compile(
+    r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \((?P<more>[^)]*)\))?"
+)
 _DISABLED = lazy_compile(r"(\d{1,5}) DISABLED")
 _ONLY_ACTIVE = lazy_compile(r"^\W*Active [Rr]esources:")
-_BUNDLE = "ontainer bundle"  # whose members are counted, but not listed
+_BUNDLE = "ontainer bundle"  # "Container" or "container"; a bundle's members are counted, but not listed
 
 
 class HiddenResources(NamedTuple):
@@ -28,12 +30,12 @@ class HiddenResources(NamedTuple):
 @per_incident
 def hidden_resources(incident: Incident) -> HiddenResources | None:
     """Return the resources that the last status leaves out; None if it lists all, or if failures or another file name them."""
-    return None if incident.failed_operations else _left_out(incident)
+    return None if incident.failed_operations else _count_hidden(incident)
 
 
 def add_failed_and_inactive(incident: Incident) -> None:
     """Add to the last status, as stopped, the resources that it leaves out but names among its failed actions."""
-    if (hidden := _left_out(incident)) is None:
+    if (hidden := _count_hidden(incident)) is None:
         return
     status = next(snapshot for snapshot in reversed(incident.snapshots) if snapshot.resources)
     failed = (
@@ -47,12 +49,12 @@ def add_failed_and_inactive(incident: Incident) -> None:
         status.resources = [*status.resources, *(ResourceState(name, role="Stopped") for name in sorted(names))]
 
 
-def _left_out(incident: Incident) -> HiddenResources | None:
-    shown = [snapshot for snapshot in incident.snapshots if snapshot.resources]
-    if {snapshot.format for snapshot in shown} != {"crm_mon-text"}:
+def _count_hidden(incident: Incident) -> HiddenResources | None:
+    statuses = [snapshot for snapshot in incident.snapshots if snapshot.resources]
+    if {snapshot.format for snapshot in statuses} != {"crm_mon-text"}:
         return None
-    lines = incident.quotes.around(Source(shown[-1].file, 1), 0, _LINES)
-    counts = [(match, line) for line in lines if (match := _COUNT.search(line.text))]
+    lines = incident.quotes.around(Source(statuses[-1].file, 1), 0, _MAX_STATUS_LINES)
+    counts = [(match, line) for line in lines if (match := _CONFIGURED_COUNT.search(line.text))]
     if (
         not counts
         or not any(_ONLY_ACTIVE.search(line.text) for line in lines)
@@ -61,7 +63,7 @@ def _left_out(incident: Incident) -> HiddenResources | None:
         return None
     match, line = counts[-1]
     disabled = _DISABLED.search(match["more"] or "")
-    missing = int(match["all"]) - len(shown[-1].resources)
+    missing = int(match["all"]) - len(statuses[-1].resources)
     if missing <= 0:
         return None
     return HiddenResources(

@@ -12,7 +12,15 @@ from ha_report.incident.cluster_config.lookups import (
     states_of,
 )
 from ha_report.incident.history.disabled_periods import REMOVED
-from ha_report.incident.history.model import ANY_NODE, AWAY, DOES_NOT_RUN, RUNS, Membership, NodePeriod, State
+from ha_report.incident.history.model import (
+    ANY_NODE,
+    AWAY_STATES,
+    INACTIVE_STATES,
+    RUNNING_STATES,
+    Membership,
+    NodePeriod,
+    State,
+)
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import StackFacts
@@ -21,7 +29,7 @@ from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.tolerances import ONE_GATHERING
 
-_DOWN = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
+_NODE_DOWN_STATES = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
 
 
 class ResourceLocation(NamedTuple):
@@ -47,17 +55,19 @@ def resource_location(incident: Incident, resource: str) -> ResourceLocation:
     last = history_of(incident).last(base_name(resource))
     running, possibly, stopped = (
         [node for node, period in last.items() if period.state in states]
-        for states in (RUNS, (State.POSSIBLY_RUNNING,), DOES_NOT_RUN)
+        for states in (RUNNING_STATES, (State.POSSIBLY_RUNNING,), INACTIVE_STATES)
     )
-    known = [*running, *possibly, *stopped]
+    known_on = [*running, *possibly, *stopped]
     nodes = () if ANY_NODE in stopped else dict.fromkeys([*cluster_nodes(incident), *last])
     return ResourceLocation(
         running=tuple(filter(None, running)),
         possibly=tuple(filter(None, possibly)),
         stopped=tuple(filter(None, stopped)),
-        unknown=tuple(node for node in nodes if node not in known),
-        every_node_known=bool(known) and ANY_NODE not in possibly and (ANY_NODE in stopped or lists_nodes(incident)),
-        sources=tuple(dict.fromkeys(source for node in known if (source := last[node].confirmed_by))),
+        unknown=tuple(node for node in nodes if node not in known_on),
+        every_node_known=bool(known_on)
+        and ANY_NODE not in possibly
+        and (ANY_NODE in stopped or has_node_list(incident)),
+        sources=tuple(dict.fromkeys(source for node in known_on if (source := last[node].confirmed_by))),
         runs=bool(running),
     )
 
@@ -74,7 +84,7 @@ def is_down_now(incident: Incident, resource: str) -> bool | None:
         return None
     return (
         True
-        if all(absence_of(incident, node) and not is_node_up(incident, node) for node in location.unknown)
+        if all(current_away_periods(incident, node) and not is_node_up(incident, node) for node in location.unknown)
         else None
     )
 
@@ -121,7 +131,7 @@ def is_node_up(incident: Incident, node: str) -> bool | None:
         return has_own_status or history.times.covers(node, (incident.window_us[1] or 0) - ONE_GATHERING) or None
     if last.state == Membership.OFFLINE:  # without fencing, a lost node is shown as offline, too
         return None if fencing_is_off(incident) and not has_stopped_cluster(incident, node) else False
-    return False if last.state in _DOWN else last.state == Membership.ONLINE or None
+    return False if last.state in _NODE_DOWN_STATES else last.state == Membership.ONLINE or None
 
 
 def state_before(incident: Incident, node: str, time_us: int) -> Membership | None:
@@ -136,10 +146,10 @@ def has_stopped_cluster(incident: Incident, node: str) -> bool:
     return any(file.node == node and file.marks_stopped_cluster for file in incident.inputs)
 
 
-def absence_of(incident: Incident, node: str) -> list[NodePeriod]:
+def current_away_periods(incident: Incident, node: str) -> list[NodePeriod]:
     """Return the periods since a node was last a member; none if it is not known to be away."""
     periods = reversed(history_of(incident).nodes.get(node, ()))
-    return [*takewhile(lambda period: period.state in AWAY, periods)][::-1]
+    return [*takewhile(lambda period: period.state in AWAY_STATES, periods)][::-1]
 
 
 def cluster_nodes(incident: Incident) -> list[str]:
@@ -148,7 +158,7 @@ def cluster_nodes(incident: Incident) -> list[str]:
     return [name for name in known_nodes(incident) if name not in ping_hosts]
 
 
-def lists_nodes(incident: Incident) -> bool:
+def has_node_list(incident: Incident) -> bool:
     """Say whether any file lists the cluster's nodes; logs name only the nodes that were active."""
     return (
         any(snapshot.nodes for snapshot in incident.snapshots)
@@ -160,7 +170,7 @@ def lists_nodes(incident: Incident) -> bool:
 
 def is_stopped_on_all_nodes(incident: Incident) -> bool:
     """Say whether the cluster was shut down on each of several nodes, or a collector found it stopped there."""
-    absences = {node: absence_of(incident, node) for node in known_nodes(incident)}
+    absences = {node: current_away_periods(incident, node) for node in known_nodes(incident)}
     are_stopped = all(
         away and (away[-1].state == Membership.SHUT_DOWN or has_stopped_cluster(incident, node))
         for node, away in absences.items()

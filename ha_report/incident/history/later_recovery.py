@@ -20,7 +20,7 @@ class _Recoveries(NamedTuple):
 
     times_us: dict[str | None, int]
     lines: dict[tuple[str | None, str], int]  # by resource and file
-    healthy_us: int  # whatever was logged before is over
+    healthy_us: int  # the last time that the cluster was healthy; earlier errors are obsolete
 
 
 def cluster_recovered_after(
@@ -30,7 +30,7 @@ def cluster_recovered_after(
 
     It did if it started or promoted `resource` (None: any), ended a transition minutes later, or shows nothing down.
     """
-    last, name = _recoveries(incident), resource and base_name(resource)
+    last, name = _last_recoveries(incident), resource and base_name(resource)
     if last.lines.get((name, source.file), 0) > source.line:
         return True
     return time_us is not None and max(last.times_us.get(name, 0), last.healthy_us) > time_us
@@ -38,7 +38,7 @@ def cluster_recovered_after(
 
 def cluster_has_worked(incident: Incident) -> bool:
     """Say whether the files show the cluster at work: a start, a status in which nothing is down, or minutes of routine."""
-    last = _recoveries(incident)
+    last = _last_recoveries(incident)
     first_us = next((event.time_us for event in cluster_events(incident)), None)
     return None in last.times_us or last.healthy_us > (first_us or 0)
 
@@ -74,7 +74,7 @@ def is_about_unnamed_dc(event: Event) -> bool:
 
 
 @per_incident
-def _recoveries(incident: Incident) -> _Recoveries:
+def _last_recoveries(incident: Incident) -> _Recoveries:
     healthy_times = [
         event.time_us - MESSAGE_TO_TRANSITION_END for event in events_of(incident, "transition-ended") if event.time_us
     ]
@@ -84,9 +84,9 @@ def _recoveries(incident: Incident) -> _Recoveries:
         ]
     last = _Recoveries({}, {}, max(healthy_times, default=0))
     for event in events_of(incident, "operation-result", "action-requested"):
-        is_done = event.kind == "operation-result"
-        if event.operation in ("start", "promote") and event.resource and (event.rc == OcfRc.OK or not is_done):
-            for name in (base_name(event.resource), *([None] if is_done else [])):
+        is_result = event.kind == "operation-result"
+        if event.operation in ("start", "promote") and event.resource and (event.rc == OcfRc.OK or not is_result):
+            for name in (base_name(event.resource), *([None] if is_result else [])):
                 last.times_us[name] = max(last.times_us.get(name, 0), event.time_us or 0)
                 last.lines[name, event.file] = max(last.lines.get((name, event.file), 0), event.line)
     return last
@@ -94,15 +94,15 @@ def _recoveries(incident: Incident) -> _Recoveries:
 
 def end_of_set_up(incident: Incident) -> int | None:
     """Return when the first service started in a cluster that began without a configuration; None if there is no such start."""
-    empty = [event.time_us for event in events_of(incident, "cib-empty") if event.time_us is not None]
+    empty_cib_times = [event.time_us for event in events_of(incident, "cib-empty") if event.time_us is not None]
     first = (
         next(
             (interval for interval in all_run_intervals(incident) if is_user_service(incident, interval.resource)), None
         )
-        if empty
+        if empty_cib_times
         else None
     )
-    return first.begin_us if first is not None and empty[0] <= first.begin_us else None
+    return first.begin_us if first is not None and empty_cib_times[0] <= first.begin_us else None
 
 
 def is_during_set_up(time_us: int | None, end_us: int | None) -> bool:

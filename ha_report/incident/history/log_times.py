@@ -23,14 +23,14 @@ CONTROLLER_EVENTS = (
     "dc-set",
     "transition-ended",
 )  # logged only by a node that is up
-_BOOT = "stack-started"
+_STACK_START = "stack-started"
 
 
 class LogTimes:
     """The times of the nodes' own logs."""
 
     def __init__(self, incident: Incident) -> None:
-        self._spans = _spans(incident)
+        self._spans = _log_spans_by_node(incident)
         self._corrected = dict(_corrections(incident))
 
     def time_of(self, event: Event) -> tuple[int | None, bool]:
@@ -62,7 +62,7 @@ class LogTimes:
         return self.covered_until(node, time_us) is not None
 
 
-def _spans(incident: Incident) -> dict[str, list[tuple[int, int]]]:
+def _log_spans_by_node(incident: Incident) -> dict[str, list[tuple[int, int]]]:
     """Return the times of the logs in which each node's controller writes, in order; logs that touch are joined."""
     files = {file.path: file for file in incident.inputs}
     spans: dict[tuple[str, str], tuple[int, int]] = {}
@@ -70,34 +70,34 @@ def _spans(incident: Incident) -> dict[str, list[tuple[int, int]]]:
         if event.writer and event.time_us is not None:
             key = event.writer, event.file
             spans[key] = spans[key][0] if key in spans else event.time_us, event.time_us
-    found: dict[str, list[tuple[int, int]]] = defaultdict(list)
+    by_node: dict[str, list[tuple[int, int]]] = defaultdict(list)
     for (node, path), (first, last) in spans.items():
         file = files.get(path)
-        begin = file.first_time_us if file is not None and file.node == node else None  # a central log has several
-        found[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
-    return {node: merge_spans(node_spans, LOG_LINES_APART) for node, node_spans in found.items()}
+        begin = file.first_time_us if file is not None and file.node == node else None  # a central log has no node
+        by_node[node].append((min(first, begin or first), max(last, (file and file.last_time_us) or last)))
+    return {node: merge_spans(node_spans, LOG_LINES_APART) for node, node_spans in by_node.items()}
 
 
 def merge_spans(spans: Iterable[tuple[int, int]], slack_us: int = 0) -> list[tuple[int, int]]:
     """Return the spans in order, merging those that overlap or are at most `slack_us` apart."""
-    found: list[tuple[int, int]] = []
+    merged: list[tuple[int, int]] = []
     for begin, end in sorted(spans):
-        if found and begin <= found[-1][1] + slack_us:
-            found[-1] = found[-1][0], max(found[-1][1], end)
+        if merged and begin <= merged[-1][1] + slack_us:
+            merged[-1] = merged[-1][0], max(merged[-1][1], end)
         else:
-            found.append((begin, end))
-    return found
+            merged.append((begin, end))
+    return merged
 
 
 def _corrections(incident: Incident) -> Iterator[tuple[tuple[str, int], int]]:
     """Yield file and line of each event that was logged with a wrong clock, and an estimate of its time."""
-    if not events_of(incident, _BOOT):
+    if not events_of(incident, _STACK_START):
         return
     for departure in departures(incident):
         yield from (
             ((event.file, event.line), time_us) for event, time_us in _corrections_before_rejoin(incident, departure)
         )
-    kinds = (*CONTROLLER_EVENTS, _BOOT, "stack-stopped", "action-confirmed")
+    kinds = (*CONTROLLER_EVENTS, _STACK_START, "stack-stopped", "action-confirmed")
     for events in grouped(
         between(events_of(incident, *kinds), 0, END_OF_TIME - 1), attrgetter("file", "writer")
     ).values():
@@ -115,19 +115,21 @@ def _corrections_before_rejoin(incident: Incident, departure: Departure) -> Iter
     split number their memberships independently.
     """
     node, back_us = departure.node, departure.back_us or 0
-    if not logged_by(incident, node, departure.time_us, back_us, _BOOT):
+    if not logged_by(incident, node, departure.time_us, back_us, _STACK_START):
         return
-    seen = logged_by(incident, departure.reports[0].writer, back_us - ROUNDING, back_us + ROUNDING, "membership")
-    rings = {event.value: _time(event) for event in seen if event.value and "Members[" not in event.text}
+    peer_memberships = logged_by(
+        incident, departure.reports[0].writer, back_us - ROUNDING, back_us + ROUNDING, "membership"
+    )
+    rings = {event.value: _time_us(event) for event in peer_memberships if event.value and "Members[" not in event.text}
     node_memberships = logged_by(
         incident, node, max(departure.time_us, back_us - LOG_LINES_APART), back_us - ONE_MOMENT, "membership"
     )
     if join := next((event for event in node_memberships if event.value in rings), None):
-        offset_us = rings[join.value or ""] - _time(join)
-        offset_us += 0 if _time(join) % SECOND else SECOND  # rounded up: no result is to precede its cause
+        offset_us = rings[join.value or ""] - _time_us(join)
+        offset_us += 0 if _time_us(join) % SECOND else SECOND  # rounded up, so that results follow their requests
         later = logged_by(incident, node, back_us, back_us + offset_us, *CONTROLLER_EVENTS)
-        for event in logged_by(incident, node, _time(join), back_us - 1, *CONTROLLER_EVENTS):
-            yield event, min([_time(event) + offset_us, *map(_time, later[:1])])
+        for event in logged_by(incident, node, _time_us(join), back_us - 1, *CONTROLLER_EVENTS):
+            yield event, min([_time_us(event) + offset_us, *map(_time_us, later[:1])])
 
 
 def _corrections_in_log(incident: Incident, events: Sequence[Event]) -> Iterator[tuple[Event, int]]:
@@ -135,18 +137,18 @@ def _corrections_in_log(incident: Incident, events: Sequence[Event]) -> Iterator
     boot: int | None = None
     for number, event in enumerate(events):
         before = events[number - 1] if number else event
-        step_us = _time(before) - _time(event)
-        if step_us > LOG_LINES_APART and event.kind == _BOOT:
+        step_us = _time_us(before) - _time_us(event)
+        if step_us > LOG_LINES_APART and event.kind == _STACK_START:
             yield from _corrections_for_slow_clock(incident, before, events[number:])
-        elif step_us > LOG_LINES_APART and boot is not None and _is_same_run(events[boot:number], event):
-            earliest = _time(events[boot - 1]) if boot else 0
-            yield from ((early, max(_time(early) - step_us - 1, earliest)) for early in events[boot:number])
+        elif step_us > LOG_LINES_APART and boot is not None and _is_same_process(events[boot:number], event):
+            earliest = _time_us(events[boot - 1]) if boot else 0
+            yield from ((early, max(_time_us(early) - step_us - 1, earliest)) for early in events[boot:number])
             boot = None
-        if event.kind == _BOOT and (boot is None or before.kind != _BOOT):
+        if event.kind == _STACK_START and (boot is None or before.kind != _STACK_START):
             boot = number
 
 
-def _is_same_run(since_boot: Sequence[Event], event: Event) -> bool:
+def _is_same_process(since_boot: Sequence[Event], event: Event) -> bool:
     """Say whether the controller that logs `event` also ran before it: otherwise two logs were joined in the wrong order."""
     return any(earlier.pid == event.pid and earlier.kind in CONTROLLER_EVENTS for earlier in since_boot)
 
@@ -156,14 +158,17 @@ def _corrections_for_slow_clock(
 ) -> Iterator[tuple[Event, int]]:
     """Yield the events after a boot with a slow clock, shifted to when the other nodes saw the node again."""
     return_times = (departure.back_us for departure in departures(incident) if departure.node == before.writer)
-    back_us = next((time_us for time_us in return_times if time_us is not None and time_us > _time(before)), None)
-    end = next((number for number, event in enumerate(events) if _time(event) >= _time(before)), None)
+    back_us = next((time_us for time_us in return_times if time_us is not None and time_us > _time_us(before)), None)
+    end = next((number for number, event in enumerate(events) if _time_us(event) >= _time_us(before)), None)
     if back_us is None and end is None:
         return  # an older log was appended
-    offset_us = (back_us or _time(before)) - _time(events[0])
+    offset_us = (back_us or _time_us(before)) - _time_us(events[0])
     for event in events[:end]:
-        yield event, _time(event) + offset_us if end is None else min(_time(event) + offset_us, _time(events[end]))
+        yield (
+            event,
+            _time_us(event) + offset_us if end is None else min(_time_us(event) + offset_us, _time_us(events[end])),
+        )
 
 
-def _time(event: Event) -> int:
+def _time_us(event: Event) -> int:
     return event.time_us or 0

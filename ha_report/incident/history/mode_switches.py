@@ -47,32 +47,34 @@ def switch_in_change(change: Change, *, is_on: bool) -> SwitchObservation:
     return SwitchObservation(is_on, time, next(iter(change.sources), None), is_change=True)
 
 
-def times_on(readings: Iterable[SwitchObservation]) -> list[SwitchedOnPeriod]:
+def switched_on_periods(observations: Iterable[SwitchObservation]) -> list[SwitchedOnPeriod]:
     """Return when a setting was on.  A status taken just after a change may not reflect it yet, and is ignored."""
-    found: list[SwitchedOnPeriod] = []
+    periods: list[SwitchedOnPeriod] = []
     last: SwitchObservation | None = None
-    for reading in sorted(
-        readings, key=lambda item: (item.time.latest_us or END_OF_TIME, item.time.earliest_us is None)
+    for observation in sorted(
+        observations, key=lambda item: (item.time.latest_us or END_OF_TIME, item.time.earliest_us is None)
     ):
-        is_on = bool(found) and found[-1].end is None
-        if last and reading.is_on != is_on and _is_stale(reading, last):
+        is_on = bool(periods) and periods[-1].end is None
+        if last and observation.is_on != is_on and _is_stale_status(observation, last):
             continue
-        time = within(last_of(reading.time.earliest_us, last and last.time.latest_us), reading.time.latest_us)
-        sources = (reading.source,) if reading.source else ()
-        if reading.is_on and not is_on:
-            found.append(SwitchedOnPeriod(time, None, sources, reading.how))
-        elif is_on and not reading.is_on:
-            found[-1] = found[-1]._replace(end=time, sources=(*found[-1].sources, *sources))
-        elif last is None and reading.is_change:
-            found.append(SwitchedOnPeriod(UNKNOWN_TIME, time, sources))
-        last = reading
-    return found
+        time = within(last_of(observation.time.earliest_us, last and last.time.latest_us), observation.time.latest_us)
+        sources = (observation.source,) if observation.source else ()
+        if observation.is_on and not is_on:
+            periods.append(SwitchedOnPeriod(time, None, sources, observation.how))
+        elif is_on and not observation.is_on:
+            periods[-1] = periods[-1]._replace(end=time, sources=(*periods[-1].sources, *sources))
+        elif last is None and observation.is_change:
+            periods.append(SwitchedOnPeriod(UNKNOWN_TIME, time, sources))
+        last = observation
+    return periods
 
 
-def _is_stale(reading: SwitchObservation, last: SwitchObservation) -> bool:
-    is_status, was_logged = reading.time.earliest_us is None, last.time.earliest_us is not None
+def _is_stale_status(observation: SwitchObservation, last: SwitchObservation) -> bool:
+    is_status, was_logged = observation.time.earliest_us is None, last.time.earliest_us is not None
     return (
-        is_status and was_logged and (reading.time.latest_us or END_OF_TIME) - (last.time.latest_us or 0) <= CLOCK_SKEW
+        is_status
+        and was_logged
+        and (observation.time.latest_us or END_OF_TIME) - (last.time.latest_us or 0) <= CLOCK_SKEW
     )
 
 
@@ -95,7 +97,7 @@ def changes_of_setting(incident: Incident, *names: str) -> dict[str, list[Change
     return grouped(changes, lambda change: change.subject)
 
 
-def switched(changes: Iterable[Change], on: Iterable[str] = TRUE) -> Iterator[SwitchObservation]:
+def switches_in_changes(changes: Iterable[Change], on: Iterable[str] = TRUE) -> Iterator[SwitchObservation]:
     """Yield an observation for each change; the setting is on if its value is in `on`."""
     for change in changes:
         was_on, is_on = (
@@ -107,13 +109,13 @@ def switched(changes: Iterable[Change], on: Iterable[str] = TRUE) -> Iterator[Sw
 @per_incident
 def cluster_maintenance(incident: Incident) -> list[SwitchedOnPeriod]:
     """Return when the whole cluster was in maintenance mode."""
-    readings = list(switched(changes_of_setting(incident, "property maintenance-mode").get("", ())))
+    observations = list(switches_in_changes(changes_of_setting(incident, "property maintenance-mode").get("", ())))
     if properties := properties_of(incident):
         is_on = properties.get("maintenance-mode", "").lower() in TRUE
-        is_known = any(reading.is_on == is_on for reading in readings[-1:])
+        matches_last_change = any(observation.is_on == is_on for observation in observations[-1:])
         source = property_source(incident, "maintenance-mode")
-        readings += [] if is_known else [switch_in_status(incident.window_us[1], source, is_on=is_on)]
-    return times_on(readings)
+        observations += [] if matches_last_change else [switch_in_status(incident.window_us[1], source, is_on=is_on)]
+    return switched_on_periods(observations)
 
 
 def was_in_maintenance(incident: Incident, time_us: int) -> bool:
@@ -124,7 +126,7 @@ def was_in_maintenance(incident: Incident, time_us: int) -> bool:
     )
 
 
-def has_left_running(incident: Incident, shutdown: NodePeriod) -> bool:
+def left_resources_running(incident: Incident, shutdown: NodePeriod) -> bool:
     """Say whether a node's cluster ended without stopping its resources, as in maintenance mode."""
     time_us = shutdown.begin_us or 0
     reports = logged_by(incident, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCK_SKEW, "left-running")

@@ -20,9 +20,9 @@ class State(Enum):
     UNKNOWN = "unknown"
 
 
-RUNS = (State.RUNNING, State.PROMOTED)
-MAY_RUN = (*RUNS, State.POSSIBLY_RUNNING)
-DOES_NOT_RUN = (State.STOPPED, State.NOT_CONFIGURED)
+RUNNING_STATES = (State.RUNNING, State.PROMOTED)
+POSSIBLY_ACTIVE_STATES = (*RUNNING_STATES, State.POSSIBLY_RUNNING)
+INACTIVE_STATES = (State.STOPPED, State.NOT_CONFIGURED)
 
 
 class PeriodCause(Enum):
@@ -84,7 +84,7 @@ class Membership(Enum):
     UNKNOWN = "unknown"  # it has no log, and the nodes that could have observed it were down
 
 
-AWAY = frozenset(Membership) - {Membership.ONLINE, Membership.STARTING, Membership.PENDING, Membership.UNKNOWN}
+AWAY_STATES = frozenset(Membership) - {Membership.ONLINE, Membership.STARTING, Membership.PENDING, Membership.UNKNOWN}
 
 
 class NodePeriod(NamedTuple):
@@ -103,7 +103,7 @@ class Span(NamedTuple):
 
     begin_us: int
     end_us: int  # END_OF_TIME: it lasts at the end of the files
-    what: str
+    what: str  # "dc", "standby", "maintenance", "disabled" or "removed"
     source: Source | None = None
     is_exact: bool = True  # False: it began at some time before `begin_us`
 

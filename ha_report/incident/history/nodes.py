@@ -20,7 +20,7 @@ from ha_report.incident.event_lookups import (
     written_by,
 )
 from ha_report.incident.history.log_times import CONTROLLER_EVENTS, LogTimes
-from ha_report.incident.history.model import AWAY, Membership, NodePeriod
+from ha_report.incident.history.model import AWAY_STATES, Membership, NodePeriod
 from ha_report.incident.history.statuses import ClusterStatus, statuses
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, SCHEDULER_INPUT, Event, Source
@@ -48,7 +48,7 @@ _ONLINE_WORDS = (
     "standby",
     "maintenance",
 )  # as peers and the scheduler report a member
-_AFTER_DEPARTURE = {
+_STATE_AFTER_DEPARTURE = {
     "shutdown": Membership.SHUT_DOWN,
     "cut off": Membership.CUT_OFF,
     "fenced": Membership.FENCED,
@@ -57,15 +57,15 @@ _AFTER_DEPARTURE = {
 }
 _NODE_DAEMONS = ("crmd", "pacemaker-controld", "pacemakerd", "corosync", "openais", "heartbeat", "ccm")
 _ENDED_BY_ANY_ACTIVITY = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
-# The kinds of evidence for a node's state (`witness`), in the order in which simultaneous ones are applied.
-_LOGGED, _BACK, _JOINED, _MEMBER, _WRITES_LOG, _IN_STATUS, _OWN_OUTPUT = range(7)
+# The kinds of evidence for a node's state (`basis`), in the order in which simultaneous ones are applied.
+_LOGGED, _REJOINED, _JOINED, _MEMBER, _WRITES_LOG, _IN_STATUS, _MEMBER_LIST = range(7)
 
 
 class _Sighting(NamedTuple):
     """An observation of a node's state at one moment."""
 
     order_us: int
-    witness: int
+    basis: int
     time_us: int | None
     node: str
     state: Membership
@@ -75,7 +75,7 @@ class _Sighting(NamedTuple):
 
 def node_periods(incident: Incident, times: LogTimes) -> dict[str, list[NodePeriod]]:
     """Return the states of each node in order of time."""
-    recorder = _Recorder(times)
+    recorder = _NodeRecorder(times)
     for sighting in sorted(_sightings(incident, times), key=itemgetter(0, 1)):
         recorder.add(sighting)
     return dict(recorder.periods)
@@ -83,32 +83,33 @@ def node_periods(incident: Incident, times: LogTimes) -> dict[str, list[NodePeri
 
 def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
     """Return all observations of the cluster's nodes, except unnamed nodes and Heartbeat's ping hosts."""
-    found = [*_from_own_logs(incident, times), *_from_peer_logs(incident), *_from_statuses(incident, times)]
-    found += _from_corosync_deaths(incident)
-    found += _from_any_line(incident, {sighting.node for sighting in found})
-    known = {sighting.node for sighting in found} | {
+    sightings = [*_from_own_logs(incident, times), *_from_peer_logs(incident), *_from_statuses(incident, times)]
+    sightings += _from_corosync_deaths(incident)
+    sightings += _from_any_line(incident, {sighting.node for sighting in sightings})
+    known_names = {sighting.node for sighting in sightings} | {
         name for configuration in configurations(incident) for name in configuration.nodes
     }
-    found += (
-        observed for observed in _from_fencing(incident, times) if observed.node in known
-    )  # a target may be no node
-    found += (
+    sightings += (
+        observed for observed in _from_fencing(incident, times) if observed.node in known_names
+    )  # a fencing target need not be a cluster node
+    sightings += (
         _Sighting(boot.time_us, _LOGGED, boot.time_us, node, Membership.BOOTED, boot.source, boot)
         for node, boots in boots_by_node(incident).items()
         for boot in boots
-        if node in known
+        if node in known_names
     )
-    others = {*incident.strangers, *(event.reason for event in events_of(incident, "ping-node"))}
+    non_members = {*incident.strangers, *(event.reason for event in events_of(incident, "ping-node"))}
     # The others call a node a member as soon as its corosync has joined.
-    until = {node: without_pacemaker_since(incident, node) for node in known - others if " " not in node}
+    cutoff_us = {node: without_pacemaker_since(incident, node) for node in known_names - non_members if " " not in node}
     return [
         observed
-        for observed in found
-        if observed.node in until and (observed.order_us < until[observed.node] or observed.state in AWAY)
+        for observed in sightings
+        if observed.node in cutoff_us
+        and (observed.order_us < cutoff_us[observed.node] or observed.state in AWAY_STATES)
     ]
 
 
-class _Recorder:
+class _NodeRecorder:
     """Begins and ends the periods of nodes."""
 
     def __init__(self, times: LogTimes) -> None:
@@ -120,7 +121,7 @@ class _Recorder:
     def add(self, sighting: _Sighting) -> None:
         """Add the next sighting."""
         if sighting.boot and not self.periods.get(sighting.node) and sighting.boot.last_us is None:
-            return  # the logs begin with it
+            return  # the logs begin with this boot
         periods = self.periods[sighting.node]
         state = _next_state(periods[-1] if periods else None, sighting)
         if sighting.boot:
@@ -129,21 +130,21 @@ class _Recorder:
             is_up = sighting.order_us < self._up_until[sighting.node]  # sbd reports a result only after msgwait
             state = Membership.BOOTED if is_up else state
         if not periods or state != periods[-1].state:
-            self._begin(sighting._replace(state=state))
+            self._begin_period(sighting._replace(state=state))
             if state == Membership.STARTING and len(periods) > 1:
                 self._mark_unobserved_unknown(sighting)
         self._last_seen[sighting.node] = sighting.time_us
 
-    def _begin(self, sighting: _Sighting) -> None:
+    def _begin_period(self, sighting: _Sighting) -> None:
         periods = self.periods[sighting.node]
         before = periods[-1].state if periods else Membership.UNKNOWN
-        is_exact = sighting.witness in (_LOGGED, _BACK, _JOINED, _MEMBER) and sighting.time_us is not None
+        is_exact = sighting.basis in (_LOGGED, _REJOINED, _JOINED, _MEMBER) and sighting.time_us is not None
         if sighting.state == Membership.UNCLEAN and before == Membership.UNKNOWN:
             is_exact = False  # the scheduler calls a node unclean that it has never seen
         if periods:
             is_unseen = sighting.time_us is None or (not is_exact and before == Membership.ONLINE)
             periods[-1] = periods[-1]._replace(end_us=self._last_seen[sighting.node] if is_unseen else sighting.time_us)
-            if sighting.boot and before not in AWAY:  # nobody saw it go
+            if sighting.boot and before not in AWAY_STATES:  # no other node reported the loss
                 last_us = max(sighting.boot.last_us or 0, self._last_seen[sighting.node] or 0)
                 last_us = (
                     min(last_us + ROUNDING, sighting.order_us) if sighting.boot.last_us else 0
@@ -154,13 +155,13 @@ class _Recorder:
 
     def _mark_unobserved_unknown(self, start: _Sighting) -> None:
         """Make the nodes without a log unknown when a node starts again, if no other log shows what they did meanwhile."""
-        others = {node: periods[-1] for node, periods in self.periods.items() if node != start.node}
-        logged = {node for node in others if self._times.covers(node, start.order_us)}
-        if start.time_us is not None and all(others[node].state != Membership.ONLINE for node in logged):
-            for node, last in others.items():
+        non_members = {node: periods[-1] for node, periods in self.periods.items() if node != start.node}
+        logged = {node for node in non_members if self._times.covers(node, start.order_us)}
+        if start.time_us is not None and all(non_members[node].state != Membership.ONLINE for node in logged):
+            for node, last in non_members.items():
                 is_seen = last.state == Membership.BOOTED and self._up_until[node] > start.order_us
                 if last.state != Membership.UNKNOWN and not (is_seen or self._times.has_log(node)):
-                    self._begin(start._replace(node=node, state=Membership.UNKNOWN, source=None))
+                    self._begin_period(start._replace(node=node, state=Membership.UNKNOWN, source=None))
 
 
 def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
@@ -168,29 +169,29 @@ def _next_state(before: NodePeriod | None, sighting: _Sighting) -> Membership:
     if before is None or before.state is sighting.state:
         return sighting.state
     old, new, age_us = before.state, sighting.state, sighting.order_us - (before.begin_us or 0)
-    if sighting.witness == _IN_STATUS:
+    if sighting.basis == _IN_STATUS:
         # The scheduler counts a node as online before crm_mon does.
         is_joining = (
             old == Membership.ONLINE and before.source is not None and bool(SCHEDULER_INPUT.search(before.source.file))
         )
-        is_unchanged = (age_us <= STATUS_AGE and (before.is_exact or is_joining)) or _is_explained_by(old, new)
-    elif sighting.witness == _WRITES_LOG:
+        is_unchanged = (age_us <= STATUS_AGE and (before.is_exact or is_joining)) or _is_vaguer_state(old, new)
+    elif sighting.basis == _WRITES_LOG:
         has_stopped = old in (Membership.SHUT_DOWN, Membership.FENCED) and age_us > LOGGING_AFTER_STOP
         is_exiting = old == Membership.OFFLINE and before.is_exact and age_us <= LOGGING_AFTER_STOP
         is_unchanged = is_exiting or (
             not (has_stopped and _is_same_log(before, sighting)) and old not in _ENDED_BY_ANY_ACTIVITY
         )
-    elif sighting.witness == _OWN_OUTPUT:
-        is_unchanged = old not in AWAY
-    elif sighting.witness in (_JOINED, _MEMBER):
+    elif sighting.basis == _MEMBER_LIST:
+        is_unchanged = old not in AWAY_STATES
+    elif sighting.basis in (_JOINED, _MEMBER):
         is_unseen = old == Membership.UNCLEAN and not before.is_exact  # it had not been seen yet
-        is_reported = sighting.witness == _JOINED and old in (Membership.UNCLEAN, Membership.FENCED)
+        is_reported = sighting.basis == _JOINED and old in (Membership.UNCLEAN, Membership.FENCED)
         has_joined = (is_unseen or is_reported) and age_us > STATUS_AGE
-        is_unchanged = old in AWAY - _ENDED_BY_ANY_ACTIVITY and not has_joined
+        is_unchanged = old in AWAY_STATES - _ENDED_BY_ANY_ACTIVITY and not has_joined
     else:
-        is_again = new == Membership.LOST and age_us > LOGGING_AFTER_STOP  # it was back, though no line shows that
-        is_unchanged = (_is_explained_by(old, new) and not is_again) or (
-            sighting.witness == _BACK and old == Membership.STARTING
+        is_new_loss = new == Membership.LOST and age_us > LOGGING_AFTER_STOP  # it was back, though no line shows that
+        is_unchanged = (_is_vaguer_state(old, new) and not is_new_loss) or (
+            sighting.basis == _REJOINED and old == Membership.STARTING
         )
     return old if is_unchanged else new
 
@@ -200,10 +201,10 @@ def _is_same_log(before: NodePeriod, sighting: _Sighting) -> bool:
     return before.source is not None and sighting.source is not None and before.source.file == sighting.source.file
 
 
-def _is_explained_by(old: Membership, new: Membership) -> bool:
+def _is_vaguer_state(old: Membership, new: Membership) -> bool:
     """Say whether `new` is only a vaguer word for `old`."""
     if old == Membership.BOOTED:
-        return new in AWAY - {Membership.FENCED, Membership.CUT_OFF}
+        return new in AWAY_STATES - {Membership.FENCED, Membership.CUT_OFF}
     if new == Membership.OFFLINE:
         return old in (Membership.SHUT_DOWN, Membership.FENCED, Membership.LEFT, Membership.CUT_OFF)
     if new == Membership.UNCLEAN:
@@ -211,8 +212,8 @@ def _is_explained_by(old: Membership, new: Membership) -> bool:
     return old == Membership.FENCED and new in (Membership.LOST, Membership.SHUT_DOWN)
 
 
-def _sighting_from(event: Event, node: str, state: Membership, witness: int, time_us: int | None) -> _Sighting:
-    return _Sighting(time_us or 0, witness, time_us, node, state, event)
+def _sighting_from(event: Event, node: str, state: Membership, basis: int, time_us: int | None) -> _Sighting:
+    return _Sighting(time_us or 0, basis, time_us, node, state, event)
 
 
 def _from_own_logs(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
@@ -226,17 +227,19 @@ def _from_own_logs(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
     }
     for event in events_of(incident, *states, *CONTROLLER_EVENTS):
         if event.writer:
-            state, witness = states.get(event.kind, (Membership.ONLINE, _WRITES_LOG))
-            yield _sighting_from(event, event.writer, state, witness, times.time_of(event)[0])
+            state, basis = states.get(event.kind, (Membership.ONLINE, _WRITES_LOG))
+            yield _sighting_from(event, event.writer, state, basis, times.time_of(event)[0])
     latest = {event.writer: event for event in events_of(incident, "membership", "stack-started")}
     for node, event in latest.items():
         if node and event.kind == "membership":  # where there is only corosync's log
             yield _sighting_from(event, node, Membership.ONLINE, _MEMBER, event.time_us)
     for file in incident.inputs:
-        if file.node and file.marks_stopped_cluster and file.node not in remote_nodes(incident):  # it never runs one
+        if (
+            file.node and file.marks_stopped_cluster and file.node not in remote_nodes(incident)
+        ):  # remotes run no cluster
             yield _Sighting(END_OF_TIME, _IN_STATUS, None, file.node, Membership.OFFLINE, Source(file.path, 1))
     for view in separate_memberships(incident) or ():
-        yield _Sighting(END_OF_TIME, _OWN_OUTPUT, None, view.node, Membership.CUT_OFF, view.seen.source)
+        yield _Sighting(END_OF_TIME, _MEMBER_LIST, None, view.node, Membership.CUT_OFF, view.seen.source)
 
 
 def _from_corosync_deaths(incident: Incident) -> Iterator[_Sighting]:
@@ -249,8 +252,10 @@ def _from_corosync_deaths(incident: Incident) -> Iterator[_Sighting]:
 
 
 def _from_peer_logs(incident: Incident) -> Iterator[_Sighting]:
-    gone = departures_of_absent(incident)
-    gone_again = {(left.node, left.time_us) for left in gone if left.since_us == left.time_us}  # within one second
+    all_departures = departures_of_absent(incident)
+    gone_again = {
+        (departure.node, departure.time_us) for departure in all_departures if departure.since_us == departure.time_us
+    }  # within one second
     for event in events_of(incident, "node-state", "online-status"):
         if event.node and event.value in _ONLINE_WORDS and (event.node, event.time_us) not in gone_again:
             has_joined = event.kind == "node-state" and event.writer not in (None, event.node)
@@ -259,18 +264,22 @@ def _from_peer_logs(incident: Incident) -> Iterator[_Sighting]:
             )
         elif event.node and event.time_us is None and event.value in ("lost", "dead"):
             yield _sighting_from(event, event.node, Membership.LOST, _LOGGED, None)
-    for left in gone:
-        yield _sighting_from(left.reports[0], left.node, _AFTER_DEPARTURE[left.kind], _LOGGED, left.time_us)
-        if left.back_us is not None and (left.node, left.back_us) not in gone_again:
-            yield _Sighting(left.back_us, _BACK, left.back_us, left.node, Membership.ONLINE, None)
+    for departure in all_departures:
+        yield _sighting_from(
+            departure.reports[0], departure.node, _STATE_AFTER_DEPARTURE[departure.kind], _LOGGED, departure.time_us
+        )
+        if departure.back_us is not None and (departure.node, departure.back_us) not in gone_again:
+            yield _Sighting(departure.back_us, _REJOINED, departure.back_us, departure.node, Membership.ONLINE, None)
 
 
 def _from_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
     for event in events_of(incident, "node-unclean"):
         if event.node and event.time_us is not None:
             no_quorum = between(events_of(incident, "no-quorum"), event.time_us - ROUNDING, event.time_us + ROUNDING)
-            is_one_view = any(logged.writer == event.writer for logged in no_quorum) or _has_not_met(incident, event)
-            if is_one_view and times.covers(event.node, event.time_us):
+            is_partial_view = any(logged.writer == event.writer for logged in no_quorum) or _has_not_seen_peer(
+                incident, event
+            )
+            if is_partial_view and times.covers(event.node, event.time_us):
                 continue  # the node's own log knows better than a partition without quorum, or a node that has just started
             yield _sighting_from(event, event.node, Membership.UNCLEAN, _LOGGED, event.time_us)
     for fencing in fencings(incident):
@@ -278,11 +287,11 @@ def _from_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
         is_back = fencing.is_from_status_only and logged_by(
             incident, fencing.node, since_us, fencing.end_us, "stack-started"
         )
-        if fencing.done and not is_back:
+        if fencing.succeeded and not is_back:
             yield _sighting_from(fencing.results[0], fencing.node, Membership.FENCED, _LOGGED, fencing.end_us)
 
 
-def _has_not_met(incident: Incident, event: Event) -> bool:
+def _has_not_seen_peer(incident: Incident, event: Event) -> bool:
     """Say whether the writer of a line has not seen the node that it names since it started."""
     writer_events = written_by(incident, event.writer or "", ("node-state", "stack-started"))
     earlier = (
@@ -318,9 +327,11 @@ def _cut_off_among(incident: Incident, members: set[str], time_us: int) -> set[s
     for partition in reversed(partitions(incident)):
         if partition.begin_us <= time_us <= (partition.end_us or END_OF_TIME):
             is_one_side = sum(not members.isdisjoint(side) for side in partition.sides) == 1
-            lost = {left.node for left in partition.departures}
+            lost = {departure.node for departure in partition.departures}
             fenced = {
-                attempt.node for attempt in fencings_while_away(incident, partition.begin_us, time_us) if attempt.done
+                attempt.node
+                for attempt in fencings_while_away(incident, partition.begin_us, time_us)
+                if attempt.succeeded
             }
             cut_off = set(partition.cut_off) or lost & fenced or lost
             return members & cut_off if is_one_side else set()

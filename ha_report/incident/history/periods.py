@@ -11,15 +11,15 @@ from typing import NamedTuple
 from ha_report.incident.cluster_config.lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.dc_and_modes import modes
+from ha_report.incident.history.dc_and_modes import node_mode_spans
 from ha_report.incident.history.disabled_periods import REMOVED, disabled_or_removed_spans
 from ha_report.incident.history.log_times import LogTimes
-from ha_report.incident.history.mode_switches import has_left_running
+from ha_report.incident.history.mode_switches import left_resources_running
 from ha_report.incident.history.model import (
     ANY_NODE,
-    DOES_NOT_RUN,
-    MAY_RUN,
-    RUNS,
+    INACTIVE_STATES,
+    POSSIBLY_ACTIVE_STATES,
+    RUNNING_STATES,
     Membership,
     NodePeriod,
     Observation,
@@ -70,7 +70,7 @@ class History(NamedTuple):
     periods: Mapping[str, Mapping[str, Sequence[ResourcePeriod]]]  # resource -> node -> in order of time
     nodes: Mapping[str, Sequence[NodePeriod]]
     modes: Mapping[str, Sequence[Span]]  # when each node was in standby or maintenance mode
-    unwanted: Mapping[str, Sequence[Span]]  # when each resource was disabled or removed
+    disabled_spans: Mapping[str, Sequence[Span]]  # when each resource was disabled or removed
     results: Sequence[Observation]  # of operations, in order of time
     times: LogTimes
 
@@ -80,7 +80,7 @@ class History(NamedTuple):
 
     def unwanted_now(self, resource: str) -> str | None:
         """Return "disabled" or "removed" for a resource that is not meant to run at the end of the files."""
-        spans = self.unwanted.get(resource)
+        spans = self.disabled_spans.get(resource)
         return spans[-1].what if spans and spans[-1].lasts else None
 
 
@@ -89,20 +89,20 @@ def history_of(incident: Incident) -> History:
     """Return the history of an incident."""
     times = LogTimes(incident)
     results = result_observations(incident, times)
-    results += _only_recorded(incident, results, times)
+    results += _results_only_in_cib(incident, results, times)
     nodes, node_modes, unwanted = (
         node_periods(incident, times),
-        modes(incident),
+        node_mode_spans(incident),
         disabled_or_removed_spans(incident, results),
     )
-    recorder = _Recorder(incident, times, StopCauses(incident, unwanted, node_modes))
-    for _, _, evidence in sorted(_evidence(incident, results, nodes, unwanted), key=itemgetter(0, 1)):
+    recorder = _PeriodRecorder(incident, times, StopCauses(incident, unwanted, node_modes))
+    for _, _, evidence in sorted(_timed_evidence(incident, results, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
     return History(recorder.periods, nodes, node_modes, unwanted, timed, times)
 
 
-def _only_recorded(incident: Incident, results: Sequence[Observation], times: LogTimes) -> list[Observation]:
+def _results_only_in_cib(incident: Incident, results: Sequence[Observation], times: LogTimes) -> list[Observation]:
     """Return the operations of lost nodes that a CIB records, and that are later than all that the logs show."""
     recorded = {
         (observation.resource, observation.node, observation.time_us): observation
@@ -110,8 +110,8 @@ def _only_recorded(incident: Incident, results: Sequence[Observation], times: Lo
         for observation in recorded_on_lost_nodes(status)
         if not times.covers(observation.node, observation.time_us or 0)
     }
-    known = grouped(results if recorded else (), lambda result: (result.resource, result.node))
-    latest = {key: max(observation.time_us or 0 for observation in key_results) for key, key_results in known.items()}
+    logged = grouped(results if recorded else (), lambda result: (result.resource, result.node))
+    latest = {key: max(observation.time_us or 0 for observation in key_results) for key, key_results in logged.items()}
     return [
         observation
         for observation in recorded.values()
@@ -129,40 +129,44 @@ class _Removal(NamedTuple):
 _Evidence = Observation | NodePeriod | _Removal | ClusterStatus
 
 
-def _evidence(
+def _timed_evidence(
     incident: Incident,
     results: Sequence[Observation],
     nodes: Mapping[str, Sequence[NodePeriod]],
     unwanted: Mapping[str, Sequence[Span]],
 ) -> Iterator[tuple[int, int, _Evidence]]:
     """Yield all evidence with its time and its order within an instant; a line without a time precedes the last status."""
-    shown = statuses(incident)
-    last_us = max((status.order_us for status in shown if not status.is_cib), default=END_OF_TIME)
-    listed_us = {status.snapshot.file: status.order_us for status in reversed(shown)}  # what it lists is older
+    all_statuses = statuses(incident)
+    last_us = max((status.order_us for status in all_statuses if not status.is_cib), default=END_OF_TIME)
+    status_times = {status.snapshot.file: status.order_us for status in reversed(all_statuses)}  # for undated results
     for result in results:
-        yield result.time_us or listed_us.get(result.source.file if result.source else "", last_us), 0, result
-    lost = {(left.node, left.time_us): left for left in departures(incident) if left.kind in ("lost", "fenced")}
+        yield result.time_us or status_times.get(result.source.file if result.source else "", last_us), 0, result
+    lost = {
+        (departure.node, departure.time_us): departure
+        for departure in departures(incident)
+        if departure.kind in ("lost", "fenced")
+    }
     for periods in nodes.values():
         for before, period in zip([None, *periods], periods, strict=False):
             # What ran on a machine that nobody saw go down ended with its log, which may be hours before the boot.
             begin_us = (before.end_us if before and period.state == Membership.BOOTED else None) or period.begin_us
-            if left := lost.get((period.node, period.begin_us or 0)):
-                begin_us = _stopped_answering_us(incident, left)
+            if departure := lost.get((period.node, period.begin_us or 0)):
+                begin_us = _stopped_answering_us(incident, departure)
             yield from [(begin_us, 1, period._replace(begin_us=begin_us))] if period.is_exact and begin_us else ()
     for name, spans in unwanted.items():
         for span in (span for span in spans if span.what == REMOVED):
             yield span.begin_us, 2, _Removal(name, span, begins=True)
             yield from () if span.lasts else [(span.end_us, -1, _Removal(name, span, begins=False))]
-    yield from ((status.order_us, 3, status) for status in shown)
+    yield from ((status.order_us, 3, status) for status in all_statuses)
 
 
-def _stopped_answering_us(incident: Incident, left: Departure) -> int:
+def _stopped_answering_us(incident: Incident, departure: Departure) -> int:
     """Return from when the services of a lost node count as down: it was silent long before the cluster declared it lost."""
-    last = last_sign_of_life(incident, left.node, left.time_us)
-    return min(max(silent_since(incident, left), (last.time_us or 0) + 1 if last else 0), left.time_us)
+    last = last_sign_of_life(incident, departure.node, departure.time_us)
+    return min(max(silent_since(incident, departure), (last.time_us or 0) + 1 if last else 0), departure.time_us)
 
 
-class _Recorder:
+class _PeriodRecorder:
     """Begins, confirms and ends periods."""
 
     def __init__(self, incident: Incident, times: LogTimes, causes: StopCauses) -> None:
@@ -186,23 +190,28 @@ class _Recorder:
         else:
             self._add_status(evidence)
 
-    def _last(self, resource: str, node: str) -> ResourcePeriod | None:
+    def _last_period(self, resource: str, node: str) -> ResourcePeriod | None:
         periods = self.periods.get(resource, {}).get(node)
         return periods[-1] if periods else None
 
     def _add_result(self, result: Observation) -> None:
-        before = self._last(result.resource, result.node)
-        if result.operation == "monitor" and result.state == State.RUNNING and before and before.state in RUNS:
+        before = self._last_period(result.resource, result.node)
+        if (
+            result.operation == "monitor"
+            and result.state == State.RUNNING
+            and before
+            and before.state in RUNNING_STATES
+        ):
             result = result._replace(state=before.state)  # the last monitor of the old role can end after a promotion
         self._observe(result)
-        if result.state in RUNS and result.resource not in self._clones:
+        if result.state in RUNNING_STATES and result.resource not in self._clones:
             self._mark_other_nodes_unknown(result)
 
     def _mark_other_nodes_unknown(self, result: Observation) -> None:
         """Mark the resource as unknown on other nodes without a log: the cluster probably stopped it there first."""
         time_us = result.time_us or 0
         for node, periods in self.periods[result.resource].items():
-            is_older = periods[-1].state in RUNS and (periods[-1].confirmed_us or 0) < time_us
+            is_older = periods[-1].state in RUNNING_STATES and (periods[-1].confirmed_us or 0) < time_us
             logged_us = self._times.covered_until(node, periods[-1].confirmed_us or 0) or 0
             if is_older and logged_us + COLLECTION_DURATION < time_us and not self._times.covers(node, time_us):
                 self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
@@ -211,7 +220,7 @@ class _Recorder:
         if period.state in _RESOURCE_STATE_BY_NODE_STATE:
             state, cause = _RESOURCE_STATE_BY_NODE_STATE[period.state]
             is_orderly = period.state in (Membership.SHUT_DOWN, Membership.LEFT)
-            if is_orderly and self._active[period.node] and has_left_running(self._incident, period):
+            if is_orderly and self._active[period.node] and left_resources_running(self._incident, period):
                 state, cause = State.POSSIBLY_RUNNING, None
             for name in list(self._active[period.node]):
                 before = self.periods[name][period.node][-1]
@@ -227,7 +236,7 @@ class _Recorder:
         (self._removed.add if removal.begins else self._removed.discard)(name)
         time_us = span.begin_us if removal.begins else span.end_us
         for node, periods in self.periods.get(name, {}).items():
-            if periods[-1].state not in RUNS:
+            if periods[-1].state not in RUNNING_STATES:
                 state = State.STOPPED if removal.begins else State.UNKNOWN
                 known_us = time_us if time_us < END_OF_TIME - 1 else None
                 self._observe(Observation(known_us, name, node, state, span.source, cause=PeriodCause.REQUEST))
@@ -238,7 +247,7 @@ class _Recorder:
             observations = list(status_observations(status, name, instances))
             for observation in observations:
                 self._add_status_observation(status, observation)
-            if self._last(name, ANY_NODE) and all(observation.node != ANY_NODE for observation in observations):
+            if self._last_period(name, ANY_NODE) and all(observation.node != ANY_NODE for observation in observations):
                 del self.periods[name][ANY_NODE]
                 self._active[ANY_NODE].pop(name, None)
         for node in status.node_states if shown else ():
@@ -250,7 +259,7 @@ class _Recorder:
             unknown = Observation(status.time_us, name, node, State.UNKNOWN, status.source, is_exact=False)
             if node not in status.unobserved_nodes and name not in shown:
                 self._add_status_observation(status, unknown)
-            elif node in status.unobserved_nodes and self.periods[name][node][-1].state in RUNS:
+            elif node in status.unobserved_nodes and self.periods[name][node][-1].state in RUNNING_STATES:
                 self._add_status_observation(
                     status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=PeriodCause.LOST_NODE)
                 )
@@ -259,7 +268,7 @@ class _Recorder:
         membership = self._membership.get(observation.node)
         if observation.cause == PeriodCause.LOST_NODE and membership == Membership.CUT_OFF:
             return  # the other side of a partition takes the node for lost, but its own log goes on
-        before = self._last(observation.resource, observation.node)
+        before = self._last_period(observation.resource, observation.node)
         is_recent = before is not None and status.order_us - (before.begin_us or 0) <= NEW_MEMBERSHIP
         if observation.cause == PeriodCause.LOST_NODE and membership == Membership.FENCED and is_recent:
             return  # it does not yet show the fencing
@@ -279,7 +288,7 @@ class _Recorder:
         connections = (periods[-1] for periods in self.periods.get(last.node, {}).values())
         started_us = last.begin_us if last.is_exact else None
         since_us = max(started_us or 0, status.order_us - ONE_GATHERING)
-        was_healthy = last.state in RUNS or (last.state == State.POSSIBLY_RUNNING and last.cause is None)
+        was_healthy = last.state in RUNNING_STATES or (last.state == State.POSSIBLY_RUNNING and last.cause is None)
         return was_healthy and any(
             each.operation == "start" and (each.begin_us or 0) > since_us for each in connections
         )
@@ -295,7 +304,7 @@ class _Recorder:
         """Say whether a status does not yet show what a log has: results take a moment to reach the CIB."""
         if status.time_us is None or not before.is_exact or before.state == State.UNKNOWN:
             return False
-        if before.state == State.POSSIBLY_RUNNING and observation.state not in RUNS:
+        if before.state == State.POSSIBLY_RUNNING and observation.state not in RUNNING_STATES:
             return False
         if before.operation and status.was_read_before(before.node, before.begin_us or 0):
             return True
@@ -314,25 +323,25 @@ class _Recorder:
             observation = observation._replace(state=State.NOT_CONFIGURED)
         periods = self.periods.setdefault(name, {}).setdefault(node, [])
         before = periods[-1] if periods else None
-        role = _role(before, observation)
+        role = _role_after(before, observation)
         if before is not None and before.state == observation.state and (role is None) == (before.role is None):
             time_us = max(before.confirmed_us or 0, observation.time_us or 0) or None
             periods[-1] = before._replace(role=role, confirmed_us=time_us, confirmed_by=observation.source)
             return
         time_us = observation.time_us and max(observation.time_us, (before.begin_us or 0) if before else 0)
         if before is not None:
-            periods[-1:] = self._ended(before, time_us, is_exact=observation.is_exact)
+            periods[-1:] = self._close_period(before, time_us, is_exact=observation.is_exact)
         is_exact, source = observation.is_exact and time_us is not None, observation.source
         cause = self._cause(before, observation)
         periods.append(
             ResourcePeriod(name, node, observation.state, time_us, None, role, is_exact, cause, observation.operation, source, time_us, source)
         )  # fmt: skip
-        if observation.state in MAY_RUN:
+        if observation.state in POSSIBLY_ACTIVE_STATES:
             self._active[node][name] = None
         else:
             self._active[node].pop(name, None)
 
-    def _ended(self, period: ResourcePeriod, time_us: int | None, *, is_exact: bool) -> list[ResourcePeriod]:
+    def _close_period(self, period: ResourcePeriod, time_us: int | None, *, is_exact: bool) -> list[ResourcePeriod]:
         """Return a period with its end; if the time of the change is not known, an unknown period follows."""
         if (is_exact and time_us is not None) or period.confirmed_us is None or period.state == State.UNKNOWN:
             return [period._replace(end_us=time_us)]
@@ -342,7 +351,7 @@ class _Recorder:
         return [period._replace(end_us=end_us), *([unknown] if end_us != time_us else [])]
 
     def _cause(self, before: ResourcePeriod | None, observation: Observation) -> PeriodCause | None:
-        if before is not None and before.state == State.POSSIBLY_RUNNING and observation.state in DOES_NOT_RUN:
+        if before is not None and before.state == State.POSSIBLY_RUNNING and observation.state in INACTIVE_STATES:
             return before.cause or observation.cause
         if observation.cause is not None or observation.operation is None:
             return observation.cause
@@ -351,20 +360,20 @@ class _Recorder:
         if observation.operation == "monitor":
             return (
                 PeriodCause.FAILURE
-                if before is not None and before.state in RUNS and observation.state not in RUNS
+                if before is not None and before.state in RUNNING_STATES and observation.state not in RUNNING_STATES
                 else None
             )
         if observation.time_us is None:
             return None
         since_us = (before.begin_us or 0) if before else 0
-        return self._causes.of_stop(observation.resource, observation.node, since_us, observation.time_us)
+        return self._causes.cause_of_stop(observation.resource, observation.node, since_us, observation.time_us)
 
 
-def _role(before: ResourcePeriod | None, observation: Observation) -> str | None:
+def _role_after(before: ResourcePeriod | None, observation: Observation) -> str | None:
     """Return the role after an observation; a resource keeps its role while it may have survived a failure."""
-    kept = before.role if before is not None else None
+    old_role = before.role if before is not None else None
     if observation.state == State.POSSIBLY_RUNNING:
-        return kept if observation.cause == PeriodCause.FAILURE else observation.role
+        return old_role if observation.cause == PeriodCause.FAILURE else observation.role
     if observation.state == State.RUNNING:
-        return observation.role or (kept if kept != "Promoted" else "Unpromoted") or "Started"
+        return observation.role or (old_role if old_role != "Promoted" else "Unpromoted") or "Started"
     return observation.role

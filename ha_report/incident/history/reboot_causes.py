@@ -37,22 +37,22 @@ from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
 _LINES_BEFORE = 200
-_SHUT_DOWN = lazy_compile(
+_CLEAN_SHUTDOWN = lazy_compile(
     r"systemd(?:\[1\])?: (?:Reached target .*(?:Shutdown|Final Step)|Shutting down\.)|systemd-shutdown|witching to runlevel: [06]"
 )
-_REBOOTS = lazy_compile(
+_REBOOT_COMMAND = lazy_compile(
     r"(?:\S*/)?(?:(?:systemctl (?:-\S+ )*)?(?:reboot|poweroff|halt|kexec)|(?P<timed>shutdown)|(?:tel)?init [06])(?![\w./-])"
 )
-_STOPS_CLUSTER = lazy_compile(
+_CLUSTER_STOP_COMMAND = lazy_compile(
     r"(?:\S*/)?(?:(?:pcs|crm) cluster (?:stop|restart)|systemctl .*\b(?:stop|restart|--now)\b.* (?:pacemaker|corosync)"
     r"|service (?:pacemaker|corosync|heartbeat) (?:stop|restart))"
 )
 _CRON_JOB = lazy_compile(r"(?i:crond?)\[\d+\]: \((?P<user>\S+)\) CMD \((?P<command>.{1,300})\)")
-_BETWEEN_COMMANDS = lazy_compile(r"[;&|]+ *|\b(?:sudo|then) +")
-_JOB = lazy_compile(
+_COMMAND_SEPARATOR = lazy_compile(r"[;&|]+ *|\b(?:sudo|then) +")
+_UNIT_START = lazy_compile(
     r"systemd\[1\]: Starting (?!systemd-|user|pacemaker|corosync)([\w@.-]+\.service) - (?!Cluster Controlled)"
 )
-_ANNOUNCES = lazy_compile(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
+_REBOOT_ANNOUNCEMENT = lazy_compile(r"(?i)\brebooting\b|\breboot(?:ing)? now\b|\b(?:will|to) reboot\b|\bpowering off\b")
 _SYSTEM_PROGRAMS = ("systemd", "kernel", "shutdown", "sudo", "pacemaker", "crmd", "stonith", "fence_", "sbd")
 _REQUESTERS = {
     "key pressed": Phrase("its power key was pressed, or its hypervisor sent that signal"),
@@ -109,8 +109,8 @@ class BootEnd(NamedTuple):
     sources: tuple[Source | Event, ...] = ()
     request: ShutdownRequest | None = None
     panic: Panic | None = None
-    lacked: tuple[str, ...] = ()  # what sbd missed: "disk", "quorum", "corosync", "Pacemaker"
-    is_stated: bool = True  # False: it follows from the last lines, but none says so
+    sbd_problems: tuple[str, ...] = ()  # what sbd missed: "disk", "quorum", "corosync", "Pacemaker"
+    is_cause_logged: bool = True  # False: `how` is inferred from the last lines, and no line states it
 
     @property
     def time_us(self) -> int:
@@ -123,8 +123,14 @@ def boot_ends(incident: Incident) -> dict[Boot, BootEnd]:
     """Return for each boot how the one before it ended."""
     if not boots_by_node(incident):
         return {}
-    seen = {boot: departure for departure in departures(incident) if (boot := boot_after(incident, departure))}
-    return {boot: _end(incident, boot, seen.get(boot)) for boots in boots_by_node(incident).values() for boot in boots}
+    departure_by_boot = {
+        boot: departure for departure in departures(incident) if (boot := boot_after(incident, departure))
+    }
+    return {
+        boot: _classify_boot_end(incident, boot, departure_by_boot.get(boot))
+        for boots in boots_by_node(incident).values()
+        for boot in boots
+    }
 
 
 def boot_after(incident: Incident, departure: Departure) -> Boot | None:
@@ -144,7 +150,7 @@ def boot_end_of(incident: Incident, departure: Departure) -> BootEnd | None:
     return boot_ends(incident)[boot] if boot else None
 
 
-def _end(incident: Incident, boot: Boot, departure: Departure | None) -> BootEnd:
+def _classify_boot_end(incident: Incident, boot: Boot, departure: Departure | None) -> BootEnd:
     last = tuple(Source(line.file, line.line) for line in boot.tail[-1:])
     end = BootEnd(
         boot, ShutdownKind.ABRUPT if last or _is_end_logged(incident, boot) else ShutdownKind.UNKNOWN, departure, last
@@ -161,11 +167,11 @@ def _end(incident: Incident, boot: Boot, departure: Departure | None) -> BootEnd
         return end._replace(
             how=ShutdownKind.WATCHDOG,
             sources=tuple(sbd_reports.values()),
-            lacked=lacked,
-            is_stated="reset" in sbd_reports,
+            sbd_problems=lacked,
+            is_cause_logged="reset" in sbd_reports,
         )
     request = _request_before(incident, boot)
-    if (fencing := _fencing_while_running(incident, boot, departure)) and not (request and _has_shut_down(boot)):
+    if (fencing := _fencing_while_running(incident, boot, departure)) and not (request and _clean_shutdown_line(boot)):
         return end._replace(how=ShutdownKind.FENCING, sources=fencing.results[:1])
     return end._replace(how=ShutdownKind.REQUEST, sources=request.sources, request=request) if request else end
 
@@ -190,19 +196,26 @@ def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure 
     """Return the fencing of a machine that still ran when the others lost it, or decided to fence it."""
     if departure is None:  # it had not joined, and was fenced as unseen
         near = fencings_while_away(incident, boot.last_us, boot.last_us) if boot.last_us else []
-        asked = (fencing for fencing in near if fencing.request and fencing.request.time_us < boot.time_us)
+        requested = (fencing for fencing in near if fencing.request and fencing.request.time_us < boot.time_us)
         return next(
-            (fencing for fencing in asked if fencing.node == boot.node and fencing.done and not fencing.by_hand), None
+            (
+                fencing
+                for fencing in requested
+                if fencing.node == boot.node and fencing.succeeded and not fencing.by_hand
+            ),
+            None,
         )
     if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + CLOCK_SKEW:
         return None
-    during = fencings_while_away(
+    attempts = fencings_while_away(
         incident,
         max(departure.time_us - LONGEST_TOKEN, departure.since_us),
         departure.back_us or boot.time_us + LONGEST_TOKEN,
     )
-    done = (fencing for fencing in during if fencing.node == boot.node and fencing.done and not fencing.by_hand)
-    return next((fencing for fencing in done if fencing.end_us >= (boot.last_us or 0) - LOGGING_AFTER_STOP), None)
+    successes = (
+        fencing for fencing in attempts if fencing.node == boot.node and fencing.succeeded and not fencing.by_hand
+    )
+    return next((fencing for fencing in successes if fencing.end_us >= (boot.last_us or 0) - LOGGING_AFTER_STOP), None)
 
 
 @per_incident
@@ -233,22 +246,22 @@ def _sbd_reset_reasons(incident: Incident, boot: Boot, sbd_reports: dict[str, Ev
     cluster_reasons = tuple(name for name in ("quorum", "corosync", "Pacemaker") if name in sbd_reports)[:1]
     if "disk" in sbd_reports:
         survives = sbd_reports.keys() == {"disk"} and any("surviving on pacemaker" in line.text for line in boot.tail)
-        return () if survives or _has_shut_down(boot) else ("disk", *cluster_reasons)
+        return () if survives or _clean_shutdown_line(boot) else ("disk", *cluster_reasons)
     if "reset" in sbd_reports:
         return cluster_reasons or ("",)
     settings = sbd_settings(incident, boot.node)
     is_diskless = bool(settings) and not ("SBD_DEVICE" in settings and settings["SBD_DEVICE"].value)
-    return cluster_reasons if is_diskless and not _has_shut_down(boot) else ()
+    return cluster_reasons if is_diskless and not _clean_shutdown_line(boot) else ()
 
 
-def _has_shut_down(boot: Boot) -> Source | None:
-    return next((Source(line.file, line.line) for line in boot.tail if _SHUT_DOWN.search(line.text)), None)
+def _clean_shutdown_line(boot: Boot) -> Source | None:
+    return next((Source(line.file, line.line) for line in boot.tail if _CLEAN_SHUTDOWN.search(line.text)), None)
 
 
 def _request_before(incident: Incident, boot: Boot) -> ShutdownRequest | None:
     since_us = max(boot.previous_us, (boot.last_us - LONGEST_SHUTDOWN) if boot.last_us else 0)
     request = shutdown_between(incident, boot.node, since_us, boot.time_us)
-    line = _has_shut_down(boot)
+    line = _clean_shutdown_line(boot)
     if request is None and line and boot.last_us:
         is_reboot = any("eboot" in line.text for line in boot.tail[-20:])
         return with_requester(incident, boot.node, ShutdownRequest(boot.last_us, is_reboot, (line,)))
@@ -268,14 +281,17 @@ def with_requester(incident: Incident, node: str, request: ShutdownRequest) -> S
     """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
     boots = boots_by_node(incident).get(node, ())
     booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=0)
-    lines, pattern = [*_lines_before(incident, request, booted_us)], _REBOOTS if request.of_machine else _STOPS_CLUSTER
-    found = [*_requests(incident, node, booted_us, request.time_us, pattern)]
+    lines, pattern = (
+        [*_lines_before(incident, request, booted_us)],
+        _REBOOT_COMMAND if request.of_machine else _CLUSTER_STOP_COMMAND,
+    )
+    requests = [*_shutdown_requests(incident, node, booted_us, request.time_us, pattern)]
     for time_us, line in lines:
-        if (job := _CRON_JOB.search(line.text)) and any(map(pattern.match, _BETWEEN_COMMANDS.split(job["command"]))):
+        if (job := _CRON_JOB.search(line.text)) and any(map(pattern.match, _COMMAND_SEPARATOR.split(job["command"]))):
             reason = Phrase("a cron job of {user} ran {command}", user=job["user"], command=job["command"].strip())
-            found.append((time_us, reason, Source(line.file, line.line)))
-    if found:
-        _, reason, source = max(found, key=lambda item: item[0])
+            requests.append((time_us, reason, Source(line.file, line.line)))
+    if requests:
+        _, reason, source = max(requests, key=lambda item: item[0])
         return request._replace(reason=reason, sources=(source, *request.sources))
     return _with_likely_requester(incident, request, lines)
 
@@ -290,7 +306,7 @@ def _with_likely_requester(
         if (
             is_near
             and request.of_machine
-            and _ANNOUNCES.search(fields.message)
+            and _REBOOT_ANNOUNCEMENT.search(fields.message)
             and not program.startswith(_SYSTEM_PROGRAMS)
         ):
             reason = Phrase('{program} logged "{words}"', program=program, words=clause_of(fields.message))
@@ -298,7 +314,7 @@ def _with_likely_requester(
             return request._replace(
                 reason=reason, sources=(source, *request.sources), job=f"{program}.service" if is_unit else None
             )
-        job = _JOB.search(line.text)
+        job = _UNIT_START.search(line.text)
         if job and not any(
             re.search(rf"(?:Started|Finished) {re.escape(job[1])}|{re.escape(job[1])}: ", line.text)
             for _, line in lines[index:]
@@ -320,14 +336,16 @@ def _lines_before(incident: Incident, request: ShutdownRequest, booted_us: int) 
             yield time_us, line
 
 
-def _requests(
+def _shutdown_requests(
     incident: Incident, node: str, booted_us: int, time_us: int, pattern: re.Pattern[str]
 ) -> Iterator[tuple[int, Phrase, Source]]:
     """Yield the requests that can have led to a shutdown at a time; shutdown(8) and an upgrade can schedule one."""
     since_us = max(booted_us, time_us - SCHEDULED_SHUTDOWN_DELAY)
     for event in between(written_by(incident, node, ("shutdown-asked",)), since_us, time_us + ROUNDING):
         asked_us = event.time_us or 0
-        if pattern is _REBOOTS and (asked_us >= time_us - IMMEDIATE_SHUTDOWN_DELAY or event.value == "reboot-required"):
+        if pattern is _REBOOT_COMMAND and (
+            asked_us >= time_us - IMMEDIATE_SHUTDOWN_DELAY or event.value == "reboot-required"
+        ):
             yield asked_us, _REQUESTERS[event.value or ""], Source(event.file, event.line)
     for row in system_of(incident, node).sudo_commands:
         match = pattern.match(row.command) if since_us <= (row.time_us or 0) <= time_us + ROUNDING else None

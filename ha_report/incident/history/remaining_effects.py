@@ -7,7 +7,12 @@ from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_even
 from ha_report.incident.history.degraded_and_flapping import flapping_services
 from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.final_status import last_status, members_of
-from ha_report.incident.history.last_state import absence_of, has_stopped_cluster, is_node_up, resource_location
+from ha_report.incident.history.last_state import (
+    current_away_periods,
+    has_stopped_cluster,
+    is_node_up,
+    resource_location,
+)
 from ha_report.incident.history.log_times import CONTROLLER_EVENTS
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
@@ -24,8 +29,8 @@ from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import CLUSTER_AFTER_BOOT, STATUS_UPDATE_DELAY
 from ha_report.times import microseconds
 
-_NO_COUNT = ("0", "(unset)", "(null)")
-_LEFT = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)
+_CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")
+_DEPARTED_STATES = (Membership.LOST, Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED, Membership.CUT_OFF)
 
 
 def may_still_run(incident: Incident, failure: Failure) -> bool:
@@ -45,14 +50,16 @@ def is_cleaned_up(incident: Incident, failure: Failure) -> bool:
         return True
     if _last_fenced_us(incident, failure.node) >= since_us:  # the controller then erases the node's records
         return True
-    listed_us, listed = _last_records(incident, failure.node)
-    return listed_us > since_us + STATUS_UPDATE_DELAY and failure.resource not in listed
+    status_us, still_failed = _failures_in_last_status(incident, failure.node)
+    return status_us > since_us + STATUS_UPDATE_DELAY and failure.resource not in still_failed
 
 
 @per_incident
 def _last_fenced_us(incident: Incident, node: str | None) -> int:
     """Return when a node was last fenced; 0 if it never was."""
-    return max((fencing.end_us for fencing in fencings(incident) if fencing.done and fencing.node == node), default=0)
+    return max(
+        (fencing.end_us for fencing in fencings(incident) if fencing.succeeded and fencing.node == node), default=0
+    )
 
 
 @per_incident
@@ -61,18 +68,20 @@ def _last_clean_ups(incident: Incident, resource: str) -> dict[tuple[str | None,
     return {
         (event.node, event.operation) if event.kind == "fail-count" else (event.writer, None): event.time_us
         for event in events_about(incident, [resource], "resource-cleaned", "fail-count")
-        if event.time_us and (event.kind == "resource-cleaned" or event.value in _NO_COUNT)
+        if event.time_us and (event.kind == "resource-cleaned" or event.value in _CLEARED_COUNT_VALUES)
     }
 
 
 @per_incident
-def _last_records(incident: Incident, node: str | None) -> tuple[int, frozenset[str]]:
+def _failures_in_last_status(incident: Incident, node: str | None) -> tuple[int, frozenset[str]]:
     """Return the time of the last XML status and its failed resources on a node; a text status may be an excerpt."""
     status = next(
         (candidate for candidate in reversed(statuses(incident)) if candidate.snapshot.format == "crm_mon-xml"), None
     )
-    is_whole = status is not None and not status.snapshot.is_cut_off and status.node_states.get(node or "") == "online"
-    if status is None or status.time_us is None or not is_whole:
+    is_reliable = (
+        status is not None and not status.snapshot.is_cut_off and status.node_states.get(node or "") == "online"
+    )
+    if status is None or status.time_us is None or not is_reliable:
         return 0, frozenset()
     files = {
         candidate.snapshot.file
@@ -95,7 +104,7 @@ def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | No
     """
     history, name = history_of(incident), failures[0].resource
     if history.unwanted_now(name) == REMOVED and not any(may_still_run(incident, failure) for failure in failures):
-        return min(history.unwanted[name][-1].begin_us, incident.window_us[1] or 0) or None
+        return min(history.disabled_spans[name][-1].begin_us, incident.window_us[1] or 0) or None
     starts = [
         next_start(incident, failure.resource, failure.node, microseconds(last))
         if (last := failure.operations[-1].time) and is_cleaned_up(incident, failure)
@@ -104,12 +113,12 @@ def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | No
         if resource_location(incident, failure.resource).runs
     ]
     is_settled = all(starts) and not any(may_still_run(incident, failure) for failure in failures)
-    is_settled = is_settled and failures[0].resource not in _flapping(incident)
+    is_settled = is_settled and failures[0].resource not in _flapping_names(incident)
     return max((start.begin_us or 0 for start in starts if start), default=None) if is_settled else None
 
 
 @per_incident
-def _flapping(incident: Incident) -> frozenset[str]:
+def _flapping_names(incident: Incident) -> frozenset[str]:
     return frozenset(service.name for service in flapping_services(incident))
 
 
@@ -125,10 +134,10 @@ def membership_after(incident: Incident, node: str | None, time_us: int | None) 
     periods = history_of(incident).nodes.get(node or "")
     if time_us is None or not periods or periods[-1].state != Membership.ONLINE:
         return None
-    is_shown = (
+    is_in_later_status = (
         status is not None and node in status.node_states and (status.time_us or 0) > time_us + STATUS_UPDATE_DELAY
     )
-    return periods[-1] if is_shown or (periods[-1].begin_us or 0) > time_us else None
+    return periods[-1] if is_in_later_status or (periods[-1].begin_us or 0) > time_us else None
 
 
 def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
@@ -139,9 +148,9 @@ def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
 
 def rejoined_after_boot(incident: Incident, node: str | None, time_us: int | None) -> int | None:
     """Return when a node that is away at the end was a member again, after the first boot since a time."""
-    boot = next_boot(incident, node, time_us) if node and time_us and absence_of(incident, node) else None
+    boot = next_boot(incident, node, time_us) if node and time_us and current_away_periods(incident, node) else None
     periods = history_of(incident).nodes.get(boot.node, ()) if boot else ()
-    left_us = max((period.begin_us or 0 for period in periods if period.state in _LEFT), default=0)
+    left_us = max((period.begin_us or 0 for period in periods if period.state in _DEPARTED_STATES), default=0)
     begins = (period.begin_us or 0 for period in periods if period.state == Membership.ONLINE)
     return next((begin_us for begin_us in begins if boot and boot.time_us < begin_us < left_us), None)
 
@@ -165,9 +174,13 @@ def outside_cluster(incident: Incident, node: str) -> NodeOutsideCluster | None:
     if any(event.program != "corosync" for event in between(node_events, boot.time_us if boot else 0, END_OF_TIME)):
         return None
     corosync, pacemaker = (unit_of(incident, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))
-    off = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
-    disabled = off if pacemaker in off else tuple(unit for unit in off if unit.state == "masked")
-    if not (_is_seen_outside(incident, boot) if boot else disabled and len(absence_of(incident, node)) == 1):
+    inactive_units = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
+    disabled = (
+        inactive_units
+        if pacemaker in inactive_units
+        else tuple(unit for unit in inactive_units if unit.state == "masked")
+    )
+    if not (_is_seen_outside(incident, boot) if boot else disabled and len(current_away_periods(incident, node)) == 1):
         return None
     return NodeOutsideCluster(
         boot,
@@ -182,10 +195,14 @@ def _is_seen_outside(incident: Incident, boot: Boot) -> bool:
     if has_stopped_cluster(incident, boot.node):
         return True
     status, periods = last_status(incident), history_of(incident).nodes.get(boot.node, ())
-    is_shown = status is not None and boot.node in status.node_states and (status.time_us or 0) > boot.time_us
-    is_last = bool(periods) and periods[-1].state == Membership.BOOTED
+    is_in_later_status = status is not None and boot.node in status.node_states and (status.time_us or 0) > boot.time_us
+    is_still_booted = bool(periods) and periods[-1].state == Membership.BOOTED
     is_stopping = between(written_by(incident, boot.node, ("machine-stopping",)), boot.time_us, END_OF_TIME)
-    return is_last and not is_stopping and (is_shown or boot.until_us > boot.time_us + CLUSTER_AFTER_BOOT)
+    return (
+        is_still_booted
+        and not is_stopping
+        and (is_in_later_status or boot.until_us > boot.time_us + CLUSTER_AFTER_BOOT)
+    )
 
 
 @per_incident

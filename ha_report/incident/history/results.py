@@ -17,7 +17,7 @@ from ha_report.incident.operations.return_codes import NO_RESULT_YET
 from ha_report.incident.tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
 from ha_report.times import microseconds
 
-AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
+STATE_AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
     "start": (State.RUNNING, "Started"),
     "migrate_from": (State.RUNNING, "Started"),
     "promote": (State.PROMOTED, "Promoted"),
@@ -26,31 +26,31 @@ AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {
     "migrate_to": (State.POSSIBLY_RUNNING, None),  # a separate stop follows
     "monitor": (State.RUNNING, None),
 }
-_AFTER_MONITOR: dict[int | None, tuple[State, str | None]] = {
+_STATE_BY_MONITOR_RC: dict[int | None, tuple[State, str | None]] = {
     OcfRc.NOT_RUNNING: (State.STOPPED, None),
     OcfRc.NOT_INSTALLED: (State.STOPPED, None),
     OcfRc.RUNNING_PROMOTED: (State.PROMOTED, "Promoted"),
     OcfRc.DEGRADED: (State.RUNNING, None),
     OcfRc.DEGRADED_PROMOTED: (State.PROMOTED, "Promoted"),
 }
-_ONLY_AFTER_SUCCESS = {
+_REQUESTS_PROVING_SUCCESS = {
     "start": ("monitor", "promote"),
     "promote": ("monitor",),
     "migrate_from": ("monitor",),
     "stop": ("start",),
 }
-_STATE_REVEALING = frozenset({*AFTER_SUCCESS, "asyncmon"})
-_ENDING = ("stop", "demote", "migrate_to")
-_ENDS_OF_WAITING = ("transition-ended", "action-failed", "action-lost", "fail-count", "node-state")
+_STATE_OPERATIONS = frozenset({*STATE_AFTER_SUCCESS, "asyncmon"})
+_STOPPING_OPERATIONS = ("stop", "demote", "migrate_to")
+_WAIT_ENDING_KINDS = ("transition-ended", "action-failed", "action-lost", "fail-count", "node-state")
 _NODE_LOST = "node lost"  # the status of a request whose node was lost before it answered
-_WITHOUT_PENDING = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
+_FINISHED_TRANSITION = ("Complete", "Stopped")  # how a transition ends in which every requested action has a result
 
 
 def result_observations(incident: Incident, times: LogTimes) -> list[Observation]:
     """Return what the results of operations show; a node's own log comes first, and other reports fill its gaps."""
     node_results = [event for event in distinct_events(events_of(incident, "operation-result")) if _is_result(event)]
     logged = _LoggedResults(node_results)
-    confirmed = [event for event in _confirmed(incident) if _fills_gap(event, times, logged)]
+    confirmed = [event for event in _results_from_dc_log(incident) if _fills_gap(event, times, logged)]
     return [
         *(_observation_of_event(event, *times.time_of(event)) for event in (*node_results, *confirmed)),
         *(_observation_of_unit_end(times, *ended) for ended in unit_exits_found_by_monitors(incident, node_results)),
@@ -66,31 +66,31 @@ def _fills_gap(event: Event, times: LogTimes, logged: "_LoggedResults") -> bool:
     """Say whether the DC's line about an operation shows what the log of its node does not."""
     if event.status == _NODE_LOST:
         return not logged.has_answer(event)
-    return not times.covers(event.node or "", event.time_us or 0) and _is_result(event) and not logged.has(event)
+    return not times.covers(event.node or "", event.time_us or 0) and _is_result(event) and not logged.has_result(event)
 
 
 def _is_result(result: Event | FailedOperation) -> bool:
     """Say whether this is a finished operation that reveals its resource's state; a notification does not."""
     has_ended = result.rc not in NO_RESULT_YET and result.status not in (CANCELLED, PENDING)
-    return bool(result.resource and result.node) and has_ended and result.operation in _STATE_REVEALING
+    return bool(result.resource and result.node) and has_ended and result.operation in _STATE_OPERATIONS
 
 
 def _state_after(operation: str, rc: int | None) -> tuple[State, str | None, PeriodCause | None]:
     """Return state, role and cause after a result."""
-    if operation == "monitor" and rc in _AFTER_MONITOR:
-        return *_AFTER_MONITOR[rc], None
-    if rc == OcfRc.OK and operation in AFTER_SUCCESS:
-        return *AFTER_SUCCESS[operation], None
+    if operation == "monitor" and rc in _STATE_BY_MONITOR_RC:
+        return *_STATE_BY_MONITOR_RC[rc], None
+    if rc == OcfRc.OK and operation in STATE_AFTER_SUCCESS:
+        return *STATE_AFTER_SUCCESS[operation], None
     return State.POSSIBLY_RUNNING, None, PeriodCause.FAILURE
 
 
 def _observation_of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
-    is_open = event.kind == "action-requested" and event.rc is None
+    is_unanswered = event.kind == "action-requested" and event.rc is None
     state, role, cause = (
-        (State.POSSIBLY_RUNNING, None, None) if is_open else _state_after(event.operation or "", event.rc)
+        (State.POSSIBLY_RUNNING, None, None) if is_unanswered else _state_after(event.operation or "", event.rc)
     )
     name, source = base_name(event.resource or ""), Source(event.file, event.line)
-    operation = None if is_open else event.operation
+    operation = None if is_unanswered else event.operation
     return Observation(time_us, name, event.node or "", state, source, operation, role, cause, is_exact, is_logged=True)
 
 
@@ -119,7 +119,7 @@ class _LoggedResults:
 
     def __init__(self, results: Sequence[Event]) -> None:
         self.sources = {Source(event.file, event.line) for event in results}
-        self.places = {(base_name(event.resource or ""), event.node) for event in results}
+        self.resource_node_pairs = {(base_name(event.resource or ""), event.node) for event in results}
         self._times: dict[tuple[object, ...], list[int]] = defaultdict(list)
         self._failures: dict[tuple[object, ...], list[int]] = defaultdict(list)
         for event in results:
@@ -128,7 +128,7 @@ class _LoggedResults:
             for call in {None, event.call}:
                 self._times[self._key(event, call)].append(event.time_us or 0)
 
-    def has(self, event: Event) -> bool:
+    def has_result(self, event: Event) -> bool:
         """Say whether the node's own log has the result that another line reports."""
         return self._is_near(event, None, LARGE_CLOCK_SKEW) or (
             event.call is not None and self._is_near(event, event.call, MAX_ZONE_OFFSET)
@@ -141,7 +141,7 @@ class _LoggedResults:
             self._times.get(self._key(request, None), []), time_us - CLOCK_SKEW, time_us + LARGE_CLOCK_SKEW
         )
 
-    def has_in_second_of(self, failed: FailedOperation) -> bool:
+    def has_failure_in_same_second(self, failed: FailedOperation) -> bool:
         """Say whether the node's own log has a failure of that operation in the second that a record gives."""
         times = self._failures.get((base_name(failed.resource), failed.node, failed.operation), [])
         time_us = failed.time and microseconds(failed.time)
@@ -160,38 +160,40 @@ def _adds_information(failed: FailedOperation, logged: _LoggedResults) -> bool:
     """Say whether a failure is missing from the node's own log; without call and time it may be an old one."""
     if not _is_result(failed) or not logged.sources.isdisjoint(failed.sources):
         return False
-    if logged.has_in_second_of(failed):  # the log's time is more precise
+    if logged.has_failure_in_same_second(failed):  # the log's time is more precise
         return False
     is_dated = failed.time is not None and failed.call is not None
-    return is_dated or (base_name(failed.resource), failed.node) not in logged.places
+    return is_dated or (base_name(failed.resource), failed.node) not in logged.resource_node_pairs
 
 
-def _confirmed(incident: Incident) -> Iterator[Event]:
+def _results_from_dc_log(incident: Incident) -> Iterator[Event]:
     """Yield the results that the DC logged, and those that follow from its requests: syslog has only the requests."""
     pending: dict[tuple[str | None, str, str | None], Event] = {}
-    for event in distinct_events(events_of(incident, "action-requested", "action-confirmed", *_ENDS_OF_WAITING)):
+    for event in distinct_events(events_of(incident, "action-requested", "action-confirmed", *_WAIT_ENDING_KINDS)):
         action = event.writer, base_name(event.resource or ""), event.node
         if event.kind == "action-requested":
             before = None if event.operation == "notify" else pending.pop(action, None)
-            if before is not None and event.operation in _ONLY_AFTER_SUCCESS.get(before.operation or "", ()):
-                yield _succeeded(before, event)
-            if event.operation in AFTER_SUCCESS and event.operation != "monitor":
+            if before is not None and event.operation in _REQUESTS_PROVING_SUCCESS.get(before.operation or "", ()):
+                yield _as_success(before, event)
+            if event.operation in STATE_AFTER_SUCCESS and event.operation != "monitor":
                 pending[action] = event
         elif event.kind == "action-confirmed":
             if action in pending and pending[action].operation == event.operation:
                 del pending[action]
             yield event
         elif event.kind != "node-state" or event.value in ("lost", "dead"):
-            ended = [pending.pop(key) for key in list(pending) if _ends(event, key)]
-            if event.kind == "transition-ended" and event.status in _WITHOUT_PENDING:
-                yield from (_succeeded(request, event) for request in ended)
+            ended = [pending.pop(key) for key in list(pending) if _ends_wait_for(event, key)]
+            if event.kind == "transition-ended" and event.status in _FINISHED_TRANSITION:
+                yield from (_as_success(request, event) for request in ended)
             elif event.kind == "node-state":  # it may have been carried out before the node was lost
                 starts = (request for request in ended if request.operation == "start" and _is_result(request))
                 yield from (request._replace(status=_NODE_LOST) for request in starts)
-    yield from (request for request in pending.values() if request.operation not in _ENDING)  # it may be under way
+    yield from (
+        request for request in pending.values() if request.operation not in _STOPPING_OPERATIONS
+    )  # it may be under way
 
 
-def _ends(event: Event, action: tuple[str | None, str, str | None]) -> bool:
+def _ends_wait_for(event: Event, action: tuple[str | None, str, str | None]) -> bool:
     """Say whether the DC no longer waits for an action after `event`."""
     writer, resource, node = action
     if event.kind == "transition-ended":
@@ -199,7 +201,7 @@ def _ends(event: Event, action: tuple[str | None, str, str | None]) -> bool:
     return event.node in (node, None) and base_name(event.resource or resource) == resource
 
 
-def _succeeded(request: Event, proof: Event) -> Event:
+def _as_success(request: Event, proof: Event) -> Event:
     """Return a successful result for a request; a stop is dated by the request, and a start by its `proof`."""
-    time_us = request.time_us if request.operation in _ENDING else proof.time_us
+    time_us = request.time_us if request.operation in _STOPPING_OPERATIONS else proof.time_us
     return request._replace(rc=OcfRc.OK.value, time_us=time_us)

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.history.model import ANY_NODE, RUNS, PeriodCause, ResourcePeriod, State
+from ha_report.incident.history.model import ANY_NODE, RUNNING_STATES, PeriodCause, ResourcePeriod, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
@@ -63,14 +63,19 @@ def run_intervals_of(incident: Incident, resource: str) -> list[RunInterval]:
 def _intervals_by_resource(incident: Incident) -> dict[str, list[RunInterval]]:
     return {
         name: sorted(
-            (interval for node, periods in by_node.items() if node != ANY_NODE for interval in _on_node(periods)),
+            (
+                interval
+                for node, periods in by_node.items()
+                if node != ANY_NODE
+                for interval in _intervals_on_node(periods)
+            ),
             key=lambda interval: interval.begin_us,
         )
         for name, by_node in history_of(incident).periods.items()
     }
 
 
-def _on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
+def _intervals_on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
     """Yield the intervals on one node; a failure does not end an interval, but the stop after it does."""
     runs = [list(run) for _, run in groupby(periods, key=lambda period: period.role)]
     for run, following in zip(runs, [*runs[1:], None], strict=True):
@@ -84,15 +89,19 @@ def _on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterval]:
 
 def next_start(incident: Incident, resource: str, node: str | None, time_us: int) -> ResourcePeriod | None:
     """Return the first period after `time_us` that began with a successful start on `node`."""
-    starts = _starts(incident, resource, node)
+    starts = _successful_starts(incident, resource, node)
     first = bisect_right(starts, time_us, key=lambda period: period.begin_us or 0)
     return starts[first] if first < len(starts) else None
 
 
 @per_incident
-def _starts(incident: Incident, resource: str, node: str | None) -> list[ResourcePeriod]:
+def _successful_starts(incident: Incident, resource: str, node: str | None) -> list[ResourcePeriod]:
     periods = history_of(incident).periods.get(resource, {}).get(node or ANY_NODE, ())
-    return [period for period in periods if period.operation == "start" and period.state in RUNS and period.begin_us]
+    return [
+        period
+        for period in periods
+        if period.operation == "start" and period.state in RUNNING_STATES and period.begin_us
+    ]
 
 
 def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInterval]]:
@@ -109,12 +118,14 @@ def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInter
 def concurrent_runs(incident: Incident) -> tuple[tuple[RunInterval, RunInterval], ...]:
     """Return the pairs of intervals in which a service ran on two nodes at once, in order; clones are left out."""
     cloned = multi_node_resources(incident)
-    served = [
+    service_intervals = [
         intervals
         for name, intervals in _intervals_by_resource(incident).items()
         if name not in cloned and is_user_service(incident, name)
     ]
-    return tuple(sorted((pair for intervals in served for pair in _overlapping(intervals)), key=_overlap_begin_us))
+    return tuple(
+        sorted((pair for intervals in service_intervals for pair in _overlapping(intervals)), key=_overlap_begin_us)
+    )
 
 
 def _overlap_begin_us(pair: tuple[RunInterval, RunInterval]) -> int:
@@ -144,9 +155,9 @@ def doubtful_periods(incident: Incident) -> Iterator[ResourcePeriod]:
     for by_node in history_of(incident).periods.values():
         for periods in by_node.values():
             for period, after in zip(periods, [*periods[1:], None], strict=True):
-                is_doubt = (
+                is_uncertain = (
                     period.state == State.POSSIBLY_RUNNING and period.cause == PeriodCause.FAILURE and period.is_exact
                 )
                 length_us = (period.end_us or 0) - (period.begin_us or 0)
-                if is_doubt and (after is None or (after.is_exact and length_us > STOP_AFTER_FAILURE)):
+                if is_uncertain and (after is None or (after.is_exact and length_us > STOP_AFTER_FAILURE)):
                     yield period

@@ -20,9 +20,9 @@ from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, downtime, gaps_of
 from ha_report.incident.history.final_status import Members, last_status, members_of
 from ha_report.incident.history.hidden_resources import hidden_resources
-from ha_report.incident.history.last_state import absence_of, is_down_now, promoted_nowhere, resource_location
+from ha_report.incident.history.last_state import current_away_periods, is_down_now, promoted_nowhere, resource_location
 from ha_report.incident.history.log_times import merge_spans
-from ha_report.incident.history.model import MAY_RUN, PeriodCause
+from ha_report.incident.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import concurrent_runs
 from ha_report.incident.history.statuses import statuses
@@ -100,11 +100,13 @@ def service_state(incident: Incident, as_configured: frozenset[str] = frozenset(
         has_status=bool(statuses(incident)) or any(snapshot.format != "cib" for snapshot in incident.snapshots),
         members=members_of(incident),
         resources=len(names),
-        resources_running=len(running - {*_not_monitored(incident), *_promoted_but_failed(incident)}),
+        resources_running=len(running - {*_unmonitored_resources(incident), *_promoted_but_failed(incident)}),
         outages=_outages(incident, as_configured),
-        stopped_as_configured=tuple(_with_groups(incident, (name for name in stopped if name in as_configured))),
+        stopped_as_configured=tuple(_collapse_groups(incident, (name for name in stopped if name in as_configured))),
         is_fencing_down=_is_fencing_down(incident, stopped),
-        disabled=tuple(_with_groups(incident, (name for name in stopped if history.unwanted_now(name) == DISABLED))),
+        disabled=tuple(
+            _collapse_groups(incident, (name for name in stopped if history.unwanted_now(name) == DISABLED))
+        ),
         recoveries=_recoveries(incident),
         hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
         fence_devices_down=tuple(name for name in stopped if is_fence_device_down(incident, name)),
@@ -112,7 +114,7 @@ def service_state(incident: Incident, as_configured: frozenset[str] = frozenset(
         degraded=degraded_clones(incident),
         flapping=flapping_services(incident),
         is_cut_off=_is_status_incomplete(incident),
-        in_maintenance=_in_maintenance(incident),
+        in_maintenance=_maintenance_nodes(incident),
     )
 
 
@@ -127,7 +129,11 @@ def down_resources(incident: Incident) -> frozenset[str]:
         name
         for name in wanted
         if (is_down := is_down_now(incident, name))
-        or (is_down is None and (name in failed or _was_seen(incident, name)) and not _is_unmonitored(incident, name))
+        or (
+            is_down is None
+            and (name in failed or _was_ever_active(incident, name))
+            and not _is_on_maintenance_node(incident, name)
+        )
     )
 
 
@@ -141,40 +147,42 @@ def _is_status_incomplete(incident: Incident) -> bool:
 
 def _confirmed_us(incident: Incident) -> int | None:
     """Return the time of the newest status, or of the last change of a resource or node that the logs show after it."""
-    printed = [status.time_us for status in statuses(incident) if not status.is_cib]
-    if not printed or None in printed:
+    status_times = [status.time_us for status in statuses(incident) if not status.is_cib]
+    if not status_times or None in status_times:
         return None
     history = history_of(incident)
     changes = [period.begin_us for name in history.periods for period in history.last(name).values()]
     changes += [periods[-1].begin_us for periods in history.nodes.values() if periods]
     changes += [spans[-1].begin_us for spans in history.modes.values() if spans]
-    return max(filter(None, [*printed, *changes]), default=None)
+    return max(filter(None, [*status_times, *changes]), default=None)
 
 
-def _in_maintenance(incident: Incident) -> tuple[str, ...]:
+def _maintenance_nodes(incident: Incident) -> tuple[str, ...]:
     return tuple(node.name for node in incident.nodes if (node.state or "").lower().startswith("maintenance"))
 
 
-def _is_unmonitored(incident: Incident, name: str) -> bool:
+def _is_on_maintenance_node(incident: Incident, name: str) -> bool:
     """Say whether a resource was last seen running without a failure, on a node that is in maintenance mode now."""
-    unsure = [period for period in history_of(incident).last(name).values() if period.state in MAY_RUN]
+    unsure = [period for period in history_of(incident).last(name).values() if period.state in POSSIBLY_ACTIVE_STATES]
     return bool(unsure) and all(
-        period.role and period.cause is None and period.node in _in_maintenance(incident) for period in unsure
+        period.role and period.cause is None and period.node in _maintenance_nodes(incident) for period in unsure
     )
 
 
-def _was_seen(incident: Incident, name: str) -> bool:
+def _was_ever_active(incident: Incident, name: str) -> bool:
     """Say whether a resource ever ran or was stopped; a probe that did not find it does not count."""
     periods_by_node = history_of(incident).periods.get(name, {}).values()
     return any(
-        period.state in MAY_RUN or period.operation != "monitor" for periods in periods_by_node for period in periods
+        period.state in POSSIBLY_ACTIVE_STATES or period.operation != "monitor"
+        for periods in periods_by_node
+        for period in periods
     )
 
 
 @per_incident
 def impaired_resources(incident: Incident) -> frozenset[str]:
     """Return the resources that are not known to run, and those that run but have no healthy promoted instance."""
-    return down_resources(incident) | {*_not_promoted(incident), *_promoted_but_failed(incident)}
+    return down_resources(incident) | {*_unpromoted_resources(incident), *_promoted_but_failed(incident)}
 
 
 def is_fence_device_down(incident: Incident, name: str) -> bool:
@@ -194,19 +202,19 @@ def _outages(incident: Incident, as_configured: frozenset[str]) -> tuple[Outage,
     troubles: dict[OutageKind, list[str]] = {
         "down": [name for name in down_resources(incident) if is_down_now(incident, name)],
         "runs twice": _running_twice(incident),
-        "not promoted": _not_promoted(incident),
-        "not monitored": _not_monitored(incident),
+        "not promoted": _unpromoted_resources(incident),
+        "not monitored": _unmonitored_resources(incident),
         "unsure": [
             *(name for name in down_resources(incident) if is_down_now(incident, name) is None),
             *_promoted_but_failed(incident),
         ],
     }
-    found: list[Outage] = []
+    ordered: list[Outage] = []
     for trouble, names in troubles.items():
-        services = _with_groups(incident, sorted(set(names) - as_configured))
-        outages = (_outage(incident, name, trouble, members) for name, members in services.items())
-        found += sorted(outages, key=lambda outage: (outage.since_us is None, outage.since_us or 0))
-    return tuple(found)
+        services = _collapse_groups(incident, sorted(set(names) - as_configured))
+        outages = (_service_outage(incident, name, trouble, members) for name, members in services.items())
+        ordered += sorted(outages, key=lambda outage: (outage.since_us is None, outage.since_us or 0))
+    return tuple(ordered)
 
 
 def _running_twice(incident: Incident) -> list[str]:
@@ -221,7 +229,7 @@ def _running_twice(incident: Incident) -> list[str]:
     ]
 
 
-def _not_monitored(incident: Incident) -> list[str]:
+def _unmonitored_resources(incident: Incident) -> list[str]:
     """Return the resources that the status shows as running, where maintenance mode has stopped all monitors."""
     if properties_of(incident).get("maintenance-mode", "").lower() not in TRUE:
         return []
@@ -232,7 +240,7 @@ def _not_monitored(incident: Incident) -> list[str]:
     ]
 
 
-def _not_promoted(incident: Incident) -> list[str]:
+def _unpromoted_resources(incident: Incident) -> list[str]:
     """Return the resources that run, but have no promoted instance."""
     return [name for name in promoted_nowhere(incident) if name not in down_resources(incident)]
 
@@ -245,7 +253,7 @@ def _promoted_but_failed(incident: Incident) -> list[str]:
     return [name for name in names if name not in healthy and name not in down_resources(incident)]
 
 
-def _outage(incident: Incident, name: str, trouble: OutageKind, members: list[str]) -> Outage:
+def _service_outage(incident: Incident, name: str, trouble: OutageKind, members: list[str]) -> Outage:
     """Return the outage of a service, dated by the first of its `members` that was affected."""
     group = group_of(incident, name)
     outage = Outage(name, trouble, None, None, group=group.id if group else None)
@@ -254,11 +262,15 @@ def _outage(incident: Incident, name: str, trouble: OutageKind, members: list[st
         return outage._replace(
             since_us=min((interval.begin_us for interval in lasting if interval.resource in members), default=None)
         )
-    gaps = [gap for member in members for gap in gaps_of(incident, member)[-1:] if _lasts(gap)]
+    gaps = [gap for member in members for gap in gaps_of(incident, member)[-1:] if _is_ongoing(gap)]
     first = min(gaps, key=lambda gap: (not gap.ran_before, gap.begin_us), default=None)
     if first is not None and (first.ran_before or first.cause != PeriodCause.FAILURE):
         return outage._replace(since_us=first.begin_us, cause=first.cause)
-    lost = [absence_of(incident, node) for member in members for node in resource_location(incident, member).possibly]
+    lost = [
+        current_away_periods(incident, node)
+        for member in members
+        for node in resource_location(incident, member).possibly
+    ]
     if first is None and (losses := [away[0].begin_us or 0 for away in lost if away and away[0].is_exact]):
         return outage._replace(since_us=min(losses), cause=PeriodCause.LOST_NODE)
     failed = (operation for member in members for operation in failed_by_resource(incident).get(member, ()))
@@ -266,7 +278,7 @@ def _outage(incident: Incident, name: str, trouble: OutageKind, members: list[st
     return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
 
 
-def _lasts(gap: Downtime) -> bool:
+def _is_ongoing(gap: Downtime) -> bool:
     return gap.end_us is None and gap.kind in (DOWN, UNSURE)
 
 
@@ -279,27 +291,27 @@ def _recoveries(incident: Incident) -> tuple[Recovery, ...]:
         if gap.end_us is not None and (group.id if group else gap.resource) not in still_down:
             gaps[gap.resource].append(gap)
     running = sorted(name for name in gaps if is_down_now(incident, name) is False)
-    found = [
-        _recovery(name, [gap for member in members for gap in gaps[member]])
-        for name, members in _with_groups(incident, running).items()
+    recoveries = [
+        _longest_interruption(name, [gap for member in members for gap in gaps[member]])
+        for name, members in _collapse_groups(incident, running).items()
     ]
-    return tuple(sorted(found, key=lambda recovery: -recovery.longest_us))
+    return tuple(sorted(recoveries, key=lambda recovery: -recovery.longest_us))
 
 
-def _recovery(name: str, gaps: list[Downtime]) -> Recovery:
-    """Return the longest interruption of a service; one that was wholly on request counts only if there was no other."""
+def _longest_interruption(name: str, gaps: list[Downtime]) -> Recovery:
+    """Return the longest interruption of a service.  Requested stops count only if there were no others."""
     begins = sorted(gap.begin_us for gap in gaps if gap.cause != PeriodCause.REQUEST)
     spans = list(merge_spans((gap.begin_us, gap.end_us or gap.begin_us) for gap in gaps))
     unplanned = [(begin, end) for begin, end in spans if bisect_left(begins, begin) < bisect_right(begins, end)]
     return Recovery(name, max(end - begin for begin, end in unplanned or spans), is_requested=not begins)
 
 
-def _with_groups(incident: Incident, names: Iterable[str]) -> dict[str, list[str]]:
+def _collapse_groups(incident: Incident, names: Iterable[str]) -> dict[str, list[str]]:
     """Map each name to itself, or a group to its members if all of them are in `names`."""
     wanted = dict.fromkeys(names)
-    found: dict[str, list[str]] = {}
+    services: dict[str, list[str]] = {}
     for name in wanted:
         group = group_of(incident, name)
-        is_whole = group is not None and len(group.children) > 1 and set(group.children) <= wanted.keys()
-        found.setdefault(group.id if group is not None and is_whole else name, []).append(name)
-    return found
+        is_whole_group = group is not None and len(group.children) > 1 and set(group.children) <= wanted.keys()
+        services.setdefault(group.id if group is not None and is_whole_group else name, []).append(name)
+    return services

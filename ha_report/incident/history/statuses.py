@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.incident.event_lookups import END_OF_TIME, events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.model import ANY_NODE, Observation, PeriodCause, State
-from ha_report.incident.history.results import AFTER_SUCCESS
+from ha_report.incident.history.results import STATE_AFTER_SUCCESS
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import (
@@ -35,7 +35,7 @@ from ha_report.incident.tolerances import (
 )
 from ha_report.times import MILLISECOND, SECOND
 
-_BEST_LAST = ("cib", "crm_mon-text", "crm_mon-xml")
+_FORMATS_WORST_FIRST = ("cib", "crm_mon-text", "crm_mon-xml")
 
 
 class ClusterStatus(NamedTuple):
@@ -74,10 +74,12 @@ class ClusterStatus(NamedTuple):
 @per_incident
 def statuses(incident: Incident) -> tuple[ClusterStatus, ...]:
     """Return the statuses in order of time, those without a time last."""
-    saved, fencing = _saved_inputs(incident), not fencing_is_off(incident)
+    input_events, fencing = _events_by_input_name(incident), not fencing_is_off(incident)
     collected = _times_of_collection(incident)
-    found = [
-        _status(snapshot, _time_of(snapshot, saved, collected), last_views(incident), is_fencing_on=fencing)
+    all_statuses = [
+        _build_status(
+            snapshot, _time_of(snapshot, input_events, collected), last_views(incident), is_fencing_on=fencing
+        )
         for snapshot in incident.snapshots
         if snapshot.shows_state
     ]
@@ -87,10 +89,10 @@ def statuses(incident: Incident) -> tuple[ClusterStatus, ...]:
     } - {""}
     datable = [
         candidate
-        for candidate in found
+        for candidate in all_statuses
         if candidate.time_us is not None or not (candidate.is_cib or _folder(candidate.snapshot.file) in with_xml)
     ]
-    return tuple(sorted(datable or found, key=_order))
+    return tuple(sorted(datable or all_statuses, key=_sort_key))
 
 
 def _folder(file: str) -> str:
@@ -99,41 +101,47 @@ def _folder(file: str) -> str:
 
 def _times_of_collection(incident: Incident) -> dict[str, int | None]:
     """Return when each file was gathered.  A CIB without a time must not overrule the outputs gathered with it."""
-    found = {file.file: file.time_us for file in incident.facts}
+    times = {file.file: file.time_us for file in incident.facts}
     outputs = grouped(
         (output for output in incident.snapshots if output.format != "cib"), lambda item: _folder(item.file)
     )
     for cib in incident.snapshots:
-        if cib.format == "cib" and cib.time_us is None and (last_us := found.get(cib.file)):
+        if cib.format == "cib" and cib.time_us is None and (last_us := times.get(cib.file)):
             since_us = max(last_us - ONE_GATHERING, cib.last_operation_us or 0)
             output_times = (output.time_us or 0 for output in outputs.get(_folder(cib.file), ()))
-            found[cib.file] = min([last_us, *(time_us for time_us in output_times if time_us >= since_us)])
-    return found
+            times[cib.file] = min([last_us, *(time_us for time_us in output_times if time_us >= since_us)])
+    return times
 
 
-def _order(status: ClusterStatus) -> tuple[int, int, int]:
+def _sort_key(status: ClusterStatus) -> tuple[int, int, int]:
     """Within a second, the format that shows the state best comes last, and so does the later scheduler input."""
     snapshot = status.snapshot
     number = int(snapshot.input_name.rpartition("-")[2]) if snapshot.input_name else END_OF_TIME
-    return status.order_us, _BEST_LAST.index(snapshot.format) if snapshot.format in _BEST_LAST else 0, number
+    return (
+        status.order_us,
+        _FORMATS_WORST_FIRST.index(snapshot.format) if snapshot.format in _FORMATS_WORST_FIRST else 0,
+        number,
+    )
 
 
-def _saved_inputs(incident: Incident) -> dict[str, list[Event]]:
+def _events_by_input_name(incident: Incident) -> dict[str, list[Event]]:
     """Return the lines in which the scheduler names each of its inputs."""
-    found: dict[str, list[Event]] = defaultdict(list)
+    by_input: dict[str, list[Event]] = defaultdict(list)
     for event in events_of(incident, "transition-calculated"):
         if event.time_us is not None and (name := SCHEDULER_INPUT.search(event.text)):
-            found[name[0]].append(event)
-    return found
+            by_input[name[0]].append(event)
+    return by_input
 
 
-def _time_of(snapshot: Snapshot, saved: Mapping[str, list[Event]], collected: Mapping[str, int | None]) -> int | None:
+def _time_of(
+    snapshot: Snapshot, input_events: Mapping[str, list[Event]], collected: Mapping[str, int | None]
+) -> int | None:
     """Return the time of a status.  A scheduler input is dated by the DC's log, as old ones contain no time."""
     taken_us, name = snapshot.time_us, snapshot.input_name
     if name is None:
         is_undated_cib = snapshot.format == "cib" and taken_us is None
         return collected.get(snapshot.file) or snapshot.last_operation_us if is_undated_cib else taken_us
-    times = [line.time_us or 0 for line in saved.get(name, ()) if line.writer in (snapshot.cluster.dc, None)]
+    times = [line.time_us or 0 for line in input_events.get(name, ()) if line.writer in (snapshot.cluster.dc, None)]
     if taken_us is None:
         return max(times, default=snapshot.last_operation_us)
     return min((time_us for time_us in times if _is_same_instant(time_us, taken_us)), default=taken_us)
@@ -144,7 +152,9 @@ def _is_same_instant(logged_us: int, taken_us: int) -> bool:
     return abs(logged_us - taken_us) <= MAX_ZONE_OFFSET and (logged_us - taken_us) % ZONE_STEP <= INPUT_SAVED
 
 
-def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool) -> ClusterStatus:
+def _build_status(
+    snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *, is_fencing_on: bool
+) -> ClusterStatus:
     states = {node.name: node.state.lower() for node in snapshot.nodes if node.state}
     status_view = _view_of(snapshot, views)
     other_side = {
@@ -154,11 +164,11 @@ def _status(snapshot: Snapshot, time_us: int | None, views: tuple[View, ...], *,
         and status_view
         and _overrules(view, status_view)
     }
-    unsure = {
+    uncertain_nodes = {
         name for name, state in states.items() if "unclean" in state or ("offline" in state and not is_fencing_on)
     }
     shown = {name: state for name, state in states.items() if name not in other_side}
-    return ClusterStatus(snapshot, time_us, shown, frozenset(other_side | unsure))
+    return ClusterStatus(snapshot, time_us, shown, frozenset(other_side | uncertain_nodes))
 
 
 def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
@@ -168,8 +178,8 @@ def _view_of(snapshot: Snapshot, views: tuple[View, ...]) -> View | None:
     """
     members, folder = set(View("", snapshot).members), snapshot.file.rpartition("/")[0]
     in_same_folder = [view for view in views if folder and view.snapshot.file.rpartition("/")[0] == folder]
-    same = [view for view in views if set(view.members) == members] if members else in_same_folder
-    return next((view for view in same if view.snapshot is snapshot), next(iter(same), None))
+    matching = [view for view in views if set(view.members) == members] if members else in_same_folder
+    return next((view for view in matching if view.snapshot is snapshot), next(iter(matching), None))
 
 
 def _overrules(self_view: View, other: View) -> bool:
@@ -196,7 +206,7 @@ def status_observations(status: ClusterStatus, name: str, instances: list[Resour
         if node in status.unobserved_nodes and node not in status.node_states:
             continue
         if node in active:
-            state, role, cause = _as_shown(active[node], status.node_states.get(node))
+            state, role, cause = _state_of_instance(active[node], status.node_states.get(node))
             yield Observation(status.time_us, name, node, state, source, None, role, cause, is_exact=False)
         elif node not in status.unobserved_nodes and not _awaits_probe(status, name, node):
             yield Observation(status.time_us, name, node, State.STOPPED, source, is_exact=False)
@@ -208,7 +218,7 @@ def _awaits_probe(status: ClusterStatus, name: str, node: str) -> bool:
     return is_member and (name, node) not in status.snapshot.last_actions and status.snapshot.input_name is not None
 
 
-def _as_shown(instance: ResourceState, node_state: str | None) -> tuple[State, str | None, PeriodCause | None]:
+def _state_of_instance(instance: ResourceState, node_state: str | None) -> tuple[State, str | None, PeriodCause | None]:
     """Return state, role and cause of an active instance; on a node in maintenance mode it is not monitored."""
     if instance.role in PROMOTED:
         role = "Promoted"
@@ -228,7 +238,7 @@ def _as_shown(instance: ResourceState, node_state: str | None) -> tuple[State, s
 def with_recorded_begin(status: ClusterStatus, observation: Observation, after_us: int) -> Observation:
     """Return an observation of a CIB with the time and line of the operation that led to it, if that was after `after_us`."""
     action = status.snapshot.last_actions.get((observation.resource, observation.node))
-    if action is None or AFTER_SUCCESS[action.operation][0] != observation.state:
+    if action is None or STATE_AFTER_SUCCESS[action.operation][0] != observation.state:
         return observation
     if not after_us - ROUNDING < action.time_us <= status.order_us:
         return observation
@@ -245,16 +255,16 @@ def recorded_operation_times(incident: Incident) -> dict[Source | None, Bounds]:
 
 
 def _time_of_effect(action: LastAction) -> Bounds:
-    took_us = min(max(action.duration_ms, 0) * MILLISECOND, LONGEST_OPERATION)
-    took_us = round(took_us / SECOND) * SECOND  # the time stays one in whole seconds
-    return Bounds(action.time_us - took_us, action.time_us + (0 if action.is_dated_by_end else took_us))
+    duration_us = min(max(action.duration_ms, 0) * MILLISECOND, LONGEST_OPERATION)
+    duration_us = round(duration_us / SECOND) * SECOND  # the CIB's times have whole seconds
+    return Bounds(action.time_us - duration_us, action.time_us + (0 if action.is_dated_by_end else duration_us))
 
 
 def recorded_on_lost_nodes(status: ClusterStatus) -> Iterator[Observation]:
     """Yield what a CIB records of the nodes that it has lost: where their logs are missing, nothing else may show it."""
     for (name, node), action in status.snapshot.last_actions.items() if status.unobserved_nodes else ():
         if action and node in status.unobserved_nodes:
-            state, role = AFTER_SUCCESS[action.operation]
+            state, role = STATE_AFTER_SUCCESS[action.operation]
             is_start = action.operation == "start"  # it follows a stop in the same second
             yield Observation(
                 action.time_us + (ROUNDING - 1 if is_start else 0),

@@ -15,40 +15,43 @@ from ha_report.incident.tolerances import (
     ROUNDING,
 )
 
-_SHUTDOWNS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")
-_DEPENDS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's "due to ..."
-_ENDING = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
+_SHUTDOWN_KINDS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")
+_DEPENDENCY_REASONS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's "due to ..."
+_STOPPING_ACTIONS = ("Stop", "Move", "Migrate", "Restart", "Recover", "Demote")
 
 
 class StopCauses:
     """Finds the cause of a stop among requests and the scheduler's plans."""
 
     def __init__(
-        self, incident: Incident, unwanted: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
+        self, incident: Incident, disabled_spans: Mapping[str, Sequence[Span]], modes: Mapping[str, Sequence[Span]]
     ) -> None:
         self._incident = incident
-        self._unwanted, self._modes = (
+        self._disabled_spans, self._modes = (
             {name: TimeIndex(spans, lambda span: span[:2]) for name, spans in by_name.items()}
-            for by_name in (unwanted, modes)
+            for by_name in (disabled_spans, modes)
         )
 
-    def of_stop(self, resource: str, node: str, running_since_us: int, time_us: int) -> PeriodCause | None:
+    def cause_of_stop(self, resource: str, node: str, running_since_us: int, time_us: int) -> PeriodCause | None:
         """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
         begin_us = max(running_since_us, time_us - LONGEST_STOP)
-        indexes = filter(None, (self._unwanted.get(resource), self._modes.get(node)))
+        indexes = filter(None, (self._disabled_spans.get(resource), self._modes.get(node)))
         if any(span.what != "maintenance" for index in indexes for span in index.overlapping(time_us, time_us)):
             return PeriodCause.REQUEST
-        if any(_is_about(event, node) for event in between(events_of(self._incident, *_SHUTDOWNS), begin_us, time_us)):
+        if any(
+            _is_shutdown_of(event, node)
+            for event in between(events_of(self._incident, *_SHUTDOWN_KINDS), begin_us, time_us)
+        ):
             return PeriodCause.REQUEST
         plans = between(events_about(self._incident, [resource], "action-planned"), begin_us - ROUNDING, time_us)
-        plan = next((plan for plan in reversed(plans) if plan.operation in _ENDING), None)
-        return None if plan is None else self._of_plan(plan)
+        plan = next((plan for plan in reversed(plans) if plan.operation in _STOPPING_ACTIONS), None)
+        return None if plan is None else self._cause_of_plan(plan)
 
-    def _of_plan(self, plan: Event) -> PeriodCause | None:
+    def _cause_of_plan(self, plan: Event) -> PeriodCause | None:
         time_us = plan.time_us or 0
         if plan.operation == "Recover":
             return PeriodCause.FAILURE
-        if (plan.reason or "").startswith(_DEPENDS):
+        if (plan.reason or "").startswith(_DEPENDENCY_REASONS):
             return PeriodCause.DEPENDENCY
         changes = between(events_of(self._incident, "cib-changed"), time_us - CHANGE_TO_DECISION, time_us)
         if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
@@ -56,5 +59,5 @@ class StopCauses:
         return None if plan.operation == "Restart" else PeriodCause.PLACEMENT
 
 
-def _is_about(event: Event, node: str) -> bool:
+def _is_shutdown_of(event: Event, node: str) -> bool:
     return (event.writer if event.kind == "stack-stopping" else event.node) == node

@@ -22,7 +22,7 @@ from ha_report.incident.event_lookups import (
 from ha_report.incident.history.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.log_times import merge_spans
-from ha_report.incident.history.model import DOES_NOT_RUN, MAY_RUN, Membership, ResourcePeriod, State
+from ha_report.incident.history.model import INACTIVE_STATES, POSSIBLY_ACTIVE_STATES, Membership, ResourcePeriod, State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import ClusterStatus, recorded_operation_times, statuses
 from ha_report.incident.incident import Incident, per_incident
@@ -30,9 +30,9 @@ from ha_report.incident.model.core import Event, base_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
 from ha_report.incident.tolerances import COLLECTION_DURATION, NEW_MEMBERSHIP, ROUND_TRIP, ROUNDING
 
-Time = tuple[int, int]
+SpanUs = tuple[int, int]
 
-_ONLY_ON_DC = ("dc-takeover", "transition-calculated", "transition-ended", "action-requested")
+_DC_ONLY_KINDS = ("dc-takeover", "transition-calculated", "transition-ended", "action-requested")
 # In these states of the controller its node is the DC, or none is.
 _DC_OR_ELECTION_STATES = (
     "S_ELECTION",
@@ -42,7 +42,7 @@ _DC_OR_ELECTION_STATES = (
     "S_TRANSITION_ENGINE",
     "S_IDLE",
 )
-_OPERATIONS = ("operation-requested", "operation-started", "operation-result")
+_OPERATION_KINDS = ("operation-requested", "operation-started", "operation-result")
 
 
 def is_observed(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
@@ -62,10 +62,10 @@ def unobserved_until(incident: Incident, resource: str, begin_us: int, end_us: i
             if min(last_us, limit_us) - max(first_us, begin_us) > (ROUNDING if is_lost else ROUND_TRIP):
                 absence = absence_at(incident, node, last_us) if is_lost else None
                 ends.append(min(max(last_us, (absence and absence.halt.latest_us) or 0), limit_us))
-    return None if not ends or _is_one_recovery(incident, resource, begin_us, end_us) else max(ends)
+    return None if not ends or _is_continuous_recovery(incident, resource, begin_us, end_us) else max(ends)
 
 
-def unobserved_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[Time]:
+def unobserved_times(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> list[SpanUs]:
     """Return the parts of a period in which a resource on a node may have been restarted unobserved."""
     splits = _cut_off_without_log(incident, node).overlapping(begin_us, end_us)
     cut_off = [(first_us, last_us + NEW_MEMBERSHIP) for first_us, last_us in splits]  # both DCs act until one resigns
@@ -77,7 +77,7 @@ def unobserved_times(incident: Incident, resource: str, node: str, begin_us: int
         end_us = min(end_us, recorded_operation_times(incident)[action.source].latest_us or end_us)
     gaps = merge_spans([*_log_gaps(incident, node).overlapping(begin_us, end_us), *cut_off])
     times = ((max(first_us, begin_us), min(last_us, end_us)) for first_us, last_us in gaps)
-    return [time for time in times if time[1] - time[0] > ROUND_TRIP]
+    return [span for span in times if span[1] - span[0] > ROUND_TRIP]
 
 
 def may_have_run_until(incident: Incident, resource: str, begin_us: int, end_us: int) -> int | None:
@@ -87,27 +87,27 @@ def may_have_run_until(incident: Incident, resource: str, begin_us: int, end_us:
     """
     ends = [unobserved_until(incident, resource, begin_us, end_us)]
     if ends[0] is not None:  # what was started unseen runs until it is stopped
-        ends += (stop.begin_us for stop in _stops_of_unseen(incident, resource).overlapping(ends[0], end_us))
-    ends += (period.end_us or end_us for period in _unanswered(incident, resource).overlapping(begin_us, end_us))
+        ends += (stop.begin_us for stop in _stops_without_start(incident, resource).overlapping(ends[0], end_us))
+    ends += (period.end_us or end_us for period in _unanswered_starts(incident, resource).overlapping(begin_us, end_us))
     if resource in multi_node_resources(incident):
         ends += (_unknown_until(incident, resource, node, begin_us, end_us) for node in cluster_nodes(incident))
     return max((min(limit_us, end_us) for limit_us in ends if limit_us is not None), default=None)
 
 
 @per_incident
-def _stops_of_unseen(incident: Incident, resource: str) -> TimeIndex[ResourcePeriod]:
+def _stops_without_start(incident: Incident, resource: str) -> TimeIndex[ResourcePeriod]:
     """Return the periods that began with a stop on a node where the resource was not known to run."""
     stops = (
         period
         for node_periods in history_of(incident).periods.get(resource, {}).values()
         for before, period in zip([None, *node_periods], node_periods, strict=False)
-        if period.operation == "stop" and (before is None or before.state not in MAY_RUN)
+        if period.operation == "stop" and (before is None or before.state not in POSSIBLY_ACTIVE_STATES)
     )
     return TimeIndex(stops, lambda period: (period.begin_us or 0, period.begin_us or 0))
 
 
 @per_incident
-def _unanswered(incident: Incident, resource: str) -> TimeIndex[ResourcePeriod]:
+def _unanswered_starts(incident: Incident, resource: str) -> TimeIndex[ResourcePeriod]:
     """Return the periods that began with a start of which no result is known."""
     periods = (
         period for node_periods in history_of(incident).periods.get(resource, {}).values() for period in node_periods
@@ -129,17 +129,17 @@ def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, 
         begin_us, begin_us
     ):
         return None
-    known = next(
+    settled = next(
         (periods[candidate] for candidate in range(index, len(periods)) if periods[candidate].state != State.UNKNOWN),
         None,
     )
-    if known is None:
+    if settled is None:
         return end_us
-    would_show_stop = not _log_gaps(incident, node).touches(begin_us, known.begin_us or end_us)
-    was_stopped = known.operation == "start" or (known.state in DOES_NOT_RUN and known.operation != "stop")
-    if known.state == State.POSSIBLY_RUNNING:
-        return known.end_us or end_us
-    return None if was_stopped and would_show_stop else known.begin_us or end_us
+    would_show_stop = not _log_gaps(incident, node).touches(begin_us, settled.begin_us or end_us)
+    was_stopped = settled.operation == "start" or (settled.state in INACTIVE_STATES and settled.operation != "stop")
+    if settled.state == State.POSSIBLY_RUNNING:
+        return settled.end_us or end_us
+    return None if was_stopped and would_show_stop else settled.begin_us or end_us
 
 
 def _idle_since(incident: Incident, resource: str, node: str, begin_us: int) -> int:
@@ -156,42 +156,42 @@ def _idle_since(incident: Incident, resource: str, node: str, begin_us: int) -> 
 @per_incident
 def _last_cib(incident: Incident) -> ClusterStatus | None:
     """Return the last CIB, unless it is a scheduler input that is older than a status or a logged result."""
-    shown = statuses(incident)
-    cib = next((status for status in reversed(shown) if status.is_cib), None)
+    all_statuses = statuses(incident)
+    cib = next((status for status in reversed(all_statuses) if status.is_cib), None)
     if cib is None or cib.snapshot.input_name is None:
         return cib
     later = between(events_of(incident, "operation-result", "stack-started"), cib.order_us + ROUND_TRIP, END_OF_TIME)
-    return cib if not later and shown[-1].order_us - cib.order_us <= ROUND_TRIP else None
+    return cib if not later and all_statuses[-1].order_us - cib.order_us <= ROUND_TRIP else None
 
 
-def _is_one_recovery(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
+def _is_continuous_recovery(incident: Incident, resource: str, begin_us: int, end_us: int) -> bool:
     """Say whether a node ran one operation after the other throughout a time, up to the start of the resource."""
     busy = _busy_times(incident, resource).overlapping(begin_us, end_us)
     return any(first_us - ROUND_TRIP <= begin_us and end_us <= last_us for first_us, last_us in busy)
 
 
 @per_incident
-def _busy_times(incident: Incident, resource: str) -> TimeIndex[Time]:
+def _busy_times(incident: Incident, resource: str) -> TimeIndex[SpanUs]:
     """Return, for each start or promotion of a resource, the span of back-to-back operations that led up to it."""
-    found: list[Time] = []
+    spans: list[SpanUs] = []
     for result in results_of(incident, resource):
         if result.operation in ("start", "promote") and result.writer and (time_us := result.time_us):
-            found += (
+            spans += (
                 (first_us, time_us)
                 for first_us, _ in _operation_spans(incident, result.writer).overlapping(time_us, time_us)
             )
-    return TimeIndex(found, lambda time: time)
+    return TimeIndex(spans, lambda span: span)
 
 
 @per_incident
-def _operation_spans(incident: Incident, node: str) -> TimeIndex[Time]:
-    return TimeIndex(merge_spans(_operations(incident, node), ROUND_TRIP), lambda time: time)
+def _operation_spans(incident: Incident, node: str) -> TimeIndex[SpanUs]:
+    return TimeIndex(merge_spans(_operation_times(incident, node), ROUND_TRIP), lambda span: span)
 
 
-def _operations(incident: Incident, node: str) -> Iterator[Time]:
+def _operation_times(incident: Incident, node: str) -> Iterator[SpanUs]:
     """Yield when a node started, stopped, promoted or demoted something."""
     requested: dict[tuple[str | None, str | None], int] = {}
-    for event in between(written_by(incident, node, _OPERATIONS), 0, END_OF_TIME - 1):
+    for event in between(written_by(incident, node, _OPERATION_KINDS), 0, END_OF_TIME - 1):
         key, time_us = (base_name(event.resource or ""), event.operation), event.time_us or 0
         if event.operation in ("monitor", "probe"):
             continue
@@ -216,16 +216,16 @@ def _full_nodes(incident: Incident) -> list[str]:
 
 
 @per_incident
-def _log_gaps(incident: Incident, node: str) -> TimeIndex[Time]:
+def _log_gaps(incident: Incident, node: str) -> TimeIndex[SpanUs]:
     """Return the times in which no log would show a start on a node."""
     if node in remote_nodes(incident):  # any node can hold its connection
         hosts = (
-            time for host in _full_nodes(incident) for time in _log_gaps(incident, host).overlapping(0, END_OF_TIME)
+            span for host in _full_nodes(incident) for span in _log_gaps(incident, host).overlapping(0, END_OF_TIME)
         )
-        return TimeIndex(merge_spans(hosts), lambda time: time)
+        return TimeIndex(merge_spans(hosts), lambda span: span)
     away = _absence_spans(incident, node).overlapping(0, END_OF_TIME)
     observed = merge_spans(
-        [(0, 0), *_logged_spans(incident, node), *_with_logged_dc(incident), *away, (END_OF_TIME, END_OF_TIME)]
+        [(0, 0), *_logged_spans(incident, node), *_spans_with_logged_dc(incident), *away, (END_OF_TIME, END_OF_TIME)]
     )
     cut_off = (
         (absence.noticed_us or 0, (absence.end and absence.end.latest_us) or END_OF_TIME)
@@ -235,13 +235,13 @@ def _log_gaps(incident: Incident, node: str) -> TimeIndex[Time]:
     gaps = [*((before[1], after[0]) for before, after in pairwise(observed)), *cut_off]
     splits = _cut_off_without_log(incident, node).overlapping(0, END_OF_TIME)
     gaps += (
-        time for time in splits if not _absence_spans(incident, node).touches(time[0], time[0])
+        span for span in splits if not _absence_spans(incident, node).touches(span[0], span[0])
     )  # one of two equal sides
-    return TimeIndex(merge_spans(gaps), lambda time: time)
+    return TimeIndex(merge_spans(gaps), lambda span: span)
 
 
 @per_incident
-def _cut_off_without_log(incident: Incident, node: str) -> TimeIndex[Time]:
+def _cut_off_without_log(incident: Incident, node: str) -> TimeIndex[SpanUs]:
     """Return when a node whose log is missing was cut off, and so followed a DC of its own."""
     history = history_of(incident)
     times = (
@@ -249,21 +249,21 @@ def _cut_off_without_log(incident: Incident, node: str) -> TimeIndex[Time]:
         for period in history.nodes.get(node, ())
         if period.state == Membership.CUT_OFF and period.begin_us and not history.times.covers(node, period.begin_us)
     )
-    return TimeIndex(times, lambda time: time)
+    return TimeIndex(times, lambda span: span)
 
 
 @per_incident
-def _absence_spans(incident: Incident, node: str) -> TimeIndex[Time]:
+def _absence_spans(incident: Incident, node: str) -> TimeIndex[SpanUs]:
     times = (
         (absence.begin.latest_us or END_OF_TIME, absence.end.earliest_us or 0 if absence.end else END_OF_TIME)
         for absence in absences_of(incident, node)
         if not is_view_of_minority(incident, absence)
     )
-    return TimeIndex((time for time in times if time[0] <= time[1]), lambda time: time)
+    return TimeIndex((span for span in times if span[0] <= span[1]), lambda span: span)
 
 
 @per_incident
-def _logged_spans(incident: Incident, node: str) -> list[Time]:
+def _logged_spans(incident: Incident, node: str) -> list[SpanUs]:
     """Return the spans of a node's log.  An idle node logs nothing, so a log collected with a status is open-ended."""
     spans = history_of(incident).times.spans_of(node)
     times = [(first_us - COLLECTION_DURATION, last_us + COLLECTION_DURATION) for first_us, last_us in spans]
@@ -274,26 +274,26 @@ def _logged_spans(incident: Incident, node: str) -> list[Time]:
 
 
 @per_incident
-def _with_logged_dc(incident: Incident) -> list[Time]:
+def _spans_with_logged_dc(incident: Incident) -> list[SpanUs]:
     """Return the times in which the DC was a node whose log is available."""
-    found: list[Time] = []
+    spans: list[SpanUs] = []
     for node in _full_nodes(incident):
-        logged = TimeIndex(_logged_spans(incident, node), lambda time: time)
+        logged = TimeIndex(_logged_spans(incident, node), lambda span: span)
         for begin_us, end_us in _dc_or_election_times(incident, node):
-            found += ((max(begin_us, first), min(end_us, last)) for first, last in logged.overlapping(begin_us, end_us))
-    return merge_spans(found, ROUND_TRIP)
+            spans += ((max(begin_us, first), min(end_us, last)) for first, last in logged.overlapping(begin_us, end_us))
+    return merge_spans(spans, ROUND_TRIP)
 
 
-def _dc_or_election_times(incident: Incident, node: str) -> Iterator[Time]:
+def _dc_or_election_times(incident: Incident, node: str) -> Iterator[SpanUs]:
     """Yield when a node was the DC by its own log, or took part in an election."""
-    events = between(written_by(incident, node, ("controller-state", "dc-set", *_ONLY_ON_DC)), 0, END_OF_TIME - 1)
+    events = between(written_by(incident, node, ("controller-state", "dc-set", *_DC_ONLY_KINDS)), 0, END_OF_TIME - 1)
     changes = [(time_or_end(event), _shows_dc_or_election(event)) for event in events]
     changes += (
         ((absence.noticed_us if absence.observers else absence.begin.earliest_us) or END_OF_TIME, False)
         for absence in absences_of(incident, node)
     )
-    was_already = events and events[0].kind != "dc-takeover" and events[0].value != "S_ELECTION" and changes[0][1]
-    since_us = 0 if was_already else None
+    was_dc_at_start = events and events[0].kind != "dc-takeover" and events[0].value != "S_ELECTION" and changes[0][1]
+    since_us = 0 if was_dc_at_start else None
     for time_us, is_in_charge in sorted(changes, key=itemgetter(0)):
         if is_in_charge and since_us is None:
             since_us = time_us

@@ -7,7 +7,7 @@ from ha_report.incident.model.core import Evidence, NodeState, Snapshot, Source,
 from ha_report.incident.nodes.fence_devices import fence_devices
 
 
-def line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:
+def status_line_of(incident: Incident, name: str, *words: str) -> tuple[Evidence, ...]:
     """Return the first line with the word `name` and all `words`, from the latest crm_mon output that has one."""
     crm_mon_outputs = [snapshot for snapshot in incident.snapshots if snapshot.format != "cib"]
     return _latest_matching_lines(incident, crm_mon_outputs, name, lambda text: all(word in text for word in words))[:1]
@@ -36,7 +36,7 @@ def pcs_no_device_warning(incident: Incident) -> tuple[Evidence, ...]:
     """
     if fence_devices(incident):
         return ()
-    return line_of(incident, "", "o stonith devices and stonith-enabled is not false")
+    return status_line_of(incident, "", "o stonith devices and stonith-enabled is not false")
 
 
 def unclean_nodes(incident: Incident) -> list[NodeState]:

@@ -35,10 +35,10 @@ _REFERS_ELSEWHERE = lazy_compile(
 
 
 class MultilineMessage(NamedTuple):
-    """A message of one or more lines; `places` has the indexes of its lines in the input."""
+    """A message of one or more lines; `line_indexes` has the indexes of its lines in the input."""
 
-    places: range
-    deciding: int  # the index of the line that `words` comes from
+    line_indexes: range
+    main_index: int  # the index of the line that `words` comes from
     words: str
     hint: str = ""
     is_exception: bool = False

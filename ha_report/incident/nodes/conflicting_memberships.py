@@ -115,7 +115,7 @@ def is_split_brain(incident: Incident, partition: Partition) -> bool:
     if concurrent_runs_during(incident, partition) or partition.active_twice_events:
         return not (partition.without_quorum and stops_without_quorum(incident))
     fencings = fencings_while_away(incident, partition.begin_us, partition.end_us)
-    fenced = any(fencing.done and fencing.begin_us >= partition.begin_us for fencing in fencings)
+    fenced = any(fencing.succeeded and fencing.begin_us >= partition.begin_us for fencing in fencings)
     return (
         not partition.without_quorum
         and not fenced

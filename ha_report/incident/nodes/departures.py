@@ -23,7 +23,7 @@ from ha_report.incident.nodes.departure_reports import departure_reports, peer_l
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.incident.nodes.membership_changes import (
     LOST_STATES,
-    label_of,
+    label_for_node_id,
     node_names,
 )
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, remote_nodes
@@ -70,7 +70,7 @@ def departures(incident: Incident) -> tuple[Departure, ...]:
 def fencings_after(incident: Incident, departure: Departure) -> list[Fencing]:
     """Return the successful fencings of a node that was lost."""
     attempts = fencings_while_away(incident, departure.time_us, departure.back_us) if departure.kind == "lost" else ()
-    return [fencing for fencing in attempts if fencing.done and fencing.node == departure.node]
+    return [fencing for fencing in attempts if fencing.succeeded and fencing.node == departure.node]
 
 
 def quotes_node_loss(incident: Incident, finding: Finding) -> bool:
@@ -87,7 +87,7 @@ def _lines_of_losses(incident: Incident) -> set[tuple[str, int]]:
         if departure.kind not in ("shutdown", "left")
         for event in departure.reports
     ]
-    fenced = [event for fencing in fencings(incident) if fencing.done for event in fencing.results]
+    fenced = [event for fencing in fencings(incident) if fencing.succeeded for event in fencing.results]
     return {(event.file, event.line) for event in (*lost, *fenced)}
 
 
@@ -166,7 +166,7 @@ def _shutdown_proof(incident: Incident, departure: Departure) -> list[Event]:
     events += (
         event
         for event in between(events_of(incident, "member-stopping"), begin, end)
-        if node in (label_of(event.value or ""), node_names(incident).get(event.value or ""))
+        if node in (label_for_node_id(event.value or ""), node_names(incident).get(event.value or ""))
     )
     events += logged_about(incident, node, begin, end, "node-shutdown-requested", "node-shutdown-planned")
     events += (
@@ -183,7 +183,7 @@ def _was_fenced_meanwhile(incident: Incident, departure: Departure, begin_us: in
     return bool(
         logged_about(incident, departure.node, since_us, departure.time_us + NEW_MEMBERSHIP, *_FENCING_DECISIONS)
     ) and any(
-        fencing.node == departure.node and fencing.done and since_us <= fencing.end_us <= until_us
+        fencing.node == departure.node and fencing.succeeded and since_us <= fencing.end_us <= until_us
         for fencing in fencings_while_away(incident, since_us, min(until_us, departure.back_us or END_OF_TIME))
     )
 
@@ -224,7 +224,7 @@ def _successful_fencings(incident: Incident, departure: Departure) -> list[Fenci
     return [
         fencing
         for fencing in attempts
-        if fencing.node == departure.node and fencing.done and fencing.end_us >= since_us
+        if fencing.node == departure.node and fencing.succeeded and fencing.end_us >= since_us
     ]
 
 
@@ -248,7 +248,7 @@ def _fenced_while_member_proof(incident: Incident, departure: Departure) -> list
     attempts = [
         attempt for attempt in fencings_while_away(incident, since_us, departure.back_us) if attempt.node == node
     ]
-    if not any(fencing.done for fencing in attempts) and (attempts or events_of(incident, "fencing-result")):
+    if not any(fencing.succeeded for fencing in attempts) and (attempts or events_of(incident, "fencing-result")):
         return []
     requests = (
         attempt.request

@@ -151,7 +151,7 @@ def is_from_fence_agent(event: Event) -> bool:
     return (event.program or "").startswith(_AGENT_PREFIXES)
 
 
-def program_of(event: Event) -> str | None:
+def agent_or_device_of(event: Event) -> str | None:
     """Return the agent or device that a message names; None if the line is truncated."""
     return event.program if event.kind == "agent-error" else event.value
 
@@ -172,7 +172,7 @@ def fence_agent_messages_of(incident: Incident, failure: Failure) -> tuple[Event
 def _may_belong_to(event: Event, failure: Failure) -> bool:
     if failure.node is not None and event.writer not in (failure.node, None):
         return False
-    program, agent = program_of(event), failure.agent_type
+    program, agent = agent_or_device_of(event), failure.agent_type
     if program in (None, failure.resource, agent) or event.resource == failure.resource:
         return True
     if agent is None:  # the files do not name its agent

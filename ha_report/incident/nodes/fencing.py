@@ -66,7 +66,7 @@ class Fencing(NamedTuple):
     node: str
     begin_us: int
     end_us: int
-    done: bool  # the last attempt succeeded
+    succeeded: bool  # the last attempt succeeded
     failed_tries: int
     results: tuple[Event, ...]  # sorted: results with the final outcome first, then newest first
     devices: tuple[str, ...]
@@ -259,7 +259,7 @@ def _build_fencing(incident: Incident, node: str, run: list[Event]) -> Fencing:
         node=node,
         begin_us=min(begin, done_us),
         end_us=done_us,
-        done=bool(successes),
+        succeeded=bool(successes),
         failed_tries=_count_failed_attempts(failed),
         results=tuple(
             sorted(run, key=lambda event: (fencing_succeeded(event) != bool(successes), -(event.time_us or 0)))

@@ -21,7 +21,7 @@ _NODE_ID = lazy_compile(r"\b(?:node)?id=([1-9]\d*)\b|^Node \S+\[(\d+)\]")
 _FENCING_KINDS = ("fencing-scheduled", "fencing-requested", "fencing-result")
 
 
-def label_of(node_id: str) -> str:
+def label_for_node_id(node_id: str) -> str:
     """Return a label for a node of which only the id is known; unlike a host name, it has a blank."""
     return f"node {node_id}"
 
@@ -52,7 +52,7 @@ def corosync_only_changes(incident: Incident, reported: list[Event]) -> list[Eve
     """
     names = node_names(incident)
     changes = (
-        event._replace(kind="node-state", node=names.get(node_id) or label_of(node_id), value=state)
+        event._replace(kind="node-state", node=names.get(node_id) or label_for_node_id(node_id), value=state)
         for event in events_of(incident, "membership", "node-left-unclean")
         if event.time_us is not None
         for node_id, state in member_changes_in(event)

@@ -7,7 +7,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Interface, VersionFacts
 from ha_report.incident.model.core import Source
-from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, routes_to_others
+from ha_report.incident.nodes.node_network import base_interface_name, ip_of, network_at, routes_to_others
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_log, is_volatile, owner_and_mode_of, statuses_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.results.finding import Finding
@@ -147,7 +147,7 @@ def _interfaces(incident: Incident, node: str) -> _Rows:
         if not interface.name.startswith(_VIRTUAL_INTERFACES) and ":" not in interface.name:
             state = _link_state(interface)
             text = f"{state} mtu {interface.mtu}" if interface.mtu else state
-            yield bare_name(interface.name), text, interface.source
+            yield base_interface_name(interface.name), text, interface.source
 
 
 def _link_state(interface: Interface) -> str:

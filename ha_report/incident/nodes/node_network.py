@@ -33,9 +33,9 @@ class NodeNetwork:
     def names(self) -> list[str]:
         """Return the names of the interfaces, lo left out."""
         named = [interface.name for interface in self.interfaces] + [address.interface for address in self.addresses]
-        return [name for name in dict.fromkeys(map(bare_name, named)) if name != "lo"]
+        return [name for name in dict.fromkeys(map(base_interface_name, named)) if name != "lo"]
 
-    def holds(self, address: str) -> Address | None:
+    def find_address(self, address: str) -> Address | None:
         """Return the row for `address`, if the node has it."""
         ip = ip_of(address)
         return next((row for row in self.addresses if ip is not None and ip_of(row.address) == ip), None)
@@ -55,11 +55,11 @@ class NodeNetwork:
 
     def down_in_segment(self, address: str) -> list[tuple[str, Source]]:
         """Return the interfaces in the subnet of `address` if all are administratively down, else an empty list."""
-        names_in_segment = dict.fromkeys(bare_name(name) for name, _ in self.in_segment(address))
-        by_name = {bare_name(interface.name): interface for interface in self.interfaces}
+        names_in_segment = dict.fromkeys(base_interface_name(name) for name, _ in self.in_segment(address))
+        by_name = {base_interface_name(interface.name): interface for interface in self.interfaces}
         down = [by_name[name] for name in names_in_segment if name in by_name and by_name[name].up is False]
         return (
-            [(bare_name(interface.name), interface.source) for interface in down]
+            [(base_interface_name(interface.name), interface.source) for interface in down]
             if len(down) == len(names_in_segment)
             else []
         )
@@ -77,7 +77,7 @@ class NodeNetwork:
         return [(name, network, source) for (name, network), source in sources.items() if name != "lo"]
 
 
-def bare_name(interface: str) -> str:
+def base_interface_name(interface: str) -> str:
     """Return an interface's name without a label or its other end: "eth1" of "eth1:vip" and "eth1@if9"."""
     return interface.partition(":")[0].partition("@")[0]
 

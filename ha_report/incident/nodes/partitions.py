@@ -93,7 +93,9 @@ def _is_lost_by_cut_off(incident: Incident, departure: Departure) -> bool:
 def _fenced_side(incident: Incident, partition: Partition) -> tuple[str, ...]:
     fencings = fencings_while_away(incident, partition.begin_us, partition.end_us)
     fenced = {
-        fencing.node for fencing in fencings if fencing.done and fencing.end_us - partition.begin_us <= LOSS_REPORTED
+        fencing.node
+        for fencing in fencings
+        if fencing.succeeded and fencing.end_us - partition.begin_us <= LOSS_REPORTED
     }
     sides = [side for side in partition.sides if fenced & set(side)]
     return sides[0] if len(sides) == 1 else ()

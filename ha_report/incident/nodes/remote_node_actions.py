@@ -25,7 +25,7 @@ def correct_remote_node_names(readings: Readings, events_by_time: list[Event]) -
     request_times, result_times = (
         _times_by_action_and_node(requests),
         _times_by_action_and_node(
-            [listed for listed in events_by_time if listed.kind in ("operation-result", "fail-count")]
+            [result for result in events_by_time if result.kind in ("operation-result", "fail-count")]
         ),
     )
     nodes = {

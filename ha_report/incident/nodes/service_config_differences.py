@@ -22,7 +22,7 @@ class LineDifference(NamedTuple):
     """A setting whose value differs between two nodes, or that only one of them has."""
 
     path: str
-    own: ConfigLine | None
+    local: ConfigLine | None
     other: ConfigLine | None
 
 
@@ -34,7 +34,7 @@ def config_files(incident: Incident, node: str) -> dict[str, ConfigFile]:
 
 @per_incident
 def differing_lines(incident: Incident, node: str, peer: str) -> tuple[LineDifference, ...]:
-    """Return the differences of the files that were gathered whole on both nodes; `own` is the line of `node`.
+    """Return the differences of the files that were gathered whole on both nodes; `local` is the line of `node`.
 
     Comments, spacing and order are ignored, and so is each node's own name or address.
     """
@@ -68,7 +68,7 @@ def _normalised_lines(incident: Incident, node: str, file: ConfigFile) -> dict[C
         is_address = word[0].isdigit() and "." in word and not word.startswith("127.")
         return (
             "\0"
-            if is_address and word not in virtual_ips and network and network.holds(word)
+            if is_address and word not in virtual_ips and network and network.find_address(word)
             else own_name.sub("\0", word)
         )
 

@@ -51,13 +51,13 @@ class Unit(NamedTuple):
             for name in setting.value.split()
         ]
 
-    def shown(self, name: str) -> Setting | None:
+    def get_property(self, name: str) -> Setting | None:
         """Return a property of `systemctl show`."""
         return next(reversed(self.properties.get(name, ())), None)
 
     def words(self, *names: str) -> list[str]:
         """Return the words of properties that are lists."""
-        return [word.strip('"') for name in names if (row := self.shown(name)) for word in row.value.split()]
+        return [word.strip('"') for name in names if (row := self.get_property(name)) for word in row.value.split()]
 
     def all(self, *names: str) -> list[UnitSetting]:
         """Return all effective assignments of the list settings `names`."""

@@ -38,7 +38,7 @@ def dead_services(incident: Incident) -> Iterator[DeadService]:
         if state.managed is not False or state.role not in RUNNING or state.node is None:
             continue
         agent = agent_of(incident, state.id, state.agent)
-        if active := unit_on(incident, state.node, unit_name(agent) or "").shown("ActiveState"):
+        if active := unit_on(incident, state.node, unit_name(agent) or "").get_property("ActiveState"):
             if active.value in ("inactive", "failed"):
                 yield DeadService(base_name(state.id), state.node, (incident.quotes.evidence(active.source),))
             continue

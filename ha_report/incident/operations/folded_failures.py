@@ -306,7 +306,7 @@ def agent_answered(failure: Failure) -> bool:
     return failure.first.status in (COMPLETE, None)
 
 
-def runs_elsewhere(incident: Incident, failure: Failure) -> bool:
+def is_harmless_probe_failure(incident: Incident, failure: Failure) -> bool:
     """Say whether a probe found no program on a node, while the resource runs on another.
 
     That is normal where nodes have different tasks.

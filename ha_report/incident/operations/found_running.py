@@ -27,9 +27,9 @@ class FoundRunning(NamedTuple):
 
     resource: str
     probes: tuple[Event, ...]
-    created: Event | None  # the change that added it to the configuration
-    twice: Event | None  # the scheduler's message that it is active twice
-    on_several: bool  # several nodes had it running, though it may run on one only and was never started
+    creation_event: Event | None  # the change that added it to the configuration
+    active_twice_event: Event | None  # the scheduler's message that it is active twice
+    is_on_several_nodes: bool  # several nodes had it running, though it may run on one only and was never started
 
     @property
     def nodes(self) -> list[str]:
@@ -49,7 +49,9 @@ def found_running(incident: Incident) -> Iterator[FoundRunning]:
     for name in names:
         candidate = _found_by_probes(incident, name)
         if candidate is not None and (
-            candidate.created is not None or candidate.twice is not None or candidate.on_several
+            candidate.creation_event is not None
+            or candidate.active_twice_event is not None
+            or candidate.is_on_several_nodes
         ):
             yield candidate
 
@@ -79,7 +81,7 @@ def _found_by_probes(incident: Incident, name: str) -> FoundRunning | None:
         tuple(probes.values()),
         None if was_started_before else _creation_event(incident, name, first.time_us or 0),
         _active_twice_event(incident, name, last.time_us or 0) if has_other_nodes and is_uncloned else None,
-        on_several=is_uncloned and not was_started_before and len(probes) > 1,
+        is_on_several_nodes=is_uncloned and not was_started_before and len(probes) > 1,
     )
 
 

@@ -23,10 +23,10 @@ class StaleFailure(NamedTuple):
     """A failure that is over but still listed."""
 
     failure: Failure
-    shown: Source  # the line of the last crm_mon
-    shown_us: int | None  # the time of the failure in that line
-    since: ResourcePeriod | None  # the successful start; None: only crm_mon shows that it runs
-    only_shown: bool  # the failure is in no log
+    status_line: Source  # the line of the last crm_mon
+    failed_us: int | None  # the time of the failure in that line
+    restart: ResourcePeriod | None  # the successful start; None: only crm_mon shows that it runs
+    is_only_in_status: bool  # the failure is in no log
 
 
 def stale_failures(incident: Incident) -> Iterator[StaleFailure]:
@@ -41,8 +41,8 @@ def stale_failures(incident: Incident) -> Iterator[StaleFailure]:
             continue
         since = next_start(incident, failure.resource, failure.node, old_records[status_line].time_us or 0)
         if since is not None or _running_proves_recovery(incident, failure):
-            only_shown = all(source.file in files for source in failure.sources)
-            yield StaleFailure(failure, status_line, old_records[status_line].time_us, since, only_shown)
+            is_only_in_status = all(source.file in files for source in failure.sources)
+            yield StaleFailure(failure, status_line, old_records[status_line].time_us, since, is_only_in_status)
 
 
 def _latest_statuses(incident: Incident) -> list[Snapshot]:

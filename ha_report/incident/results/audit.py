@@ -174,7 +174,7 @@ class Audit(NamedTuple):
         return [problem for problem in self.problems if problem.level is level]
 
 
-def worst(levels: Iterable[CheckLevel | None]) -> CheckLevel | None:
+def most_severe(levels: Iterable[CheckLevel | None]) -> CheckLevel | None:
     """Return the worst of some levels; None if there is none."""
     present = set(levels)
     return next((level for level in CheckLevel if level in present), None)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from ha_report.incident.history.downtime import downtime_from
+from ha_report.incident.history.downtime import downtime_begun_between
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.service_state import impaired_resources, is_fence_device_down
 from ha_report.incident.incident import Incident, per_incident
@@ -43,7 +43,7 @@ def chapters(incident: Incident, findings: Iterable[Finding]) -> tuple[Chapter, 
 
 def _end_of_outage(incident: Incident, begin_us: int, end_us: int) -> int:
     """Return when the last outage that began in a chapter ended, but no time before `end_us`."""
-    downtimes = downtime_from(incident, begin_us - OUTAGE_OF_FAILURE, end_us + OUTAGE_OF_FAILURE)
+    downtimes = downtime_begun_between(incident, begin_us - OUTAGE_OF_FAILURE, end_us + OUTAGE_OF_FAILURE)
     return max(end_us, *(gap.end_us or 0 for gap in downtimes), 0)
 
 

@@ -87,7 +87,7 @@ def trouble_of_fencing(
 
 def _fence_agent(incident: Incident, device: str | None, lines: Iterable[Event]) -> str:
     """Return the agent of a fence device as symptoms name it; an unknown agent matches only the generic symptoms."""
-    names = (name for event in lines if (name := fence_devices.program_of(event)) and name != device)
+    names = (name for event in lines if (name := fence_devices.agent_or_device_of(event)) and name != device)
     program = (agent_type(agent_of(incident, device)) if device else None) or next(names, "")
     if program.startswith(("fence_", "external/")):
         return f"stonith:{program}"

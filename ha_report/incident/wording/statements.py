@@ -138,7 +138,7 @@ def describe_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
 
 def describe_interruption(incident: Incident, outages: Sequence[Fact]) -> Statement:
     """Describe for how long at least one of the resources was down."""
-    spans = [interruption.whole for interruption in interruptions(outages)]
+    spans = [interruption.combined for interruption in interruptions(outages)]
     if spans[-1].end and not _total_duration_phrase(incident, spans):
         return statement_of(
             Phrase("Service became available {when|}", when=when(spans[-1].end, time_formatter(incident))), outages

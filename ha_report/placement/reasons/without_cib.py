@@ -15,7 +15,7 @@ from ha_report.incident.cluster_config.lookups import TRUE, known_nodes, propert
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Evidence, FailCount, NodeState, Source, base_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
@@ -84,7 +84,7 @@ def bans_on(incident: Incident, name: str, node: str) -> Iterator[Reason]:
 
 
 def _with_attribute_source(incident: Incident, condition: Reason) -> Reason:
-    lines = line_of(incident, condition.name or "", f": {condition.value}")
+    lines = status_line_of(incident, condition.name or "", f": {condition.value}")
     return _with_source(condition._replace(line=None), next(iter(lines), None))
 
 
@@ -137,7 +137,7 @@ def _fail_count_reasons(incident: Incident, name: str, node: str) -> Iterator[Re
             text = Phrase(
                 "{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words
             )
-            line = next(iter(line_of(incident, name, "fail-count")), None)
+            line = next(iter(status_line_of(incident, name, "fail-count")), None)
             yield _with_source(Reason("fail-count", text, resource=name, node=node), line)
 
 
@@ -152,7 +152,7 @@ def _red_health_attributes(incident: Incident, node: str) -> list[tuple[str, Sou
     ]
     for name, value in incident.attributes.get(node, {}).items():
         if name.startswith("#health") and value in ("red", *MINUS_INFINITY):
-            red_attributes.append((name, next(iter(line_of(incident, name, value)), None)))
+            red_attributes.append((name, next(iter(status_line_of(incident, name, value)), None)))
     return red_attributes
 
 

@@ -7,7 +7,7 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.history.final_status import members_of
 from ha_report.incident.history.last_state import is_down_now, is_node_up
-from ha_report.incident.history.model import DOES_NOT_RUN, RUNS
+from ha_report.incident.history.model import INACTIVE_STATES, RUNNING_STATES
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import shown_resources, status_observations, statuses
 from ha_report.times import SECOND
@@ -26,7 +26,7 @@ def has_invariants(case):
 
 
 def runs(state):
-    return True if state in RUNS else False if state in DOES_NOT_RUN else None
+    return True if state in RUNNING_STATES else False if state in INACTIVE_STATES else None
 
 
 def contradicts(history, resource, node, time_us, is_running):

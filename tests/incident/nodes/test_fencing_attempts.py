@@ -25,12 +25,12 @@ def test_attempts_are_in_order_of_time_and_a_long_pause_begins_a_new_one(read):
 
 def test_a_node_that_was_not_terminated_is_not_fenced_whatever_the_status(read):
     text = "tengine_stonith_notify: Peer blue was not terminated (reboot) by red for red: OK (ref=388d3f66)"
-    assert [fencing.done for fencing in fencings(read(controller(0, "red", text)))] == [False]
+    assert [fencing.succeeded for fencing in fencings(read(controller(0, "red", text)))] == [False]
 
 
 @pytest.mark.parametrize("node", ["red", "notes1"])
 def test_the_name_of_the_node_that_fences_does_not_change_the_result(read, node):
-    assert [(fencing.done, fencing.fenced_by) for fencing in fencings(read(fenced(0, "blue", by=node)))] == [
+    assert [(fencing.succeeded, fencing.fenced_by) for fencing in fencings(read(fenced(0, "blue", by=node)))] == [
         (True, node)
     ]
 

@@ -62,7 +62,7 @@ def _second_copy(inquiry: Inquiry) -> Fault | None:
 
 def _node_with_address(inquiry: Inquiry, address: str | None) -> str | None:
     networks = ((node, network_at(inquiry.incident, node, None)) for node in cluster_nodes(inquiry.incident))
-    return next((node for node, network in networks if address and network and network.holds(address)), None)
+    return next((node for node, network in networks if address and network and network.find_address(address)), None)
 
 
 def _refused(inquiry: Inquiry, host: str, address: str | None, port: int) -> Fault | None:

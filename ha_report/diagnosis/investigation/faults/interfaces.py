@@ -15,7 +15,14 @@ from ha_report.incident.cluster_config.ip_addresses import (
 )
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks, network_at, network_of
+from ha_report.incident.nodes.node_network import (
+    NodeNetwork,
+    base_interface_name,
+    ip_of,
+    last_networks,
+    network_at,
+    network_of,
+)
 from ha_report.incident.results.finding import Part
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import LIKELY
@@ -27,7 +34,7 @@ _MAX_LINES = 3
 def interface_fault(inquiry: Inquiry) -> Fault | None:
     """Report what the network of the node lacks for a resource that is an address."""
     parameters = inquiry.trouble.named
-    address, nic = parameters.get("ip", ""), bare_name(parameters.get("nic", ""))
+    address, nic = parameters.get("ip", ""), base_interface_name(parameters.get("nic", ""))
     if inquiry.trouble.agent_type not in ("IPaddr2", "IPaddr") or (ip := ip_of(address)) is None or ip.is_loopback:
         return None
     network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
@@ -37,7 +44,7 @@ def interface_fault(inquiry: Inquiry) -> Fault | None:
         return _no_interface(inquiry, network, address, nic)
     if needs_route(parameters) and network.down_in_segment(address):  # else the agent sets it up
         return _down(inquiry, network, address)
-    is_inside = network.in_segment(address) or network.holds(address) or _is_provided(inquiry, address)
+    is_inside = network.in_segment(address) or network.find_address(address) or _is_provided(inquiry, address)
     return None if is_inside or not (network.addresses or network.routes) else _off_segment(inquiry, network, address)
 
 

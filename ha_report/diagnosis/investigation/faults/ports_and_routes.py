@@ -155,7 +155,7 @@ def unresolved(inquiry: Inquiry, name: str, confidence: Confidence) -> Fault | N
 def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
     """Report why a service cannot listen on an address."""
     incident, name = inquiry.incident, f"net.ipv{ip.version}.ip_nonlocal_bind"
-    if network.holds(str(ip)) or inquiry.node != inquiry.trouble.node:
+    if network.find_address(str(ip)) or inquiry.node != inquiry.trouble.node:
         return None
     words = {"address": str(ip), "node": inquiry.node, "name": name, "resource": inquiry.resource}
     local_setting = sysctl_of(incident, inquiry.node, name)
@@ -206,7 +206,7 @@ def _destinations(inquiry: Inquiry, text: Message) -> Iterator[Ip]:
 
 
 def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, confidence: Confidence) -> Fault | None:
-    if network.holds(str(ip)):
+    if network.find_address(str(ip)):
         return None
     words = {"address": str(ip), "node": inquiry.node}
     title = Phrase("there is no route to {address}", **words)

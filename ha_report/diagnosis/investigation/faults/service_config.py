@@ -86,7 +86,7 @@ def where_set(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
     """Yield a part that quotes a line, or shows how it differs on a node where the resource has not failed."""
     for peer in inquiry.peers:
         for difference in differing_lines(inquiry.incident, inquiry.node, peer):
-            if difference.own == line:
+            if difference.local == line:
                 yield line_difference(inquiry, peer, difference)
                 return
     yield inquiry.fact(Phrase('Line {line} of {path} is "{text}".', **_words(line)), line.source)
@@ -156,10 +156,10 @@ def _differences(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
 
 def _is_named(inquiry: Inquiry, difference: LineDifference) -> bool:
     """Say whether a message mentions a differing line: its position, its key, or a word that differs between the nodes."""
-    local, other = (set(_WORD.findall(line.text)) if line else set() for line in (difference.own, difference.other))
-    line = difference.own or difference.other
+    local, other = (set(_WORD.findall(line.text)) if line else set() for line in (difference.local, difference.other))
+    line = difference.local or difference.other
     words = {*(local ^ other), *([key_of(line)] if line else ())}
-    position = difference.own and (difference.path, difference.own.number)
+    position = difference.local and (difference.path, difference.local.number)
     return any(
         position in message.lines or any(_mentions(message, word) for word in words) for message in inquiry.messages
     )
@@ -176,7 +176,7 @@ def _mentions(message: Message, word: str) -> bool:
 
 
 def _title(difference: LineDifference, peer: str) -> Phrase:
-    local, other = (line and shortened(line.text) for line in (difference.own, difference.other))
+    local, other = (line and shortened(line.text) for line in (difference.local, difference.other))
     words = {"path": difference.path, "own": local, "other": other, "peer": peer}
     if local and other:
         return Phrase('{path} has "{own}" instead of "{other}"', **words)

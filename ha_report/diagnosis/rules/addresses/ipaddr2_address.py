@@ -14,14 +14,14 @@ from ha_report.incident.cluster_config.ip_addresses import address_resources
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.configuration import Address, ConfiguredResource, Interface
 from ha_report.incident.model.core import Event, Snapshot, Source, base_name
 from ha_report.incident.nodes.node_network import (
     Ip,
     NodeNetwork,
     are_gathered_together,
-    bare_name,
+    base_interface_name,
     ip_of,
     last_networks,
     networks_of,
@@ -59,7 +59,7 @@ def _without_other_address(
     network: NodeNetwork, address: str, cluster: set[Ip | None]
 ) -> tuple[str, str, Source] | None:
     """Return node, interface and source if `address` is the only address on its interface besides other cluster addresses."""
-    assigned = network.holds(address)
+    assigned = network.find_address(address)
     if assigned is None:
         return None
     device = assigned.interface.partition(":")[0]
@@ -134,9 +134,14 @@ def _compare_with_network(
     """Yield a finding if a node lacks the address, or has it on an interface that is down or has no carrier."""
     if (network := _network_at_snapshot(incident, snapshot, node)) is None:
         return
-    if assigned := network.holds(address):
+    if assigned := network.find_address(address):
         interface = next(
-            (nic for nic in network.interfaces if bare_name(nic.name) == bare_name(assigned.interface)), None
+            (
+                nic
+                for nic in network.interfaces
+                if base_interface_name(nic.name) == base_interface_name(assigned.interface)
+            ),
+            None,
         )
         if interface and (interface.up is False or interface.carrier is False):
             yield _unreachable(incident, snapshot, node, resource, assigned, interface)
@@ -152,7 +157,7 @@ def _unreachable(
     assigned: Address,
     interface: Interface,
 ) -> Finding:
-    name = bare_name(interface.name)
+    name = base_interface_name(interface.name)
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
@@ -170,7 +175,7 @@ def _unreachable(
         resource=resource.id,
         node=node,
         time=utc(snapshot.time_us),
-        evidence=(*line_of(incident, resource.id, node), *quotes(incident, [interface.source, assigned.source])),
+        evidence=(*status_line_of(incident, resource.id, node), *quotes(incident, [interface.source, assigned.source])),
         remedy=(
             Phrase("On {node}:", node=node),
             *(
@@ -200,8 +205,8 @@ def _disagreement(
     incident: Incident, snapshot: Snapshot, network: NodeNetwork, resource: ConfiguredResource, address: str
 ) -> Finding:
     node = network.node
-    elsewhere = [other.node for other in last_networks(incident) if other.holds(address) and other.node != node]
-    shown = line_of(incident, resource.id, node)
+    elsewhere = [other.node for other in last_networks(incident) if other.find_address(address) and other.node != node]
+    shown = status_line_of(incident, resource.id, node)
     lines = quotes(
         incident, [assigned.source for assigned in network.addresses if assigned.scope in ("global", None)][:3]
     )

@@ -22,7 +22,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
-from ha_report.incident.nodes.node_network import NodeNetwork, are_gathered_together, bare_name, last_networks
+from ha_report.incident.nodes.node_network import NodeNetwork, are_gathered_together, base_interface_name, last_networks
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.failure_wording import failure_nodes_phrase, failure_title
 from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent
@@ -131,7 +131,7 @@ def _ip_sources(resources: list[ConfiguredResource]) -> list[Source]:
 
 def _holders(incident: Incident, address: str) -> list[tuple[NodeNetwork, Source]]:
     """Return the nodes that have `address`, with the lines that show it."""
-    return [(network, held.source) for network in last_networks(incident) if (held := network.holds(address))]
+    return [(network, held.source) for network in last_networks(incident) if (held := network.find_address(address))]
 
 
 def _is_up_twice(incident: Incident, holders: list[tuple[NodeNetwork, Source]]) -> bool:
@@ -187,9 +187,9 @@ def _collision_finding(incident: Incident, failures: list[Failure]) -> Finding:
         (ip for resource, ip in address_resources(incident) if resource.id == first.resource), Phrase("its address")
     )
     node_networks = (network for network in last_networks(incident) if network.node == first.node)
-    names = {bare_name(name) for network in node_networks for name, _ in network.in_segment(address)}
+    names = {base_interface_name(name) for network in node_networks for name, _ in network.in_segment(address)}
     in_segment = names.pop() if len(names) == 1 else "INTERFACE"
-    nic = bare_name((parameters_of(incident, first.resource) or {}).get("nic", "")) or in_segment
+    nic = base_interface_name((parameters_of(incident, first.resource) or {}).get("nic", "")) or in_segment
     ask_for_holder = networking.OTHER_HOLDER.given(nic=nic, ip=address)
     conclusion = Finding(
         confidence=CERTAIN,

@@ -10,7 +10,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import Address, NetworkFacts, Ping
 from ha_report.incident.model.core import Evidence, Source
-from ha_report.incident.nodes.node_network import bare_name, ip_of, last_networks, network_of
+from ha_report.incident.nodes.node_network import base_interface_name, ip_of, last_networks, network_of
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed, plural
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, POSSIBLE
@@ -95,7 +95,7 @@ def address_outside_network(incident: Incident) -> Iterator[Finding]:
     cluster_addresses = {ip_of(address) for _, address in address_resources(incident)}
     for resource, address in address_resources(incident):
         for network in last_networks(incident):
-            assigned = network.holds(address)
+            assigned = network.find_address(address)
             if assigned is None or assigned.prefix is None or assigned.prefix >= _SINGLE_HOST[assigned.family]:
                 continue
             static_addresses = [
@@ -103,9 +103,11 @@ def address_outside_network(incident: Incident) -> Iterator[Finding]:
                 for other in network.addresses
                 if other.family == assigned.family and ip_of(other.address) not in cluster_addresses
             ]
-            nic = bare_name(assigned.interface)
+            nic = base_interface_name(assigned.interface)
             same_interface = [
-                other for other in static_addresses if bare_name(other.interface) == nic and other.scope != "link"
+                other
+                for other in static_addresses
+                if base_interface_name(other.interface) == nic and other.scope != "link"
             ]
             if same_interface and not any(_is_in_network_of(address, other) for other in static_addresses):
                 yield _outside_network_finding(incident, resource.id, network.node, assigned, same_interface)
@@ -134,7 +136,7 @@ def _outside_network_finding(
             " {networks}",
             resource=resource,
             address=assigned.address,
-            interface=bare_name(assigned.interface),
+            interface=base_interface_name(assigned.interface),
             node=node,
             networks=networks,
         ),

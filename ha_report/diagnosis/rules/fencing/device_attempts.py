@@ -12,7 +12,12 @@ from ha_report.incident.event_lookups import END_OF_TIME, logged_during, time_or
 from ha_report.incident.facts.episodes import failure_of_fencing
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.fence_devices import device_for, device_has_worked, fence_agent_messages_of, program_of
+from ha_report.incident.nodes.fence_devices import (
+    agent_or_device_of,
+    device_for,
+    device_has_worked,
+    fence_agent_messages_of,
+)
 from ha_report.incident.nodes.fencing import Fencing
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
@@ -91,7 +96,7 @@ def _attempt(
 
 def _device_of_line(incident: Incident, fencing: Fencing, line: Event) -> str | None:
     """Return the device whose agent wrote a line.  Of several with the same agent, it is the one that answered next."""
-    program = program_of(line)
+    program = agent_or_device_of(line)
     named = [name for name in fencing.devices if program and program in (name, agent_type(agent_of(incident, name)))]
     if len(named) == 1:
         return named[0]

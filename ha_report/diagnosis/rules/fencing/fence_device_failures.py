@@ -26,11 +26,11 @@ from ha_report.incident.lines.message_clarity import clearest_message
 from ha_report.incident.model.core import Event, OcfRc, Source
 from ha_report.incident.nodes.fence_devices import (
     TEST_ONLY_AGENTS,
+    agent_or_device_of,
     fence_agent_messages,
     fence_agent_messages_before,
     fence_agent_text,
     fence_devices,
-    program_of,
     results_after,
 )
 from ha_report.incident.nodes.fencing import fencing_succeeded, fencings
@@ -151,15 +151,15 @@ def errors_without_failure(incident: Incident) -> Iterator[Finding]:
         return
     groups: dict[tuple[str | None, str | None], list[Event]] = {}
     for event in (_with_command(incident, event) for event in fence_agent_messages(incident)):
-        if program_of(event) not in known and not _worked_later(incident, event):
-            groups.setdefault((program_of(event), event.writer), []).append(event)
+        if agent_or_device_of(event) not in known and not _worked_later(incident, event):
+            groups.setdefault((agent_or_device_of(event), event.writer), []).append(event)
     for (program, node), lines in groups.items():
         yield from _agent_error_findings(incident, program, node, lines)
 
 
 def _with_command(incident: Incident, statement: Event) -> Event:
     """Add the agent's name to terminal output, taken from the command a few lines above."""
-    if statement.kind != "fence-agent-output" or program_of(statement) is not None:
+    if statement.kind != "fence-agent-output" or agent_or_device_of(statement) is not None:
         return statement
     above = incident.quotes.around(Source(statement.file, statement.line), _COMMAND_SEARCH_LINES, 0)
     found = [match[0] for line in above if (match := _AGENT.search(line.text))]
@@ -168,7 +168,7 @@ def _with_command(incident: Incident, statement: Event) -> Event:
 
 def _worked_later(incident: Incident, statement: Event) -> bool:
     """Say whether the device worked soon after an error, as after a retry."""
-    names = (*fence_devices(incident), program_of(statement))
+    names = (*fence_devices(incident), agent_or_device_of(statement))
     return any(
         fencing_succeeded(event)
         if event.kind == "fencing-result"

@@ -85,7 +85,12 @@ def broken_handler_findings(incident: Incident) -> Iterator[Finding]:
 def targets_unknown_node(incident: Incident, fencing: Fencing) -> bool:
     """Say whether an administrator tried to fence a node that the status output does not list."""
     has_status = any(snapshot.nodes and snapshot.format != "cib" for snapshot in incident.snapshots)
-    return has_status and fencing.client is not None and not fencing.done and fencing.node not in known_nodes(incident)
+    return (
+        has_status
+        and fencing.client is not None
+        and not fencing.succeeded
+        and fencing.node not in known_nodes(incident)
+    )
 
 
 def no_such_node(incident: Incident, fencing: Fencing) -> Finding:

@@ -50,17 +50,17 @@ from ha_report.incident.cluster_config.lookups import agent_of, agent_type, fenc
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.episodes import (
-    end_of_wait,
     episodes,
     fact_of_fencing,
     failure_of_fencing,
+    fencing_wait_end_us,
     lasting_absence,
 )
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.absences import Onset, absence_at
 from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.fence_devices import device_has_worked, program_of
+from ha_report.incident.nodes.fence_devices import agent_or_device_of, device_has_worked
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
@@ -85,7 +85,7 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
     failed_fencings = [
         fencing
         for fencing in fencings(incident)
-        if _failure(incident, fencing) and (fencing.done or not fencing.no_device)
+        if _failure(incident, fencing) and (fencing.succeeded or not fencing.no_device)
     ]
     unknown_targets = [fencing for fencing in failed_fencings if targets_unknown_node(incident, fencing)]
     yield from (no_such_node(incident, fencing) for fencing in unknown_targets)
@@ -105,7 +105,7 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
 
 
 def _is_unresolved(fencing: Fencing) -> bool:
-    return not fencing.done and not fencing.is_from_status_only
+    return not fencing.succeeded and not fencing.is_from_status_only
 
 
 def _still_off(incident: Incident) -> Iterator[Finding]:
@@ -115,7 +115,7 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
     """
     for fencing in fencings(incident):
         lines = [event for event in fencing.agent_lines if "waiting to power ON" in event.text]
-        if fencing.done and lines and not is_online(incident, fencing.node):
+        if fencing.succeeded and lines and not is_online(incident, fencing.node):
             fenced = fact_of_fencing(incident, fencing)
             yield Finding(
                 severity="warning",
@@ -138,7 +138,9 @@ def _failure(incident: Incident, fencing: Fencing) -> Fact | None:
     if failed := failure_of_fencing(incident, fencing):
         return failed
     for answer in fencing.device_lines:
-        agents = {agent_type(agent_of(incident, answer.value or "")), *map(program_of, fencing.agent_lines)} - {None}
+        agents = {agent_type(agent_of(incident, answer.value or "")), *map(agent_or_device_of, fencing.agent_lines)} - {
+            None
+        }
         if agents and agents.isdisjoint(_MAY_FAIL):
             tried = facts_during(incident, (answer.time_us or 0, answer.time_us or 0), FactKind.DEVICE_TRIED)
             return next((fact for fact in tried if fact.node == fencing.node and fact.how == "failed"), None)
@@ -148,7 +150,9 @@ def _failure(incident: Incident, fencing: Fencing) -> Fact | None:
 def _device_failures(incident: Incident, attempts: list[DeviceAttempt]) -> list[Failure]:
     """Return the failed starts and monitors of the devices that were tried; of all devices, if none fenced the node."""
     tried_failures = [failure for attempt in attempts for failure in attempt.failures]
-    others = (failure for failure in failures(incident) if failure.is_fence_device and not attempts[0].fencing.done)
+    others = (
+        failure for failure in failures(incident) if failure.is_fence_device and not attempts[0].fencing.succeeded
+    )
     return list(dict.fromkeys((*tried_failures, *others)))
 
 
@@ -181,7 +185,7 @@ def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
             *finding.remedy,
             *(step for step in _after_repair(incident, fencing, failed) if step not in finding.remedy),
         ),
-        claim=finding.claim._replace(facts=ids_of(failed), over_us=end_of_wait(incident, fencing)),
+        claim=finding.claim._replace(facts=ids_of(failed), over_us=fencing_wait_end_us(incident, fencing)),
     )
 
 
@@ -255,7 +259,7 @@ def _for_device(verdict: Finding) -> tuple[str, ...]:
 
 def _severity(incident: Incident, fencing: Fencing, failed: Fact) -> str:
     """Return the severity.  Once nothing waits for the fencing, it is no error, unless it was a test of the device."""
-    if fencing.done:
+    if fencing.succeeded:
         return "notice" if fencing.is_from_status_only and is_online(incident, fencing.node) else "warning"
     if not (failed.lasts or fencing.client):
         return "warning"

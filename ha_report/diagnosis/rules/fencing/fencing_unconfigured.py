@@ -31,13 +31,18 @@ from ha_report.incident.cluster_config.lookups import (
     resource_of,
 )
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
-from ha_report.incident.facts.episodes import end_of_wait, episodes, fact_of_fencing, lasting_absence
+from ha_report.incident.facts.episodes import episodes, fact_of_fencing, fencing_wait_end_us, lasting_absence
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.last_state import is_disabled_or_unmanaged, stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of, pcs_no_device_warning, status_lines_with_marks, unclean_nodes
+from ha_report.incident.lines.status_lines import (
+    pcs_no_device_warning,
+    status_line_of,
+    status_lines_with_marks,
+    unclean_nodes,
+)
 from ha_report.incident.model.core import Event, Evidence, base_name
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fence_devices import (
@@ -81,8 +86,8 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
         if lost:
             yield _nothing_fenced(incident, lost)
         return
-    latest = {fencing.node: fencing for fencing in fencings(incident) if fencing.no_device and not fencing.done}
-    refused = {node: fencing for node, fencing in latest.items() if end_of_wait(incident, fencing) is None}
+    latest = {fencing.node: fencing for fencing in fencings(incident) if fencing.no_device and not fencing.succeeded}
+    refused = {node: fencing for node, fencing in latest.items() if fencing_wait_end_us(incident, fencing) is None}
     yield from (_found_no_device(incident, fencing, proof) for node, fencing in latest.items() if node not in refused)
     unclean = [node.name for node in unclean_nodes(incident)]
     waiting = [*refused, *(name for name in unclean if proof is not None and name not in refused)]
@@ -130,7 +135,7 @@ def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence
             quotes(incident, fencing.results[:1]), proof or (), *(device.evidence for device in unusable)
         ),
         remedy=corrections or (tuple(add_fence_devices(incident)) if would_fail else ()),
-        claim=Claim(facts=ids_of(failed), over_us=end_of_wait(incident, fencing)),
+        claim=Claim(facts=ids_of(failed), over_us=fencing_wait_end_us(incident, fencing)),
     )
 
 
@@ -179,7 +184,7 @@ def _cannot_fence(
             proof or (),
             (line for device in unusable for line in device.evidence),
             quotes(incident, departure.reports[:1] if departure else ()),
-            line_of(incident, node, "UNCLEAN"),
+            status_line_of(incident, node, "UNCLEAN"),
         ),
         remedy=(
             *(corrections or _remedy(incident, has_no_devices=has_no_devices)),

@@ -95,7 +95,7 @@ def fenced_without_log(incident: Incident) -> Iterator[Finding]:
     for fencing in fencings(incident):
         is_recent = begin_us is not None and end_us is not None and begin_us <= fencing.end_us <= end_us
         is_unlogged = fencing.is_from_status_only and not any(file.logs(fencing.end_us) for file in incident.inputs)
-        if fencing.done and is_recent and is_unlogged and is_node_up(incident, fencing.node):
+        if fencing.succeeded and is_recent and is_unlogged and is_node_up(incident, fencing.node):
             yield _history_finding(incident, fencing)
 
 

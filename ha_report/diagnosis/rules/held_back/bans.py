@@ -45,10 +45,10 @@ from ha_report.incident.cluster_config.lookups import (
 )
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of_resource
-from ha_report.incident.facts.at_the_end import lasting
+from ha_report.incident.facts.at_the_end import facts_at_end
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.statuses import statuses
-from ha_report.incident.history.waiting_resources import roots_of
+from ha_report.incident.history.waiting_resources import blocking_roots
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Source, base_name
@@ -72,7 +72,7 @@ def kept_from_all_nodes(incident: Incident, stopped: list[str], explained: set[s
     """
     known, failed = obstacles(incident), {failure.resource for failure in failures(incident)}
     groups: dict[tuple[object, ...], tuple[Obstacles, list[str]]] = {}
-    for first, waiting in roots_of(incident, stopped).items():
+    for first, waiting in blocking_roots(incident, stopped).items():
         for name in (first, *(tie.dependent for tie in waiting)):
             blocking = known.get(first) or known.get(name)
             if blocking is None or not can_be_changed(incident, blocking):
@@ -206,7 +206,7 @@ def banned_by_failures(incident: Incident) -> Iterator[Finding]:
     """Report the resources that the scheduler bans from a node for failures that are in no file."""
     failed = {failure.resource for failure in failures(incident)}
     known = failed | {holder.id for name in failed for holder in parents_of(incident, name)}
-    for ban in lasting(incident, FactKind.BANNED) if events_of(incident, "banned-by-failures") else ():
+    for ban in facts_at_end(incident, FactKind.BANNED) if events_of(incident, "banned-by-failures") else ():
         name = ban.resource or ""
         if ban.how != "failures" or name in known or states_of(incident, name):
             continue

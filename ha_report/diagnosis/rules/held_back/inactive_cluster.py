@@ -15,7 +15,7 @@ from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import (
-    absence_of,
+    current_away_periods,
     has_stopped_cluster,
     is_down_now,
     is_node_up,
@@ -24,7 +24,7 @@ from ha_report.incident.history.last_state import (
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.remaining_effects import outside_cluster
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import CLUSTER_STOPPED, Event, Evidence, Source
 from ha_report.incident.nodes.node_views import last_views
@@ -49,7 +49,7 @@ def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
     ends = {
         node: absence[0]
         for node in nodes
-        if (absence := absence_of(incident, node)) and _has_stopped(incident, absence)
+        if (absence := current_away_periods(incident, node)) and _has_stopped(incident, absence)
     }
     if len(nodes) < 2 or len(ends) < len(nodes) or any(view.shows_itself_as_member for view in last_views(incident)):  # noqa: PLR2004 - one node is not a cluster
         return
@@ -115,7 +115,7 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
         return
     missing = [node for node in known_nodes(incident) if is_node_up(incident, node) is not True]
     waiting = _waits_for_members(incident)
-    lines = (*line_of(incident, "WITHOUT quorum"), *quotes(incident, waiting))
+    lines = (*status_line_of(incident, "WITHOUT quorum"), *quotes(incident, waiting))
     if waiting:
         cause = Phrase(
             "At startup, corosync has no quorum until it has seen all nodes once (wait_for_all, which two_node: 1 turns on)."
@@ -215,7 +215,9 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
             "{nodes} is offline", "{nodes} are offline", len(offline_nodes), nodes=listed(offline_nodes)
         )
         why = Phrase("{standby} and {offline}", standby=why, offline=offline)
-    lines: tuple[Evidence, ...] = tuple(line for node in [*standby, *offline_nodes] for line in line_of(incident, node))
+    lines: tuple[Evidence, ...] = tuple(
+        line for node in [*standby, *offline_nodes] for line in status_line_of(incident, node)
+    )
     finding = not_started(
         incident,
         stopped,

@@ -13,7 +13,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.disabled_periods import resources_lost_by_rollback
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.core import PROMOTED, base_name
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Finding
@@ -85,7 +85,7 @@ def missing_replicas(incident: Incident) -> Iterator[Finding]:
             cause=Phrase("These files do not show why."),
             resource=name,
             node=stopped[0],
-            evidence=line_of(incident, stopped[0] or "", "topped"),
+            evidence=status_line_of(incident, stopped[0] or "", "topped"),
             remedy=(
                 Phrase("Check the fail counts:"),
                 watch(incident),

@@ -48,9 +48,9 @@ from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import is_down_now, is_node_up, stopped_everywhere
-from ha_report.incident.history.waiting_resources import roots_of
+from ha_report.incident.history.waiting_resources import blocking_roots
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of, pcs_no_device_warning, unclean_nodes
+from ha_report.incident.lines.status_lines import pcs_no_device_warning, status_line_of, unclean_nodes
 from ha_report.incident.model.core import Evidence, base_name
 from ha_report.incident.nodes.conflicting_memberships import lacks_quorum_by_split
 from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
@@ -92,7 +92,7 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
     ]
     others = hidden_banned_resources(incident)
     disabled = []
-    for root, dependents in roots_of(incident, waiting_for).items():
+    for root, dependents in blocking_roots(incident, waiting_for).items():
         if (setting := stopped_by_hand(incident, root)) is not None:
             disabled.append(_disabled_finding(incident, root, setting, dependents))
         else:
@@ -170,7 +170,7 @@ def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, tie
     """Return the finding about a disabled resource: an error if others wait for it, or if nothing else runs."""
     dependents = [tie for tie in ties if stopped_by_hand(incident, tie.dependent) is None]
     names = [name, *(tie.dependent for tie in ties)]
-    evidence = setting.evidence + line_of(incident, name, "topped")
+    evidence = setting.evidence + status_line_of(incident, name, "topped")
     if dependents:
         constraints = [(tie.constraint, tie.dependent) for tie in dependents if tie.constraint]
         sentences = [Phrase("{name} is disabled: {why}.", name=name, why=setting.why)]
@@ -234,7 +234,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
         cause=cause,
         resource=stopped[0],
         claim=Claim(resources=tuple(stopped), depth=Depth.STATE),
-        evidence=(*line_of(incident, stopped[0], "topped"), *lines),
+        evidence=(*status_line_of(incident, stopped[0], "topped"), *lines),
         remedy=(
             Phrase("Check the configuration and each node's score:"),
             *show_configuration(incident),
@@ -245,9 +245,9 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
 
 def _hint(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evidence, ...]]:
     """Return a possible reason from the status alone, with its line: a shutdown lock or a revoked ticket."""
-    if lines := line_of(incident, resource, "LOCKED"):
+    if lines := status_line_of(incident, resource, "LOCKED"):
         return Phrase("It is locked to a node that was shut down (shutdown-lock), until that node is back."), lines
-    if lines := line_of(incident, "", ":", "revoked"):
+    if lines := status_line_of(incident, "", ":", "revoked"):
         return Phrase(
             "A ticket is revoked. Resources that depend on a ticket run only at the site that holds it."
         ), lines
@@ -266,7 +266,7 @@ def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[s
             "The cluster does not know what is still running there, so it starts nothing that needs fencing. If this"
             " persists, either fencing is failing or no fence device is configured."
         ),
-        line_of(incident, unclean[0], "UNCLEAN"),
+        status_line_of(incident, unclean[0], "UNCLEAN"),
         (
             Phrase("Check which devices can fence the node, and what failed:"),
             fence_devices_now(incident),

@@ -12,10 +12,10 @@ from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
 from ha_report.incident.cluster_config.lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of_node
-from ha_report.incident.facts.at_the_end import lasting
+from ha_report.incident.facts.at_the_end import facts_at_end
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.configuration import Configuration
 from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.unmonitored_services import DeadService, dead_services
@@ -49,7 +49,7 @@ def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
         claim=Claim(facts=tuple(fact.id for fact in facts if fact.begin.earliest_us)),
         evidence=(
             *quotes(incident, statement.sources if statement else ()),
-            *line_of(incident, node, "tandby"),
+            *status_line_of(incident, node, "tandby"),
             *_standby_attribute_line(incident, node),
         ),
         remedy=tuple(_end_standby(incident, node, by_failure=by_failure)),
@@ -131,7 +131,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         )
     yield Finding(
         severity="error" if down else "notice",
-        claim=Claim(resources=tuple(down), stated=ids_of(*lasting(incident, FactKind.MAINTENANCE))),
+        claim=Claim(resources=tuple(down), stated=ids_of(*facts_at_end(incident, FactKind.MAINTENANCE))),
         confidence=CERTAIN,
         title=title,
         cause=Phrase(
@@ -142,8 +142,8 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         node=nodes[0] if nodes else None,
         evidence=(
             *quotes(incident, [source]),
-            *line_of(incident, nodes[0] if nodes else "", "aintenance"),
-            *line_of(incident, "Resource management is DISABLED"),
+            *status_line_of(incident, nodes[0] if nodes else "", "aintenance"),
+            *status_line_of(incident, "Resource management is DISABLED"),
         ),
         remedy=(
             Phrase("Turn off maintenance mode when the work is done. The cluster then recovers failed resources:"),
@@ -171,7 +171,7 @@ def _unnoticed_failure_finding(incident: Incident, dead: list[DeadService], end_
         evidence=(
             *quotes(incident, [property_source(incident, "maintenance-mode", "is-managed-default")]),
             *(line for service in dead for line in service.evidence),
-            *line_of(incident, dead[0].resource, "tarted"),
+            *status_line_of(incident, dead[0].resource, "tarted"),
         ),
         remedy=(
             Phrase(

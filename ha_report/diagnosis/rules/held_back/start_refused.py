@@ -7,7 +7,7 @@ from ha_report.incident.cluster_config.lookups import TRUE, properties_of, prope
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import abbreviated_list, listed
@@ -70,7 +70,9 @@ def _headline(names: Sequence[str], why: str) -> str:
 def in_maintenance(incident: Incident) -> bool:
     """Say whether the whole cluster is in maintenance mode, by its properties or a status output."""
     is_set = properties_of(incident).get("maintenance-mode", "false").lower() in TRUE
-    return is_set or bool(line_of(incident, "Resource management is DISABLED") and not stop_all_evidence(incident))
+    return is_set or bool(
+        status_line_of(incident, "Resource management is DISABLED") and not stop_all_evidence(incident)
+    )
 
 
 def stop_all_evidence(incident: Incident) -> tuple[Evidence, ...]:
@@ -80,4 +82,4 @@ def stop_all_evidence(incident: Incident) -> tuple[Evidence, ...]:
     """
     is_set = properties_of(incident).get("stop-all-resources", "").lower() in TRUE
     setting = quotes(incident, [property_source(incident, "stop-all-resources")] if is_set else [])
-    return (*setting, *line_of(incident, "will keep all resources stopped"))
+    return (*setting, *status_line_of(incident, "will keep all resources stopped"))

@@ -16,7 +16,7 @@ from ha_report.incident.cluster_config.lookups import FALSE, parents_of, resourc
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.pasted_text import pasted_text
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import RUNNING, Evidence, ResourceState, base_name
 from ha_report.incident.results.finding import Finding
@@ -53,7 +53,7 @@ def stopped_by_hand(incident: Incident, name: str) -> ManualSetting | None:
 
 def _by_status(incident: Incident, name: str) -> ManualSetting | None:
     states = [state for state in states_of(incident, name) if state.role == "Stopped"]
-    line = line_of(incident, name, "topped")
+    line = status_line_of(incident, name, "topped")
     if states and line and _DISABLED.search(line[0].text):
         return _disabled(incident, name, line)
     is_unmanaged = any(state.managed is False for state in states) and not in_maintenance(incident)
@@ -123,7 +123,7 @@ def unmanaged_running(incident: Incident) -> Iterator[Finding]:
         ),
         resource=names[0],
         node=states[0].node,
-        evidence=(*line_of(incident, names[0], "unmanaged"), *stopping),
+        evidence=(*status_line_of(incident, names[0], "unmanaged"), *stopping),
         remedy=(
             Phrase(
                 "Let the cluster manage it again. A pending stop then proceeds and stops the service; a service that"

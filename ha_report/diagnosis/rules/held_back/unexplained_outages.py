@@ -9,7 +9,7 @@ from ha_report.diagnosis.rules.held_back.bans import finding_on_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import not_started
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import is_down_now, resource_location
-from ha_report.incident.history.waiting_resources import roots_of
+from ha_report.incident.history.waiting_resources import blocking_roots
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
 from ha_report.knowledge.confidence import LIKELY
@@ -22,7 +22,7 @@ def service_down(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fi
     """Say what the scheduler makes of a service that is down, if no other finding explains that."""
     explained = {name for finding in findings for name in finding.claim.outages}
     down = sorted(name for name in unintended_outages(incident) - explained if is_down_now(incident, name))
-    for first, ties in roots_of(incident, down).items() if down and latest_evaluation(incident) else ():
+    for first, ties in blocking_roots(incident, down).items() if down and latest_evaluation(incident) else ():
         names = [first, *(tie.dependent for tie in ties)]
         found = obstacles(incident).get(first)
         if found and all(root.kind != "unexplained" for root in found.roots):

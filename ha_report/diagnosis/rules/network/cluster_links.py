@@ -29,15 +29,15 @@ from ha_report.incident.facts.network_episodes import (
     is_part_of_departure,
     last_silences,
     links_of_node,
-    outages_from,
-    plans_to_leave,
+    outages_after_network_loss,
+    planned_moves_off,
 )
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.later_recovery import cluster_recovered_after
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import departures
-from ha_report.incident.nodes.membership_changes import label_of, name_of, node_names
+from ha_report.incident.nodes.membership_changes import label_for_node_id, name_of, node_names
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -190,7 +190,7 @@ def _no_link(incident: Incident, event: Event) -> Finding:
 
 
 def _peer(incident: Incident, node_id: str) -> str:
-    return node_names(incident).get(node_id) or label_of(node_id)
+    return node_names(incident).get(node_id) or label_for_node_id(node_id)
 
 
 def _link_down(incident: Incident, losses: list[Fact], no_link_reports: list[Event]) -> Finding:
@@ -260,7 +260,7 @@ def _dead_interface(incident: Incident, error: Event) -> Finding:
         node=node,
         time=utc(time_us),
         evidence=merge_evidence(quotes(incident, [error]), card.lines if card else ()),
-        claim=Claim(facts=ids_of(*links, *outages_from(incident, node, time_us))),
+        claim=Claim(facts=ids_of(*links, *outages_after_network_loss(incident, node, time_us))),
         remedy=(
             *(card.remedy if card else ()),
             Phrase("Check the interface, its cable and the switch."),
@@ -277,7 +277,7 @@ def _dead_interface(incident: Incident, error: Event) -> Finding:
 
 def planned_moves(incident: Incident, node: str | None, time_us: int) -> Iterator[Part]:
     """Yield the moves that the scheduler planned after a node lost a network. They may not have been carried out."""
-    if plans := plans_to_leave(incident, node, time_us):
+    if plans := planned_moves_off(incident, node, time_us):
         names = abbreviated_list(list(dict.fromkeys(plan.resource or "" for plan in plans)))
         sentence = Phrase(
             "The scheduler then decided to move {resources} away from {node}.", resources=names, node=node

@@ -13,7 +13,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import ClosedFirewall, StackFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
-from ha_report.incident.nodes.node_network import NodeNetwork, bare_name, ip_of, last_networks
+from ha_report.incident.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import LIKELY
@@ -92,7 +92,7 @@ def _differences(incident: Incident, files: Mapping[str, StackFacts]) -> Iterato
 
 def _unusable_addresses(incident: Incident, network: NodeNetwork, facts: StackFacts) -> Iterator[Finding]:
     """Yield findings for a node's addresses in corosync.conf that it lacks, or whose interface is down."""
-    down = {bare_name(nic.name): nic for nic in network.interfaces if nic.up is False or nic.carrier is False}
+    down = {base_interface_name(nic.name): nic for nic in network.interfaces if nic.up is False or nic.carrier is False}
     remedy = (
         Phrase("Compare the addresses on {node}:", node=network.node),
         cluster_daemons.ADDRESSES,
@@ -100,11 +100,11 @@ def _unusable_addresses(incident: Incident, network: NodeNetwork, facts: StackFa
     )
     for member in facts.nodes:
         for address in filter(ip_of, member.addresses) if member.name == network.node and network.addresses else ():
-            assigned, words = network.holds(address), {"node": network.node, "address": address}
+            assigned, words = network.find_address(address), {"node": network.node, "address": address}
             if assigned is None and network.is_whole:
                 title = Phrase("{node} does not have the address {address}, which corosync.conf assigns to it", **words)
                 yield _finding(incident, network.node, title, [member.source], remedy)
-            elif assigned and (nic := down.get(bare_name(assigned.interface))) is not None:
+            elif assigned and (nic := down.get(base_interface_name(assigned.interface))) is not None:
                 title = Phrase("{nic} of {node}, with corosync's address {address}, is down", nic=nic.name, **words)
                 yield _finding(incident, network.node, title, [nic.source, member.source], remedy)
 

@@ -26,8 +26,8 @@ from ha_report.incident.facts.network_episodes import (
     fact_of_partition,
     links_of_node,
     links_of_split,
-    outages_from,
-    plans_to_leave,
+    outages_after_network_loss,
+    planned_moves_off,
 )
 from ha_report.incident.facts.of_cluster import split_facts
 from ha_report.incident.facts.of_stalls import stall_seconds, stalls_of_split
@@ -35,7 +35,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.conflicting_memberships import both_run_resources, is_split_brain, separated_nodes
 from ha_report.incident.nodes.partitions import Partition, links_lost, partitions
@@ -176,7 +176,7 @@ def _shown_without_ping(incident: Incident, losses: list[Fact], others: list[str
         if others
         else Phrase("No node can reach it, so the target itself is most likely down."),
         node=nodes[0],
-        evidence=line_of(incident, name, ": 0"),
+        evidence=status_line_of(incident, name, ": 0"),
         claim=Claim(resources=tuple(stopped), nodes=tuple(nodes), facts=ids_of(*outages), stated=ids_of(*losses)),
         remedy=(
             Phrase("Check the network on {nodes}, and the ping targets.", nodes=listed(nodes)),
@@ -189,9 +189,9 @@ def _shown_without_ping(incident: Incident, losses: list[Fact], others: list[str
 def _lost_ping(incident: Incident, loss: Fact) -> Finding:
     node, time_us = loss.node, loss.time_us or 0
     back_us = loss.end.latest_us if loss.end else None
-    links, outages = links_of_node(incident, node, time_us), outages_from(incident, node, time_us)
+    links, outages = links_of_node(incident, node, time_us), outages_after_network_loss(incident, node, time_us)
     reports = [event for event in links_lost(incident, time_us) if node in (event.writer, event.node)]
-    names = [fact.resource for fact in outages] + [plan.resource for plan in plans_to_leave(incident, node, time_us)]
+    names = [fact.resource for fact in outages] + [plan.resource for plan in planned_moves_off(incident, node, time_us)]
     return Finding(
         severity="error" if names else "warning",
         confidence=CERTAIN if reports else LIKELY,

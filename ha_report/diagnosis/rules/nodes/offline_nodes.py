@@ -13,7 +13,12 @@ from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.remaining_effects import outside_cluster
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of, pcs_no_device_warning, status_lines_with_marks, unclean_nodes
+from ha_report.incident.lines.status_lines import (
+    pcs_no_device_warning,
+    status_line_of,
+    status_lines_with_marks,
+    unclean_nodes,
+)
 from ha_report.incident.model.core import Evidence, NodeState, Snapshot
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, daemon_deaths
 from ha_report.incident.nodes.departures import departures
@@ -60,7 +65,7 @@ def offline_nodes(incident: Incident) -> Iterator[Finding]:
 def _has_no_member(incident: Incident) -> bool:
     """Say whether the last status output shows all nodes UNCLEAN: the daemons run, but no cluster has formed."""
     snapshots = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
-    if not snapshots or (len(snapshots[-1].nodes) == 1 and not line_of(incident, "Current DC: NONE")):
+    if not snapshots or (len(snapshots[-1].nodes) == 1 and not status_line_of(incident, "Current DC: NONE")):
         return False  # a single node is usually an excerpt from the list
     return all("unclean" in (node.state or "").lower() for node in snapshots[-1].nodes)
 
@@ -79,7 +84,7 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
         ),
         parts=(Part(Aspect.OPEN, reasons),),
         node=node.name,
-        evidence=line_of(incident, node.name, "pending"),
+        evidence=status_line_of(incident, node.name, "pending"),
         remedy=(
             Phrase("On {name}, check whether Pacemaker is running, and what it logs:", name=node.name),
             cluster_daemons.CLUSTER_SERVICES,

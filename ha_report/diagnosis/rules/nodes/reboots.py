@@ -25,7 +25,7 @@ from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.history.absences import absence_at
 from ha_report.incident.history.last_state import cluster_nodes, state_before
-from ha_report.incident.history.model import AWAY, Membership
+from ha_report.incident.history.model import AWAY_STATES, Membership
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, ShutdownRequest, boot_ends
 from ha_report.incident.history.remaining_effects import NodeOutsideCluster, outside_cluster, rejoined_after_boot
 from ha_report.incident.history.service_state import down_resources
@@ -50,7 +50,9 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
     """
     for end in boot_ends(incident).values():
         previous_state, departure = state_before(incident, end.boot.node, end.boot.time_us), end.departure
-        was_member = previous_state is not None and (previous_state not in AWAY or previous_state == Membership.CUT_OFF)
+        was_member = previous_state is not None and (
+            previous_state not in AWAY_STATES or previous_state == Membership.CUT_OFF
+        )
         has_cause = end.how in (ShutdownKind.PANIC, ShutdownKind.WATCHDOG)
         if departure is None and end.request:
             yield from [_requested(incident, end)] if previous_state else ()

@@ -35,12 +35,12 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import ip_of
 from ha_report.incident.operations.failure_wording import failure_title, reported_reason, return_code_text
-from ha_report.incident.operations.folded_failures import agent_message, lines_of_agent, runs_elsewhere
+from ha_report.incident.operations.folded_failures import agent_message, is_harmless_probe_failure, lines_of_agent
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
-from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, programs_of
+from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, required_programs_text
 from ha_report.translation import Phrase
 
 _ABSENT = lazy_compile(
@@ -85,7 +85,7 @@ def agent_missing(incident: Incident) -> Iterator[Finding]:
         if not_executable:
             yield from findings_on(incident, not_executable, partial(_not_executable, incident))
         missing = [failure for failure in failures if failure not in not_executable]
-        harmless = [failure for failure in missing if runs_elsewhere(incident, failure)]
+        harmless = [failure for failure in missing if is_harmless_probe_failure(incident, failure)]
         for part in (harmless, [failure for failure in missing if failure not in harmless]):
             if part:
                 yield from findings_on(incident, part, partial(_missing, incident))
@@ -155,10 +155,10 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
         resource=first.resource,
         nodes=nodes,
     )
-    outcome = [Part(Aspect.MEANING, only_probe)] if runs_elsewhere(incident, first) else []
+    outcome = [Part(Aspect.MEANING, only_probe)] if is_harmless_probe_failure(incident, first) else []
     has_other_reason = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
     no_such_agent = absent is None and is_unknown_agent(first.agent)
-    programs = programs_of(first.agent)
+    programs = required_programs_text(first.agent)
     is_unspecified = not (absent or no_agent or no_such_agent or programs) and (first.agent or "ocf:").startswith(
         "ocf:"
     )

@@ -192,7 +192,7 @@ def unexplained(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
     Every failure that no other rule explains gets such a finding.  Past failures that are in no log are left to
     failure-still-listed.
     """
-    past_failures = {stale.failure for stale in stale_failures(incident) if stale.only_shown}
+    past_failures = {stale.failure for stale in stale_failures(incident) if stale.is_only_in_status}
     covered = explained_failures(incident, findings)
     for group in related_failures(incident, lambda failure: failure not in past_failures):
         if not covered.issuperset(group):

@@ -8,7 +8,7 @@ from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of, states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.operations.found_running import FoundRunning, found_running
 from ha_report.incident.results.finding import Aspect, Finding, Part
@@ -34,9 +34,9 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
     is_address = agent_type(agent) in ADDRESS_AGENTS
     nodes = listed(found.nodes)
     units = {node: unit for node in found.nodes if (unit := unit_of(incident, node, agent)) and unit.state == "enabled"}
-    if found.created is None:
+    if found.creation_event is None:
         confidence = LIKELY
-    elif found.on_several:
+    elif found.is_on_several_nodes:
         confidence = CAUSE_UNKNOWN
     else:
         confidence = CERTAIN
@@ -49,13 +49,13 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
     else:
         cause = Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes)
     finding = Finding(
-        severity="error" if found.twice is not None or found.on_several else "warning",
+        severity="error" if found.active_twice_event is not None or found.is_on_several_nodes else "warning",
         confidence=confidence,
         title=Phrase(
             "{resource} was up on {nodes} before the cluster started it{twice}",
             resource=found.resource,
             nodes=nodes,
-            twice=Phrase(", so it was active on two nodes") if found.twice is not None else "",
+            twice=Phrase(", so it was active on two nodes") if found.active_twice_event is not None else "",
         ),
         cause=cause,
         parts=tuple(_parts(found, is_address=is_address)),
@@ -63,7 +63,8 @@ def _finding(incident: Incident, found: FoundRunning) -> Finding:
         node=found.nodes[0],
         time=utc(found.probes[0].time_us),
         evidence=quotes(
-            incident, [*found.probes, found.created, found.twice, *(unit.source for unit in units.values())]
+            incident,
+            [*found.probes, found.creation_event, found.active_twice_event, *(unit.source for unit in units.values())],
         ),
         remedy=tuple(_address_remedy(address, nodes) if is_address else _service_remedy(incident, found, agent, nodes)),
         verify=(Phrase("After a reboot, before the cluster starts, it must not be running:"), watch(incident)),
@@ -90,7 +91,7 @@ def _left_running(incident: Incident, finding: Finding, resource: str, nodes: li
                 Phrase("The cluster does not manage it while it runs on two nodes. Shared data can be damaged."),
             ),
         ),
-        evidence=(*finding.evidence, *line_of(incident, resource, "blocked")),
+        evidence=(*finding.evidence, *status_line_of(incident, resource, "blocked")),
         remedy=(
             Phrase(
                 "Stop it on {node} the same way it was started there. This interrupts whatever uses that instance."
@@ -124,11 +125,11 @@ def _parts(found: FoundRunning, *, is_address: bool) -> Iterator[Part]:
         "Alternatively, the service is not running there, and the agent's status action wrongly reports that it is."
         " Then the state that the cluster shows is not reliable."
     )
-    yield from (Part(Aspect.OPEN, wrong_status if found.on_several else ""), Part(Aspect.MEANING, impact))
+    yield from (Part(Aspect.OPEN, wrong_status if found.is_on_several_nodes else ""), Part(Aspect.MEANING, impact))
 
 
 def _service_remedy(incident: Incident, found: FoundRunning, agent: str | None, nodes: str) -> Iterator[str]:
-    if found.on_several and (commands := check(incident, found.resource)):
+    if found.is_on_several_nodes and (commands := check(incident, found.resource)):
         yield Phrase(
             "Run the agent's own check on a node where the service has no process. It must report the service as"
             " stopped (an init script exits with 3). If it reports it as running, correct the script:"

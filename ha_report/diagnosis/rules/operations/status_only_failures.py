@@ -76,7 +76,7 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
     failure = stale.failure
     return Finding(
         severity="notice",
-        confidence=CERTAIN if stale.since is not None else LIKELY,
+        confidence=CERTAIN if stale.restart is not None else LIKELY,
         title=Phrase(
             "{resource} has recovered on {node}, but its failed {operation} is still listed",
             resource=failure.resource,
@@ -87,8 +87,8 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
         parts=(*fact_parts(incident, _restart(incident, stale), Aspect.IMPACT), *_impact(incident, failure)),
         resource=failure.first.resource,
         node=failure.node,
-        time=utc(stale.shown_us),
-        evidence=quotes(incident, [stale.shown, stale.since.source if stale.since else None]),
+        time=utc(stale.failed_us),
+        evidence=quotes(incident, [stale.status_line, stale.restart.source if stale.restart else None]),
         remedy=tuple(_remedy(incident, stale)),
         verify=(Phrase("The list of failed actions must be empty:"), watch(incident)),
         references=("Pacemaker Explained: failure-timeout",),
@@ -98,7 +98,7 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
 def _cause(stale: StaleFailure) -> Iterator[str]:
     if stale.failure.timed_out:
         yield Phrase("The {operation} timed out.", operation=stale.failure.operation)
-    if stale.since is None:
+    if stale.restart is None:
         yield Phrase("It is shown as running on the node where it failed, so it has since been restarted.")
     yield Phrase(
         "The cluster keeps the last failure of an operation in its status until a clean-up, or until failure-timeout"
@@ -107,7 +107,7 @@ def _cause(stale: StaleFailure) -> Iterator[str]:
 
 
 def _restart(incident: Incident, stale: StaleFailure) -> list[Fact]:
-    runs = facts_of_resource(incident, stale.failure.resource, FactKind.RAN) if stale.since else []
+    runs = facts_of_resource(incident, stale.failure.resource, FactKind.RAN) if stale.restart else []
     return [run for run in runs if run.node == stale.failure.node][-1:]
 
 

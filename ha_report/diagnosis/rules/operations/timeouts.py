@@ -47,7 +47,7 @@ def operation_timeout(incident: Incident) -> Iterator[Finding]:
     the same half minute, can show which.
     """
     past_failures = {
-        stale.failure for stale in stale_failures(incident) if stale.only_shown
+        stale.failure for stale in stale_failures(incident) if stale.is_only_in_status
     }  # for failure-still-listed
     for failures in related_failures(incident, lambda failure: _is_timeout(failure) and failure not in past_failures):
         yield from findings_on(incident, failures, partial(_conclusion, incident))

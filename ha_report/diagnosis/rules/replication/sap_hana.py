@@ -12,7 +12,7 @@ from ha_report.diagnosis.findings.from_failures import finding_from, related_fai
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.status_lines import line_of
+from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.operations.failure_wording import failure_title
 from ha_report.incident.operations.model import Failure
@@ -112,5 +112,5 @@ def _draft(incident: Incident, replication: Replication) -> Finding:
 
 
 def _lines(incident: Incident, replication: Replication) -> tuple[Evidence, ...]:
-    roles = line_of(incident, f"hana_{replication.sid}_roles", ":N:") if replication.without_replication else ()
-    return (*line_of(incident, "SFAIL"), *roles)
+    roles = status_line_of(incident, f"hana_{replication.sid}_roles", ":N:") if replication.without_replication else ()
+    return (*status_line_of(incident, "SFAIL"), *roles)

@@ -185,7 +185,7 @@ def unwritable_storage(service: SpareComparison, need: Need) -> Fault | None:
     name = unit_name(service.inquiry.trouble.agent) or ""
     on_spare, on_active = (unit_on(service.incident, node, name) for node in service.nodes.values())
     setting = _read_only_by(on_spare, path)
-    if setting is None or _read_only_by(on_active, path) or (shown := on_spare.shown(setting)) is None:
+    if setting is None or _read_only_by(on_active, path) or (shown := on_spare.get_property(setting)) is None:
         return None
     words = {"setting": f"{setting}={shown.value}", "path": path, "unit": name, **service.nodes}
     sentence = Phrase("On {node}, {setting} keeps {unit} from writing to {path}.", **words)

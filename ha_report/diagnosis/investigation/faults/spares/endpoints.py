@@ -74,7 +74,9 @@ def _has_static_address(service: SpareComparison, node: str, address: str) -> bo
     """Say whether an address is a static address of a node."""
     network = network_at(service.incident, node, None)
     is_floating = any(address == other for _, other in address_resources(service.incident))
-    return address.startswith("127.") or bool(network and ip_of(address) and network.holds(address) and not is_floating)
+    return address.startswith("127.") or bool(
+        network and ip_of(address) and network.find_address(address) and not is_floating
+    )
 
 
 def _is_node(service: SpareComparison, host: str) -> bool:

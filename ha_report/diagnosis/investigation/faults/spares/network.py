@@ -16,7 +16,7 @@ from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import Setting
 from ha_report.incident.nodes.access_results import need_tests_on
 from ha_report.incident.nodes.node_lookups import listeners_on
-from ha_report.incident.nodes.node_network import bare_name, ip_of, network_at, network_of
+from ha_report.incident.nodes.node_network import base_interface_name, ip_of, network_at, network_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import needs_of, ports_of, possible_hosts
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
@@ -65,7 +65,7 @@ def _interface(inquiry: Inquiry, node: str) -> Interface | None:
         if parameters.get("nic")
         else [name for name, _ in network.in_segment(parameters.get("ip", ""))]
     )
-    found = [row for row in network.interfaces if bare_name(row.name) in map(bare_name, names)]
+    found = [row for row in network.interfaces if base_interface_name(row.name) in map(base_interface_name, names)]
     return max(found, key=lambda row: bool(row.carrier), default=None)
 
 
@@ -73,7 +73,7 @@ def _link(inquiry: Inquiry) -> Fault | None:
     on_spare, on_active = _interface(inquiry, inquiry.node), _interface(inquiry, inquiry.peers[0])
     if on_spare is None:
         return None
-    nic = bare_name(on_spare.name)
+    nic = base_interface_name(on_spare.name)
     words = {"nic": nic, "node": inquiry.node, "peer": inquiry.peers[0]}
     if on_spare.up and on_spare.carrier is False:
         fact = Phrase(

@@ -50,7 +50,7 @@ def unit_need_faults(service: SpareComparison) -> Iterator[Fault | None]:
 
 def _lower_limit(service: SpareComparison, name: str, needed: int) -> Fault | None:
     unit = unit_name(service.inquiry.trouble.agent) or ""
-    on_spare, on_active = (unit_on(service.incident, node, unit).shown(name) for node in service.nodes.values())
+    on_spare, on_active = (unit_on(service.incident, node, unit).get_property(name) for node in service.nodes.values())
     if on_spare is None or on_active is None or not _limit(on_spare) < needed <= _limit(on_active):
         return None
     words = {"name": name, "unit": unit, "own": on_spare.value, "needed": str(needed), **service.nodes}
@@ -152,7 +152,7 @@ def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the units that the service's unit requires, and that have failed, or must be active and are not."""
     unit = unit_on(inquiry.incident, inquiry.node, unit_name(inquiry.trouble.agent) or "")
     for name in unit.words("Requires", "Requisite", "BindsTo"):
-        state = unit_on(inquiry.incident, inquiry.node, name).shown("ActiveState")
+        state = unit_on(inquiry.incident, inquiry.node, name).get_property("ActiveState")
         if state and (state.value == "failed" or (state.value == "inactive" and name in unit.words("Requisite"))):
             words = {"unit": name, "state": state.value, "node": inquiry.node}
             fact = inquiry.fact(Phrase("The unit requires {unit}, which is {state} on {node}.", **words), state.source)

@@ -101,7 +101,7 @@ def _reason(unit: str, lines: list[JournalLine]) -> JournalLine | None:
 
 def _inactive_requisite(case: UnitInquiry, line: JournalLine) -> Fault | None:
     for unit in case.unit.words("Requisite"):
-        state = unit_on(case.inquiry.incident, case.node, unit).shown("ActiveState")
+        state = unit_on(case.inquiry.incident, case.node, unit).get_property("ActiveState")
         if state and state.value != "active" and (setting := _dependency_setting(case, unit, "Requisite")):
             words = {"unit": unit, "resource": case.inquiry.resource}
             why = case.inquiry.fact(Phrase("Requisite= does not start {unit}.", **words), line.source, state.source)

@@ -97,7 +97,7 @@ def refused(case: UnitInquiry) -> Fault | None:
     """Report that systemd cannot load the unit, or one that it requires."""
     inquiry, name = case.inquiry, case.unit.name
     for unit in (name, *case.unit.words("Requires", "Requisite", "BindsTo")):
-        state = unit_on(inquiry.incident, case.node, unit).shown("LoadState")
+        state = unit_on(inquiry.incident, case.node, unit).get_property("LoadState")
         listed = unit_of(inquiry.incident, case.node, f"systemd:{unit}")
         if state:
             value, source = (state.value, state.source)
@@ -127,7 +127,7 @@ def refused(case: UnitInquiry) -> Fault | None:
 
 
 def _invalid(case: UnitInquiry) -> Fault:
-    state, commands, kind = case.unit.shown("LoadState"), case.unit.all("ExecStart"), case.unit.get("Type")
+    state, commands, kind = case.unit.get_property("LoadState"), case.unit.all("ExecStart"), case.unit.get("Type")
     logged = case.search_log(r": ([^:]*)\. Refusing\.")
     sentence = Phrase("systemd cannot load {unit} on {node}.", unit=case.unit.name, node=case.node)
     fact = case.inquiry.fact(sentence, state.source if state else None, logged[1].source if logged else None)
@@ -172,8 +172,10 @@ def _reported_missing(case: UnitInquiry, setting: UnitSetting, line: JournalLine
 
 def skipped(case: UnitInquiry) -> Fault | None:
     """Report the condition or assertion that kept systemd from starting the unit; old versions log no condition."""
-    logged, result = case.search_log(_CONDITION), case.unit.shown("ConditionResult")
-    is_recorded = result and result.value == "no" and case.unit.shown("ConditionTimestamp") and not case.systemd_lines
+    logged, result = case.search_log(_CONDITION), case.unit.get_property("ConditionResult")
+    is_recorded = (
+        result and result.value == "no" and case.unit.get_property("ConditionTimestamp") and not case.systemd_lines
+    )
     if not (logged or is_recorded):
         return None
     named = logged[0]["condition"] if logged else None

@@ -239,7 +239,7 @@ def failed_command(case: UnitInquiry) -> Fault | None:
 def slow_stop(case: UnitInquiry) -> Fault | None:
     """Report that systemd waits longer for a stop than the cluster does, so that it never gets to kill the service."""
     inquiry, logged = case.inquiry, case.search_log(r"^Stopping ")
-    resource, shown = resource_of(inquiry.incident, inquiry.resource), case.unit.shown("TimeoutStopUSec")
+    resource, shown = resource_of(inquiry.incident, inquiry.resource), case.unit.get_property("TimeoutStopUSec")
     if not (logged and shown and resource and inquiry.trouble.timed_out and inquiry.trouble.operation == "stop"):
         return None
     cluster_timeout_s = next(

@@ -254,7 +254,7 @@ def _restriction(case: UnitInquiry, words: str, names: str, *, is_sure: bool) ->
 
 def _open_files(case: UnitInquiry, setting: UnitSetting | None) -> Fault | None:
     """Report the limit of open files; without a setting the program may have raised systemd's default by itself."""
-    shown = case.unit.shown("LimitNOFILESoft") or case.unit.shown("LimitNOFILE")
+    shown = case.unit.get_property("LimitNOFILESoft") or case.unit.get_property("LimitNOFILE")
     limit = setting or (UnitSetting("LimitNOFILE", shown.value, shown.source) if shown else None)
     if limit is None:
         return None

@@ -151,7 +151,7 @@ class UnitInquiry(NamedTuple):
             sentence = Phrase("{peer} has {setting}.", peer=peer, setting=other.text)
             return self.inquiry.difference(sentence, other.source)
         sentence = Phrase("{peer} does not have {setting}.", peer=peer, setting=self.unit.all(name)[-1].text)
-        shown = unit.shown(name) or unit.shown("DropInPaths") or unit.shown("Id")
+        shown = unit.get_property(name) or unit.get_property("DropInPaths") or unit.get_property("Id")
         return self.inquiry.difference(sentence, shown.source if shown else None)
 
     def fault(
@@ -192,7 +192,7 @@ class UnitInquiry(NamedTuple):
         """Return the value of the other node, else the one that restricts nothing."""
         peer = self.on_peer() if self.differs(setting.name) else None
         neutral = next((value for names, value in _NEUTRAL if re.fullmatch(names, setting.name)), None)
-        other = (peer[1].get(setting.name) or peer[1].shown(setting.name)) if peer and neutral != "" else None
+        other = (peer[1].get(setting.name) or peer[1].get_property(setting.name)) if peer and neutral != "" else None
         return other.value if other else neutral
 
     def read_log(self, unit: str | None = None) -> tuple[str, ...]:
