@@ -35,8 +35,9 @@ LAYERS = (
 # The same inside the diagnosis; each folder of rules stands by itself.
 DIAGNOSIS = (
     ("advice", "findings.fact_sentences", "claims.subjects"),
-    ("rule",),
+    ("rule_definition",),
     ("investigation",),
+    ("findings.remedy_from_explanation",),
     ("why.remedies", "findings.from_explanation", "findings.equal_failures", "checks"),
     ("reason_chain",),
     ("impact", "claims.explained_outages", "claims.resolved", "why.placement_answers"),
