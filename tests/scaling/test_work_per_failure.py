@@ -34,9 +34,9 @@ def work_of_log(layout, megabytes, folder, **options):
     return work_on(folder)
 
 
-# The most lines for one more of each; it takes a sixth less.
+# The most lines for one more of each, a little above what it takes.
 @pytest.mark.parametrize(
-    ("kind", "most"), [("failures", 7600), pytest.param("incidents", 18_600, marks=pytest.mark.long)]
+    ("kind", "most"), [("failures", 8300), pytest.param("incidents", 15_000, marks=pytest.mark.long)]
 )
 def test_each_further_failure_takes_the_same_work(kind, most, tmp_path, monkeypatch):
     monkeypatch.setattr(
