@@ -54,18 +54,12 @@ def read_slowly(lines, path="log"):
     return slow
 
 
-def matches(message):
-    """Yield each row that matches a message, with the fields that it finds."""
-    for row in ROWS:
-        if (fields := row.match(message)) is not None:
-            yield row, fields
-
-
 def take(slow, clock, expected, number, raw, path):
     header, stamp, text = parts_of(without_terminal_codes(raw.decode("utf-8", "replace")))
     searched = f" {text}".replace("#011", "\t")
-    for row, fields in matches(searched):
-        if has_plausible_numbers(fields) and not is_logged_by_fence_agent(header, row.kind):
+    for row in ROWS:
+        fields = row.match(searched)
+        if fields is not None and has_plausible_numbers(fields) and not is_logged_by_fence_agent(header, row.kind):
             break
     else:
         kind = kind_of(header, text)

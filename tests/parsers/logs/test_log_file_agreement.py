@@ -1,8 +1,6 @@
 """The fast reading gives what a slow one gives, line by line: of real logs, and of any that can be made of their lines."""
 
 import io
-from functools import cache
-from unittest import mock
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -14,8 +12,7 @@ from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
 from parsers.logs.timestamps_and_year_rollover import LineTime, add_years, new_years_before
 from parsers.recognise import is_binary
-from tests.parsers.logs import slow_reader
-from tests.parsers.logs.slow_reader import Slow, read_slowly
+from tests.parsers.logs.slow_reader import ANCHORS, Slow, read_slowly
 from tests.support.paths import ROOT
 
 DATA = ROOT / "tests/data/rules"
@@ -23,12 +20,10 @@ DEMO = ROOT / "ha_report" / "demo"
 LOGS = ("pacemaker.log", "corosync.log", "ha-log", "ha-log.txt", "syslog", "messages", "journal.log")
 
 
-@pytest.fixture(scope="module", autouse=True)
-def cached_matches():
-    """Try the rows once for each message: most messages are in many logs."""
-    matches = slow_reader.matches
-    with mock.patch.object(slow_reader, "matches", cache(lambda message: tuple(matches(message)))):
-        yield
+def lines_with_anchors(data):
+    """Return the lines, with those emptied that the slow reader would skip; it takes most of its time to find them."""
+    anchors = [anchor for anchor in ANCHORS if anchor in data]
+    return [line if any(map(line.__contains__, anchors)) else b"" for line in data.split(b"\n")]
 
 
 def columns(reading):
@@ -76,7 +71,7 @@ def in_2000(time_us, dated):
 
 
 def assert_agree(data, seen=lambda slow: slow):
-    slow, reading = seen(read_slowly(data.split(b"\n"))), read_fast(data)
+    slow, reading = seen(read_slowly(lines_with_anchors(data))), read_fast(data)
     fast = seen(columns(reading))
     assert fast.events == slow.events
     assert fast.records == slow.records
