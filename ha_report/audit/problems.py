@@ -123,9 +123,9 @@ def _with_levels(outcome: ScenarioOutcome) -> Scenario:
     for trouble in outcome.troubles:
         levels.setdefault(trouble.impact.service if trouble.impact else "", []).append(trouble.level)
     impacts = tuple(
-        impact._replace(level=most_severe(levels.get(impact.service, ()))) for impact in outcome.scenario.fates
+        impact._replace(level=most_severe(levels.get(impact.service, ()))) for impact in outcome.scenario.impacts
     )
-    return outcome.scenario._replace(fates=impacts, level=most_severe(trouble.level for trouble in outcome.troubles))
+    return outcome.scenario._replace(impacts=impacts, level=most_severe(trouble.level for trouble in outcome.troubles))
 
 
 def _problem_from_draft(incident: Incident, draft: _Draft) -> Problem:

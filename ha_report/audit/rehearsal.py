@@ -172,7 +172,7 @@ class _Simulator:
         """Return the outcome if the lost node is not fenced, or may not be: what ran there is not recovered."""
         is_certain = outcome.scenario.fencing is not None and outcome.scenario.fencing.holds is PreconditionState.NO
         impacts, troubles = [], list(outcome.troubles)
-        for impact in outcome.scenario.fates:
+        for impact in outcome.scenario.impacts:
             on_lost_node = [instance for instance in self._baseline.running[impact.service] if instance.host is node]
             waits = impact.ending is not ServiceOutcome.CONTINUES and any(
                 instance.resource.needs_fencing for instance in on_lost_node
@@ -282,4 +282,4 @@ def _with_equivalent_failures(outcome: ScenarioOutcome, queue: list[_PlannedFail
 
 
 def _outcome(scenario: Scenario, impacts: list[ServiceImpact], troubles: list[ServiceProblem]) -> ScenarioOutcome:
-    return ScenarioOutcome(scenario._replace(fates=tuple(impacts)), tuple(troubles))
+    return ScenarioOutcome(scenario._replace(impacts=tuple(impacts)), tuple(troubles))

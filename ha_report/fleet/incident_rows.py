@@ -72,7 +72,7 @@ def node_loss_rows(rehearsal: Rehearsal, bundle: str) -> list[NamedTuple]:
                 bundle=bundle,
                 node=loss.node,
                 result=loss.level.value if loss.level else "survives",
-                services=tuple(fate.service for fate in loss.fates if fate.level),
+                services=tuple(fate.service for fate in loss.impacts if fate.level),
                 why=" ".join(str(problem.why) for problem in problems) or None,
                 quorum=loss.quorum.holds.value if loss.quorum else None,
                 fencing=loss.fencing.holds.value if loss.fencing else None,

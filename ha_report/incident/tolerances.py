@@ -82,9 +82,8 @@ ROUND_TRIP = 3 * SECOND  # too short for a resource to move to a node without a 
 PROMPT_START = 120 * SECOND  # from enabling a resource to the end of its start
 LONGEST_OPERATION = 3600 * SECOND  # from the request for an operation to its result
 CHANGE_TO_DECISION = 3 * SECOND  # from a change of the configuration to the scheduler's decision
-ATTRIBUTE_TO_STOP = (
-    60 * SECOND
-)  # from a lost network to the stops that a rule on its attribute causes, dampening included
+# From a lost network to the stops that a rule on its attribute causes, dampening included.
+ATTRIBUTE_TO_STOP = 60 * SECOND
 LONGEST_STOP = 600 * SECOND  # from the scheduler's decision to the end of the stop
 START_UNDER_WAY = 600 * SECOND  # a start can end this long after the resource was disabled
 STOP_AFTER_FAILURE = SECOND  # the cluster usually stops a failed resource within this time

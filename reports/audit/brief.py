@@ -45,7 +45,7 @@ def brief_lines(audit: Audit, terminal: Terminal) -> list[str]:
 def _informational_sentences(audit: Audit) -> Iterator[str]:
     """Yield the informational sentences (differences, node losses, advice), the most useful first."""
     losses = [
-        row for row in audit.scenarios if not row.resources and row.fates and row.level in (None, CheckLevel.ADVICE)
+        row for row in audit.scenarios if not row.resources and row.impacts and row.level in (None, CheckLevel.ADVICE)
     ]
     if audit.differences:
         yield words.differences_sentence(abbreviated_list(audit.differences))
@@ -66,7 +66,7 @@ def _node_loss_text(scenario: Scenario) -> str:
     sentences = [
         row.sentence for row in (scenario.quorum, scenario.fencing) if row and row.holds is PreconditionState.NOT_KNOWN
     ]
-    for ending, fates in grouped(scenario.fates, words.outcome_text).items():
+    for ending, fates in grouped(scenario.impacts, words.outcome_text).items():
         subject = fates[0].service if len(fates) == 1 else Phrase("each of {count} services", count=str(len(fates)))
         sentences.append(Phrase("{service} {ending}.", service=subject, ending=ending))
     return Phrase("{label}: {text}", label=words.condition_text(scenario), text=Phrase.joined(sentences))

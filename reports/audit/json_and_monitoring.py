@@ -70,7 +70,7 @@ def _scenario_entry(scenario: Scenario) -> dict[str, Any]:
         "level": _enum_value(scenario.level),
         "quorum": _precondition_entry(scenario.quorum),
         "fencing": _fencing_entry(scenario.fencing),
-        "services": [*map(_impact_entry, scenario.fates)],
+        "services": [*map(_impact_entry, scenario.impacts)],
     }
 
 

@@ -53,7 +53,7 @@ def service_rows(audit: Audit) -> list[ServiceRow]:
         return _cell(impact, number, is_accepted=number is not None and number > len(audit.problems))
 
     losses = [
-        {impact.service: cell(index, impact) for impact in simulated.fates}
+        {impact.service: cell(index, impact) for impact in simulated.impacts}
         for index, simulated in numbered
         if not simulated.resources
     ]
@@ -61,7 +61,7 @@ def service_rows(audit: Audit) -> list[ServiceRow]:
     for index, simulated in numbered:
         if simulated.service is not None:
             failure_cells.setdefault(simulated.service, []).extend(
-                cell(index, impact) for impact in simulated.fates if impact.service == simulated.service
+                cell(index, impact) for impact in simulated.impacts if impact.service == simulated.service
             )
     rows = [
         ServiceRow(

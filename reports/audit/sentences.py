@@ -221,7 +221,7 @@ def scenario_sentences(scenario: Scenario, most: int | None = None) -> Iterator[
         if precondition is not None and precondition.holds in (PreconditionState.NO, PreconditionState.NOT_KNOWN):
             yield precondition.sentence
     impacts = sorted(
-        scenario.fates,
+        scenario.impacts,
         key=lambda impact: ([*CheckLevel, None].index(impact.level), list(ServiceOutcome).index(impact.ending)),
     )
     for impact in impacts[:most]:
@@ -236,7 +236,7 @@ def scenario_sentences(scenario: Scenario, most: int | None = None) -> Iterator[
 
 def has_unchecked_starts(audit: Audit) -> bool:
     """Return whether the files lack the facts for any start."""
-    return any(impact.start is StartPrediction.NOT_KNOWN for scenario in audit.scenarios for impact in scenario.fates)
+    return any(impact.start is StartPrediction.NOT_KNOWN for scenario in audit.scenarios for impact in scenario.impacts)
 
 
 def by_missing_files(results: Sequence[CheckResult]) -> list[tuple[str, list[CheckResult]]]:

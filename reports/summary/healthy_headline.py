@@ -99,7 +99,9 @@ def healthy_verdict(
     held = [finding for finding in changes if finding.claim.topic == Topic.HELD_BACK]
     standby_findings = (finding for finding in held if finding.node in state.members.standby)
     service_findings = (
-        finding for finding in held if finding.resource and not history_of(incident).unwanted_now(finding.resource)
+        finding
+        for finding in held
+        if finding.resource and not history_of(incident).disabled_or_removed(finding.resource)
     )
     reminder = next(chain(standby_findings, service_findings), None)
     return Verdict(sentence, "notice", None, cause, None, is_healthy=True, reminder=reminder)
@@ -212,5 +214,5 @@ def finding_count_sentences(findings: Sequence[Finding]) -> Iterator[str]:
 def down_and_disabled_resources(incident: Incident) -> tuple[list[str], list[str]]:
     """Return the resources that run nowhere: first those that should run, then those that are disabled."""
     stopped = [name for name in stopped_everywhere(incident) if name not in stopped_as_configured(incident)]
-    disabled = [name for name in stopped if history_of(incident).unwanted_now(name)]
+    disabled = [name for name in stopped if history_of(incident).disabled_or_removed(name)]
     return [name for name in stopped if name not in disabled], disabled

@@ -98,12 +98,14 @@ def _outage_facts(incident: Incident, outage: Outage) -> list[Fact]:
 def node_lines(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[StateLine]:
     """Yield the nodes that are known to be down, then those that the other nodes lost contact with."""
     members = {row.name for row in incident.nodes if "(online)" in (row.state or "")}  # UNCLEAN, as after a failed stop
-    if unclean := [node.name for node in nodes if node.name in members and not node.is_known]:
+    if unclean := [node.name for node in nodes if node.name in members and not node.is_confirmed_down]:
         kinds = FactKind.MEMBER, FactKind.FAILED, FactKind.FENCING_REQUESTED
         reasons = (fact for name in unclean for fact in facts_of_node(incident, name, *kinds)[-1:])
         yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(reasons))
     for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
-        names = (node.name for node in nodes if node.is_known is is_confirmed_down and node.name not in unclean)
+        names = (
+            node.name for node in nodes if node.is_confirmed_down is is_confirmed_down and node.name not in unclean
+        )
         if facts := {name: ongoing_facts_of_nodes(incident, [name], FactKind.ABSENT) for name in names}:
             yield _line_with_start_times(incident, "bad", label, facts)
 

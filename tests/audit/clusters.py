@@ -93,4 +93,4 @@ def fates(rehearsal, node="node01", resource=None):
     [scenario] = [
         row for row in rehearsal.scenarios if (resource in row.resources if resource else row.node == node and not row.resources)
     ]  # fmt: skip
-    return {fate.service: " ".join((fate.ending.value, *fate.nodes)) for fate in scenario.fates}
+    return {fate.service: " ".join((fate.ending.value, *fate.nodes)) for fate in scenario.impacts}

@@ -90,7 +90,7 @@ def test_a_move_has_the_age_of_the_last_run_on_the_spare(tmp_path):
         "node01/syslog": RESULT.format(7, "start", node="node01"),
     }
     proofs = [
-        rehearsed(tmp_path / str(at), cib(), dict([*logs.items()][at:])).scenarios[0].fates[0].proof for at in (0, 1)
+        rehearsed(tmp_path / str(at), cib(), dict([*logs.items()][at:])).scenarios[0].impacts[0].proof for at in (0, 1)
     ]
     assert proofs == [
         "It last ran there 5 days before these files end.",

@@ -272,7 +272,7 @@ def many_groups(monkeypatch):
 def test_the_shortcuts_for_large_clusters_change_no_ending(many_groups, tmp_path, monkeypatch):
     def endings(found):
         return [
-            (row.node, row.resources, [(fate.service, fate.ending) for fate in row.fates]) for row in found.scenarios
+            (row.node, row.resources, [(fate.service, fate.ending) for fate in row.impacts]) for row in found.scenarios
         ]
 
     whole = rehearsed(tmp_path, many_groups)

@@ -91,7 +91,7 @@ def test_what_differs_on_purpose_is_no_problem(tmp_path):
     other_profile = ("security.txt", "man (complain)", "man (enforce)")
     own_address = ("hosts", "198.51.100.9", "192.0.2.2")
     found = rehearsal_with(tmp_path, tuning, elsewhere, low_ports, other_profile, own_address)
-    assert (told(found), found.scenarios[0].fates[0].start) == ([], StartPrediction.NOT_KNOWN)
+    assert (told(found), found.scenarios[0].impacts[0].start) == ([], StartPrediction.NOT_KNOWN)
 
 
 @pytest.mark.parametrize(("mode", "has_denials"), [("permissive", True), ("disabled", False)])

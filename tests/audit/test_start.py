@@ -62,7 +62,7 @@ def test_what_starts_before_an_address_may_bring_its_interface(tmp_path):
 )
 def test_a_start_is_not_known_without_facts(files, start, tmp_path):
     found = rehearsed(tmp_path, cib(address()), HOME | files)
-    assert (told(found), found.scenarios[0].fates[0].start) == ([], start)
+    assert (told(found), found.scenarios[0].impacts[0].start) == ([], start)
 
 
 def file(path, mode=0o755, owner="root"):

@@ -51,7 +51,7 @@ def _in_schema():
         for key, row in definition.get("properties", {}).items():
             yield f"key {table}.{key}"
             yield from (f"key {table}.{key} = {value}" for value in row.get("items", row).get("enum", ()))
-    yield from (f"{kind} has {key}" for kind, keys in symptom_file._KEYS.items() for key in keys)  # noqa: SLF001
+    yield from (f"{kind} has {key}" for kind, keys in symptom_file._KEYS_BY_KIND.items() for key in keys)  # noqa: SLF001
 
 
 def _in_values():

@@ -61,12 +61,12 @@ def stall_steps(incident: Incident, node: str, seconds: float | None) -> Iterato
 def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterator[str]:
     """Yield the steps to rejoin a node that is up but has stayed outside the cluster, now and after each boot."""
     outside = outside_cluster(incident, node)
-    if outside is None or outside.is_refused or rejoined_after_boot(incident, node, left_us):
+    if outside is None or outside.is_refused_by_sbd or rejoined_after_boot(incident, node, left_us):
         return
     for unit in (unit for unit in outside.disabled if unit.state == "masked"):
         yield Phrase("If {unit} is no longer meant to be masked, unmask it:", unit=unit.name)
         yield system.UNMASK.given(unit=unit.name).on(node)
-    if not outside.is_known:
+    if not outside.is_unit_state_known:
         yield Phrase("On {name}, check whether Pacemaker is running, and what it logs:", name=node)
         yield from (command.on(node) for command in (cluster_daemons.CLUSTER_SERVICES, cluster_daemons.CLUSTER_LOG))
     yield Phrase("Start the cluster on {nodes}:", nodes=node)

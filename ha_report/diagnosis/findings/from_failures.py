@@ -272,7 +272,7 @@ def _with_consequences(
 
 def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str, ...]) -> tuple[str, ...]:
     """Return the steps that still apply, given that the resource may have been deleted, restarted or cleaned up."""
-    if history_of(incident).unwanted_now(failures[0].resource) == REMOVED:
+    if history_of(incident).disabled_or_removed(failures[0].resource) == REMOVED:
         return ()
     restarted = {failure.node for failure in failures if not from_failures.trouble_of_failure(incident, failure).lasts}
     untried = {failure.node for failure in failures if failure.node} - restarted

@@ -45,8 +45,8 @@ class Episode(NamedTuple):
     absence: Absence | None  # None: only the node's id is known, or it was on the surviving side of a split
     fact: Fact  # the ABSENT fact; without `absence`, a stand-in that has no id
     boot_end: BootEnd | None  # how its machine went down, if it has booted since
-    stall: Fact | None  # of the node, just before it was lost
-    reporter_stall: Fact | None  # of the only node that reported the loss
+    stall: Fact | None  # a stall of the node just before it was lost
+    reporter_stall: Fact | None  # a stall of the only node that reported the loss
     death: Fact | None  # the death of a daemon that caused the loss of the node
 
     @property

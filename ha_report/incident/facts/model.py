@@ -104,7 +104,7 @@ def numbered(facts: Iterable[Fact]) -> list[Fact]:
 
 
 def numbered_by_key(facts: Mapping[_Key, Fact]) -> dict[_Key, Fact]:
-    """Number facts as `numbered` does, and keep each under its key."""
+    """Give facts their ids as `numbered` does, and keep each under its key."""
     keys = sorted(facts, key=lambda key: order_of(facts[key]))
     return dict(zip(keys, numbered(facts[key] for key in keys), strict=True))
 

@@ -273,9 +273,8 @@ def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event])
             period.end is None or (halt.latest_us or 0) < (period.end.latest_us or END_OF_TIME)
         )
         end = halt if has_halted_first else period.end
-        if (
-            end is None or (end.latest_us or END_OF_TIME) - (period.begin.time_us or 0) > CLOCK_SKEW
-        ):  # not only while a membership formed
+        # Ignore a loss that lasted only while a new membership formed.
+        if end is None or (end.latest_us or END_OF_TIME) - (period.begin.time_us or 0) > CLOCK_SKEW:
             yield Fact(FactKind.NO_QUORUM, period.begin, end, others=(node,) if node else (), sources=period.sources)
 
 

@@ -272,7 +272,7 @@ def _final_outage(incident: Incident, name: str, runs: _RunIndex, *, is_down: bo
     )
     if not is_down:
         begin = at(begin.earliest_us)
-    how, sources = history_of(incident).unwanted_now(name), resource_location(incident, name).sources[:1]
+    how, sources = history_of(incident).disabled_or_removed(name), resource_location(incident, name).sources[:1]
     fact = Fact(FactKind.DOWN if is_down else FactKind.UNSEEN, begin, None, name, how=how, sources=sources)
     return _with_cause(incident, fact, ended[0]) if ended else fact
 

@@ -276,9 +276,8 @@ def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departur
     """Say whether the node's own log is there, and ends before the others noticed anything."""
     last = last_event_logged_by(incident, absence.node, departure.time_us)
     is_central_log = last is not None and any(report.file == last.file for report in departure.reports)
-    has_log = last is not None and not (
-        is_central_log and _restart_us(absence) is None
-    )  # a central log also loses an isolated node
+    # A central log also loses an isolated node.
+    has_log = last is not None and not (is_central_log and _restart_us(absence) is None)
     has_log = has_log or (bool(absence.boots) and absence.boots[0].how is ShutdownKind.ABRUPT)
     silent_us = silent_since(incident, departure)
     since_us = in_ring_until(incident, departure) or silent_us - ONE_MOMENT

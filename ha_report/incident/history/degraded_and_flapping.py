@@ -47,7 +47,7 @@ def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
     by_clone: dict[str, Degraded] = {}
     for name in sorted(multi_node_resources(incident)):
         running = len(resource_location(incident, name).running)
-        if running and is_user_service(incident, name) and history_of(incident).unwanted_now(name) is None:
+        if running and is_user_service(incident, name) and history_of(incident).disabled_or_removed(name) is None:
             clone = next((parent for parent in parents_of(incident, name) if parent.kind in CLONES), None)
             clone_max = clone and (clone.meta.get("clone-max") or clone.parameters.get("replicas"))
             wanted = running + len(list(_nodes_missing_instance(incident, name)))

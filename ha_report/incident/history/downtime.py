@@ -97,7 +97,7 @@ def is_superseded(incident: Incident, resource: str, time_us: int) -> bool:
     It was deleted since, or it ran again and then stopped for another reason than a failure.
     """
     name = base_name(resource)
-    if history_of(incident).unwanted_now(name) == REMOVED:
+    if history_of(incident).disabled_or_removed(name) == REMOVED:
         return True
     gaps, intervals = gaps_of(incident, name), run_intervals_of(incident, name)
     is_stopped_otherwise = (

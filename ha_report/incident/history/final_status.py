@@ -82,7 +82,7 @@ def final_resource_states(incident: Incident, agents: Mapping[str, str]) -> list
         result.resource for result in history.results if result.is_logged and (result.time_us or 1) > since_us
     }
     for name in sorted(changed_since - rows.keys()):
-        if history.unwanted_now(name) != REMOVED:
+        if history.disabled_or_removed(name) != REMOVED:
             rows[name] = [ResourceState(name, agents.get(name))]
     updated = {name: list(_updated_rows(incident, name, old_rows, since_us)) for name, old_rows in rows.items()}
     if updated == rows and changed_since <= {base_name(instance.id) for instance in status_rows}:
@@ -131,7 +131,7 @@ class NodeOutage(NamedTuple):
     """A node that is not an active member at the end of the files."""
 
     name: str
-    is_known: bool  # False: other nodes lost it, and it may still run
+    is_confirmed_down: bool  # False: other nodes lost it, and it may still run
     since_us: int | None
 
 

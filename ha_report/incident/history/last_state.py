@@ -41,7 +41,7 @@ class ResourceLocation(NamedTuple):
     unknown: tuple[str, ...]  # nodes of which nothing is known
     every_node_known: bool  # the files list the cluster's nodes
     sources: tuple[Source, ...]  # the proofs for `running`, `possibly` and `stopped`, in this order
-    runs: bool  # also where a status does not name the node
+    runs: bool  # it runs somewhere; true even if a status does not name the node
 
     @property
     def nowhere(self) -> bool:
@@ -97,7 +97,7 @@ def stopped_everywhere(incident: Incident) -> list[str]:
         name
         for name in names
         if (last := history.last(name).values())
-        and history.unwanted_now(name) != REMOVED
+        and history.disabled_or_removed(name) != REMOVED
         and not any(period.role or (period.state == State.POSSIBLY_RUNNING and not period.is_exact) for period in last)
     ]
 
@@ -181,7 +181,7 @@ def is_stopped_on_all_nodes(incident: Incident) -> bool:
 def is_disabled_or_unmanaged(incident: Incident, resource: str) -> bool:
     """Say whether an administrator has disabled, deleted or unmanaged a resource, so that the cluster does not start it."""
     return (
-        history_of(incident).unwanted_now(resource) is not None
+        history_of(incident).disabled_or_removed(resource) is not None
         or any(state.managed is False for state in states_of(incident, resource))
         or any(level.meta.get("is-managed", "").lower() in FALSE for level in resource_and_parents(incident, resource))
     )

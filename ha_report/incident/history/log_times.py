@@ -17,12 +17,13 @@ from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.tolerances import LOG_LINES_APART, ONE_MOMENT, ROUNDING
 from ha_report.times import SECOND
 
+# Logged only by a node that is up.
 CONTROLLER_EVENTS = (
     "operation-result",
     "controller-state",
     "dc-set",
     "transition-ended",
-)  # logged only by a node that is up
+)
 _STACK_START = "stack-started"
 
 

@@ -43,11 +43,11 @@ class Observation(NamedTuple):
     node: str
     state: State
     source: Source | None
-    operation: str | None = None  # whose result shows it
+    operation: str | None = None  # the operation whose result shows the state
     role: str | None = None  # "Started", "Promoted", "Unpromoted"; None: the line does not show one
     cause: PeriodCause | None = None
     is_exact: bool = True  # False: the state began at some time before `time_us`
-    is_logged: bool = False  # by the node or the DC when it happened, and not in a later record
+    is_logged: bool = False  # the node or the DC logged it at the time; False for a later record
 
 
 class ResourcePeriod(NamedTuple):
@@ -61,7 +61,7 @@ class ResourcePeriod(NamedTuple):
     role: str | None = None  # in which it runs, or ran until an operation failed
     is_exact: bool = False  # False: it began at some time before `begin_us`
     cause: PeriodCause | None = None  # None: the files do not show it
-    operation: str | None = None  # whose result began it
+    operation: str | None = None  # the operation whose result began the period
     source: Source | None = None  # the line that began it
     confirmed_us: int | None = None
     confirmed_by: Source | None = None  # the last line that confirms it

@@ -40,6 +40,7 @@ from ha_report.incident.tolerances import (
     STATUS_AGE,
 )
 
+# As peers and the scheduler report a member.
 _ONLINE_WORDS = (
     "member",
     "active",
@@ -47,7 +48,7 @@ _ONLINE_WORDS = (
     "online",
     "standby",
     "maintenance",
-)  # as peers and the scheduler report a member
+)
 _STATE_AFTER_DEPARTURE = {
     "shutdown": Membership.SHUT_DOWN,
     "cut off": Membership.CUT_OFF,
@@ -89,9 +90,8 @@ def _sightings(incident: Incident, times: LogTimes) -> list[_Sighting]:
     known_names = {sighting.node for sighting in sightings} | {
         name for configuration in configurations(incident) for name in configuration.nodes
     }
-    sightings += (
-        observed for observed in _from_fencing(incident, times) if observed.node in known_names
-    )  # a fencing target need not be a cluster node
+    # A fencing target need not be a cluster node.
+    sightings += (observed for observed in _from_fencing(incident, times) if observed.node in known_names)
     sightings += (
         _Sighting(boot.time_us, _LOGGED, boot.time_us, node, Membership.BOOTED, boot.source, boot)
         for node, boots in boots_by_node(incident).items()
@@ -146,9 +146,8 @@ class _NodeRecorder:
             periods[-1] = periods[-1]._replace(end_us=self._last_seen[sighting.node] if is_unseen else sighting.time_us)
             if sighting.boot and before not in AWAY_STATES:  # no other node reported the loss
                 last_us = max(sighting.boot.last_us or 0, self._last_seen[sighting.node] or 0)
-                last_us = (
-                    min(last_us + ROUNDING, sighting.order_us) if sighting.boot.last_us else 0
-                )  # it is rounded down
+                # The time of the last line is rounded down.
+                last_us = min(last_us + ROUNDING, sighting.order_us) if sighting.boot.last_us else 0
                 periods[-1] = periods[-1]._replace(end_us=last_us or sighting.time_us)
         source = Source(sighting.source.file, sighting.source.line) if sighting.source else None
         periods.append(NodePeriod(sighting.node, sighting.state, sighting.time_us, None, is_exact, source))
@@ -234,9 +233,8 @@ def _from_own_logs(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
         if node and event.kind == "membership":  # where there is only corosync's log
             yield _sighting_from(event, node, Membership.ONLINE, _MEMBER, event.time_us)
     for file in incident.inputs:
-        if (
-            file.node and file.marks_stopped_cluster and file.node not in remote_nodes(incident)
-        ):  # remotes run no cluster
+        # A remote node never runs the cluster stack.
+        if file.node and file.marks_stopped_cluster and file.node not in remote_nodes(incident):
             yield _Sighting(END_OF_TIME, _IN_STATUS, None, file.node, Membership.OFFLINE, Source(file.path, 1))
     for view in separate_memberships(incident) or ():
         yield _Sighting(END_OF_TIME, _MEMBER_LIST, None, view.node, Membership.CUT_OFF, view.seen.source)

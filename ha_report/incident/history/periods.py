@@ -78,7 +78,7 @@ class History(NamedTuple):
         """Return the state of a resource on each node at the end of the files."""
         return {node: periods[-1] for node, periods in self.periods.get(resource, {}).items()}
 
-    def unwanted_now(self, resource: str) -> str | None:
+    def disabled_or_removed(self, resource: str) -> str | None:
         """Return "disabled" or "removed" for a resource that is not meant to run at the end of the files."""
         spans = self.disabled_spans.get(resource)
         return spans[-1].what if spans and spans[-1].lasts else None

@@ -157,9 +157,8 @@ def _classify_boot_end(incident: Incident, boot: Boot, departure: Departure | No
     )
     sbd_reports = _final_sbd_reports(incident, boot)
     panic = panic_of(incident, boot.node, boot.last_us or boot.time_us, boot.time_us)
-    if panic and not (
-        "sysrq" in panic.reason and sbd_reports.keys() & {"reset", "message"}
-    ):  # sbd can crash the kernel
+    # sbd can crash the kernel.
+    if panic and not ("sysrq" in panic.reason and sbd_reports.keys() & {"reset", "message"}):
         return end._replace(how=ShutdownKind.PANIC, sources=panic.sources, panic=panic)
     if "message" in sbd_reports:
         return end._replace(how=ShutdownKind.FENCING, sources=(sbd_reports["message"],))

@@ -41,7 +41,7 @@ def may_still_run(incident: Incident, failure: Failure) -> bool:
 
 def is_cleaned_up(incident: Incident, failure: Failure) -> bool:
     """Say whether the cluster no longer has a record of a failure, which therefore bans nothing and needs no clean-up."""
-    if history_of(incident).unwanted_now(failure.resource) == REMOVED:
+    if history_of(incident).disabled_or_removed(failure.resource) == REMOVED:
         return True
     if (last := failure.operations[-1].time) is None:
         return False
@@ -103,7 +103,9 @@ def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | No
     The failures of a resource that was deleted are over, too, unless it may have been left running.
     """
     history, name = history_of(incident), failures[0].resource
-    if history.unwanted_now(name) == REMOVED and not any(may_still_run(incident, failure) for failure in failures):
+    if history.disabled_or_removed(name) == REMOVED and not any(
+        may_still_run(incident, failure) for failure in failures
+    ):
         return min(history.disabled_spans[name][-1].begin_us, incident.window_us[1] or 0) or None
     starts = [
         next_start(incident, failure.resource, failure.node, microseconds(last))
@@ -160,8 +162,8 @@ class NodeOutsideCluster(NamedTuple):
 
     boot: Boot | None  # None: it is older than the logs
     disabled: tuple[UnitFile, ...]  # the units that keep the cluster from starting at boot
-    is_known: bool  # whether the files show if the units are enabled
-    is_refused: bool  # sbd does not start until the node's slot is cleared
+    is_unit_state_known: bool  # whether the files show if the units are enabled
+    is_refused_by_sbd: bool  # sbd does not start until the node's slot is cleared
 
 
 @per_incident

@@ -188,9 +188,8 @@ def _results_from_dc_log(incident: Incident) -> Iterator[Event]:
             elif event.kind == "node-state":  # it may have been carried out before the node was lost
                 starts = (request for request in ended if request.operation == "start" and _is_result(request))
                 yield from (request._replace(status=_NODE_LOST) for request in starts)
-    yield from (
-        request for request in pending.values() if request.operation not in _STOPPING_OPERATIONS
-    )  # it may be under way
+    # A request without a result may still be under way.
+    yield from (request for request in pending.values() if request.operation not in _STOPPING_OPERATIONS)
 
 
 def _ends_wait_for(event: Event, action: tuple[str | None, str, str | None]) -> bool:

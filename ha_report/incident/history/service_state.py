@@ -44,7 +44,7 @@ class Outage(NamedTuple):
     since_us: int | None
     failed_us: int | None  # its first failure, where the files do not show that it ran before
     cause: PeriodCause | None = None
-    group: str | None = None  # its group, which is out of service with it
+    group: str | None = None  # the group that contains the resource, and so is out of service, too
 
 
 class Recovery(NamedTuple):
@@ -68,11 +68,11 @@ class ServiceState(NamedTuple):
     recoveries: tuple[Recovery, ...]  # the longest first
     hidden: int = 0  # resource instances that do not run, are not disabled, and are not named by the status
     fence_devices_down: tuple[str, ...] = ()
-    resources_unknown: int = 0  # of which the files do not show whether they run
+    resources_unknown: int = 0  # the number of resources whose state the files do not show
     degraded: tuple[Degraded, ...] = ()
     flapping: tuple[Flapping, ...] = ()
     is_cut_off: bool = False  # no status is whole, so more may be down
-    in_maintenance: tuple[str, ...] = ()  # nodes
+    in_maintenance: tuple[str, ...] = ()  # the nodes in maintenance mode
     stopped_as_configured: tuple[str, ...] = ()  # by a schedule, or for a ticket that another site holds
     is_fencing_down: bool = False  # each fence device has failed and is down
     confirmed_us: int | None = None  # by the newest status, or by a later change; None if no status states its time
@@ -105,7 +105,7 @@ def service_state(incident: Incident, as_configured: frozenset[str] = frozenset(
         stopped_as_configured=tuple(_collapse_groups(incident, (name for name in stopped if name in as_configured))),
         is_fencing_down=_is_fencing_down(incident, stopped),
         disabled=tuple(
-            _collapse_groups(incident, (name for name in stopped if history.unwanted_now(name) == DISABLED))
+            _collapse_groups(incident, (name for name in stopped if history.disabled_or_removed(name) == DISABLED))
         ),
         recoveries=_recoveries(incident),
         hidden=max(hidden.missing - hidden.disabled, 0) if hidden else 0,
@@ -124,7 +124,7 @@ def down_resources(incident: Incident) -> frozenset[str]:
     history = history_of(incident)
     failed = failed_by_resource(incident).keys()
     names = {base_name(instance.id) for instance in incident.resources} | failed
-    wanted = (name for name in names if is_user_service(incident, name) and history.unwanted_now(name) is None)
+    wanted = (name for name in names if is_user_service(incident, name) and history.disabled_or_removed(name) is None)
     return frozenset(
         name
         for name in wanted
@@ -188,7 +188,9 @@ def impaired_resources(incident: Incident) -> frozenset[str]:
 def is_fence_device_down(incident: Incident, name: str) -> bool:
     """Return whether a resource is a fence device that should run, and does not."""
     is_connection = agent_of(incident, name) == "ocf:pacemaker:remote"
-    should_run = not (is_user_service(incident, name) or is_connection or history_of(incident).unwanted_now(name))
+    should_run = not (
+        is_user_service(incident, name) or is_connection or history_of(incident).disabled_or_removed(name)
+    )
     return should_run and is_down_now(incident, name) is True
 
 

@@ -56,9 +56,8 @@ def unobserved_until(incident: Incident, resource: str, begin_us: int, end_us: i
     for node in _nodes_with_log_gaps(incident):
         limit_us = min(end_us, _idle_since(incident, resource, node, begin_us))
         for first_us, last_us in _log_gaps(incident, node).overlapping(begin_us, limit_us):
-            is_lost = last_us < limit_us and _absence_spans(incident, node).touches(
-                last_us, last_us
-            )  # so no time was needed to move back
+            # If the node was lost, the resource needed no time to move back.
+            is_lost = last_us < limit_us and _absence_spans(incident, node).touches(last_us, last_us)
             if min(last_us, limit_us) - max(first_us, begin_us) > (ROUNDING if is_lost else ROUND_TRIP):
                 absence = absence_at(incident, node, last_us) if is_lost else None
                 ends.append(min(max(last_us, (absence and absence.halt.latest_us) or 0), limit_us))
@@ -234,9 +233,8 @@ def _log_gaps(incident: Incident, node: str) -> TimeIndex[SpanUs]:
     )
     gaps = [*((before[1], after[0]) for before, after in pairwise(observed)), *cut_off]
     splits = _cut_off_without_log(incident, node).overlapping(0, END_OF_TIME)
-    gaps += (
-        span for span in splits if not _absence_spans(incident, node).touches(span[0], span[0])
-    )  # one of two equal sides
+    # In a split with equal sides, the node is cut off but not absent.
+    gaps += (span for span in splits if not _absence_spans(incident, node).touches(span[0], span[0]))
     return TimeIndex(merge_spans(gaps), lambda span: span)
 
 

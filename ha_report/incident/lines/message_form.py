@@ -64,9 +64,8 @@ _MESSAGE_PREFIX = lazy_compile(
     r"|RA output: \(\S+\) |\++ (?:ocf_exit_reason |ocf_log \w+ )"
     r"|\d{4}-\d\d-\d\d [\d:,.]+ (?:[A-Z]{3,4} \[\d+\] )?|\d{4}/\d\d/\d\d[_ ][\d:]+ (?:\[(?:emerg|alert|crit|error)\] )?|[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d +|(?:[\w.-]+ )?kernel: |\[ *\d+\.\d+\] )+"
 )
-_AGENT_OUTPUT = lazy_compile(
-    r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$"
-)  # as Pacemaker logs what an agent prints
+# As Pacemaker logs what an agent prints.
+_AGENT_OUTPUT = lazy_compile(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")
 # syslog's tab and line break, and the carets that mark an error's position
 _ESCAPES_AND_CARETS = lazy_compile(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
 _WORD = lazy_compile(r"[^\W\d_]{3,}")

@@ -40,11 +40,12 @@ from ha_report.incident.tolerances import (
 )
 
 _FENCING_DECISIONS = ("fencing-scheduled", "fencing-requested")
+# The weaker proofs, in the order in which they are quoted.
 _WEAK_PROOF_KINDS = (
     "link-lost",
     "token-lost",
     *_FENCING_DECISIONS,
-)  # the weaker proofs, in the order in which they are quoted
+)
 _NODE_ID = lazy_compile(r"\bnodeid=([1-9]\d*)")
 
 

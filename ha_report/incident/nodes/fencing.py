@@ -293,7 +293,7 @@ def follows_new_membership(incident: Incident, time_us: int) -> bool:
 
 
 def _request_of(incident: Incident, node: str, result_us: int) -> FenceRequest | None:
-    """Return the last request before a result; None if its last repeat is older than FENCING_RETRIES."""
+    """Return the last request before a result; None if its last repeat is older than MAX_FENCING_RETRY_GAP."""
     requests = fence_requests(incident).get(node, [])
     until_us = result_us if result_us % ROUNDING else result_us + ROUNDING  # a time in whole seconds is rounded down
     index = bisect_right(requests, until_us, key=lambda request: request.time_us)

@@ -61,10 +61,11 @@ def reported_reason(incident: Incident, failure: Failure) -> str | None:
     An exit reason that only says that the service failed gives way to an error that was logged before.
     """
     lines = lines_of_agent(incident, failure)
+    # The state of a unit, which the executor gives as the reason.
     is_unit_state = failure.reason in (
         "failed",
         "inactive",
-    )  # the state of a unit, which the executor gives as the reason
+    )
     if failure.reason and not (is_unit_state or _is_uninformative(failure.reason)):
         errors = [agent_message(event) for event in lines if event.kind == "agent-error"]
         informative = [message for message in errors if not _ONLY_SAYS_FAILED.search(message)]

@@ -88,7 +88,7 @@ class Scenario(NamedTuple):
     """A simulated failure: the loss of `node` or, if `resources` is set, the failure of any of them on it."""
 
     node: str
-    fates: tuple[ServiceImpact, ...]  # of the services that it affects
+    impacts: tuple[ServiceImpact, ...]  # of the services that it affects
     service: str | None = None  # to which the resources belong
     resources: tuple[str, ...] = ()
     quorum: Precondition | None = None

@@ -39,12 +39,13 @@ _MERGED_ACROSS_NODES = (
     FactKind.ABSENT,
     FactKind.STANDBY,
 )
+# Their present state is described without "since".
 _KINDS_WITHOUT_SINCE = (
     FactKind.RAN,
     FactKind.BANNED,
     FactKind.HELD,
     FactKind.UNSEEN,
-)  # their present state is described without "since"
+)
 _KINDS_WITH_DURATION = (FactKind.DOWN, FactKind.NOT_PROMOTED, FactKind.RAN_TWICE, FactKind.HELD)
 _REPEATING_KINDS = (FactKind.FAILED, FactKind.DEVICE_TRIED)  # their end is their last occurrence
 _RUN_KINDS = (FactKind.RAN, FactKind.PROMOTED)

@@ -16,7 +16,7 @@ def states(incident):
     state = service_state(incident)
     is_calm = any(part.kind == "good" for part in overall_lines(incident, state, is_sure=True))
     is_down = any(outage.trouble == "down" for outage in state.outages) or any(
-        node.is_known for node in state.members.down
+        node.is_confirmed_down for node in state.members.down
     )
     found = {f"{base_name(row.id)} is down": is_down_now(incident, row.id) for row in incident.resources}
     found |= {f"{node.name} is up": is_node_up(incident, node.name) for node in incident.nodes}

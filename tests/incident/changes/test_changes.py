@@ -290,9 +290,9 @@ def test_the_story_has_a_change_before_its_effect_and_an_upgrade_in_one_step(rea
 @pytest.mark.parametrize(
     ("limit", "most", "said"),
     [
-        ("MOST_DIFFS", 3, ""),
-        ("MOST_DIFFS", 2, "Of 3 CIB diffs in the logs, only the latest 2 were read"),
-        ("MOST_CIBS", 2, "Of 3 saved versions of the configuration, only the latest 1 were compared"),
+        ("MAX_DIFFS", 3, ""),
+        ("MAX_DIFFS", 2, "Of 3 CIB diffs in the logs, only the latest 2 were read"),
+        ("MAX_COMPARED_CIBS", 2, "Of 3 saved versions of the configuration, only the latest 1 were compared"),
     ],
 )
 def test_a_report_says_when_it_leaves_older_changes_out(read, monkeypatch, limit, most, said):

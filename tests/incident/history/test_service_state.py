@@ -59,7 +59,7 @@ def test_a_group_stands_for_its_members_with_the_time_in_which_any_was_down():
 def test_a_node_that_was_lost_has_the_time_of_its_loss():
     state = state_of("fencing-failed/positive")
     [node] = state.members.down
-    assert not node.is_known
+    assert not node.is_confirmed_down
     assert node.since_us is not None
     assert {trouble for _, trouble in troubles(state)} <= {"down", "unsure"}
 

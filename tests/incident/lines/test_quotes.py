@@ -20,7 +20,7 @@ def quoting(request, tmp_path):
 @pytest.mark.parametrize("block", [1, 7, 64, 1 << 20])
 @pytest.mark.parametrize("line", [1, 2, 499, 1000])
 def test_a_line_is_found_whatever_the_size_of_the_blocks(quoting, monkeypatch, block, line):
-    monkeypatch.setattr(quotes, "_BLOCK", block)
+    monkeypatch.setattr(quotes, "_BLOCK_SIZE", block)
     assert quoting.evidence(Source("node01/log", line)).text == f"line {line}"
 
 
@@ -34,7 +34,7 @@ def test_the_lines_around_come_with_their_numbers(quoting):
 @pytest.mark.parametrize("known", [(), (1,), (40,), (3, 17, 18, 60), (60,)], ids=str)
 def test_a_stretch_is_told_alike_from_whatever_place_is_known(tmp_path, monkeypatch, few, known):
     """It is read forwards from a known line before it, or backwards from one behind it, where that is nearer."""
-    monkeypatch.setattr(quotes, "_SMALL_BLOCK", few)
+    monkeypatch.setattr(quotes, "_SMALL_BLOCK_SIZE", few)
     lines = [b"line %d" % number + b"." * (number % 3) + b"\n" for number in range(1, 61)]
     begins = array("q", (sum(map(len, lines[: number - 1])) for number in known))
     (tmp_path / "log").write_bytes(b"".join(lines))
@@ -68,7 +68,7 @@ def ahead_of(quoting, wanted, file="node01/log"):
 
 @pytest.mark.parametrize("block", [1, 64, 1 << 20])
 def test_stretches_that_overlap_are_read_in_one_pass_in_any_order(quoting, monkeypatch, block):
-    monkeypatch.setattr(quotes, "_BLOCK", block)
+    monkeypatch.setattr(quotes, "_BLOCK_SIZE", block)
     wanted = [(990, 1003), (5, 9), (7, 8), (5, 5), (1, 2), (2000, 2001)]
     found = ahead_of(quoting, wanted)
     assert {stretch: [quoted.line for quoted in lines] for stretch, lines in found.items()} == {

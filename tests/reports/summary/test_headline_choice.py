@@ -44,7 +44,7 @@ def verdict(made, *findings):
         ({"resources": 0}, ["Nothing is down", NODES, NO_FAILURE]),
         ({"members": Members(0, 0)}, ["Nothing is down", RESOURCES, NO_FAILURE]),
         ({"members": Members(0, 0), "resources": 0}, ["Current state not known"]),
-        ({"members": Members(2, 1, (NodeOutage("node02", is_known=True, since_us=None),))},
+        ({"members": Members(2, 1, (NodeOutage("node02", is_confirmed_down=True, since_us=None),))},
          ["Node down: node02", "1 of 2 nodes online", RESOURCES]),
     ],
 )  # fmt: skip

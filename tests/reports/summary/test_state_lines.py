@@ -118,7 +118,7 @@ def test_without_a_status_output_the_state_is_not_known():
 
 
 def test_a_lost_node_is_named_and_one_in_standby_is_not_online():
-    lost = NodeOutage("node07", is_known=False, since_us=BEGIN_US)
+    lost = NodeOutage("node07", is_confirmed_down=False, since_us=BEGIN_US)
     parts = shown(members=Members(16, 15, (lost,), ("node02",)))
     assert parts[:2] == ["Node lost: node07", "15 of 16 nodes online (node02 in standby)"]
 

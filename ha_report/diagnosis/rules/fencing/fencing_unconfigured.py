@@ -279,7 +279,7 @@ def _unusable_devices(incident: Incident, node: str) -> list[UnusableDevice]:
 
 
 def _disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None:
-    if not is_disabled(incident, name) and history_of(incident).unwanted_now(name) != DISABLED:
+    if not is_disabled(incident, name) and history_of(incident).disabled_or_removed(name) != DISABLED:
         return None
     device = resource_of(incident, name)
     configured = incident.quotes.around(device.source, 0, _DEFINITION_LINES) if device else []

@@ -125,7 +125,9 @@ def node_outside(incident: Incident) -> Iterator[Finding]:
     """Say that a machine is up, and Pacemaker has not started there since it booted, and why."""
     for node in cluster_nodes(incident):
         outside = outside_cluster(incident, node)
-        if outside and (outside.disabled or not (outside.is_refused or _has_failed_to_start(incident, node, outside))):
+        if outside and (
+            outside.disabled or not (outside.is_refused_by_sbd or _has_failed_to_start(incident, node, outside))
+        ):
             yield _not_rejoined(incident, node, outside)
 
 
@@ -148,7 +150,7 @@ def _not_rejoined(incident: Incident, node: str, outside: NodeOutsideCluster) ->
     why = not_enabled(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
     unknown = (
         Phrase("Pacemaker is enabled at boot, so it may still be waiting for other units.")
-        if outside.is_known
+        if outside.is_unit_state_known
         else Phrase("These files do not show whether it is enabled at boot.")
     )
     if not outside.disabled:
