@@ -8,6 +8,8 @@ from xml.sax.saxutils import quoteattr
 from ha_report.diagnosis.investigation.drbd_devices import drbd_connections
 from ha_report.incident.cluster_config.lookups import agent_of, multi_node_resources
 from ha_report.incident.event_lookups import events_of
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import cluster_nodes, is_node_up
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model.core import PROMOTED, UNPROMOTED, base_name
@@ -39,7 +41,7 @@ def recovery_of(incident):
     clock = (begin + STEP * number for number in count())
     places = _places(incident, nodes)
     restarts = (line for name in places for line in _restart(incident, name, places, nodes))
-    lines = (*dict.fromkeys(_repaired_links(incident)), *_joins(incident, nodes), *restarts)
+    lines = (*dict.fromkeys(_repaired_links(incident)), *_joins(incident, nodes), *_answered_pings(incident), *restarts)
     log = "".join(f"{next(clock).isoformat()} {node} {program}[77]: {text}\n" for node, program, text in lines)
     return {
         "recovery.log": log,
@@ -76,6 +78,12 @@ def _repaired_links(incident):
         for down, up in LINK_REPAIRS.items():
             if event.writer and (found := re.search(down, event.text)):
                 yield event.writer, event.program, found.expand(up)
+
+
+def _answered_pings(incident):
+    for loss in facts_of(incident, FactKind.PING_LOST):
+        if loss.lasts:
+            yield loss.node, "pacemaker-attrd", f"notice: Setting {loss.detail}[{loss.node}]: 0 -> 1000"
 
 
 def _joins(incident, nodes):
