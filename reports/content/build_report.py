@@ -11,7 +11,7 @@ from ha_report.incident.history.downtime import downtime
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model.core import NodeState, Source
 from ha_report.incident.nodes.node_differences import differences_of
-from ha_report.incident.story.build_story import steps
+from ha_report.incident.story.build_story import fact_steps
 from ha_report.incident.story.changes import with_change_steps
 from ha_report.incident.story.chapters import is_outdated
 from ha_report.incident.story.model import FactStep
@@ -53,7 +53,7 @@ def build_report(
     """
     from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
-    story_steps = with_change_steps(incident, steps(incident))
+    story_steps = with_change_steps(incident, fact_steps(incident))
     report = _base_report(incident, findings, version, story_steps)
     report.timeline = _focused_timeline(incident, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
@@ -73,7 +73,7 @@ def build_report(
 
 def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
-    report = _base_report(incident, findings, version, with_change_steps(incident, steps(incident)))
+    report = _base_report(incident, findings, version, with_change_steps(incident, fact_steps(incident)))
     report.timeline = _focused_timeline(incident, report, for_terminal=True)
     if not report.story:
         _, report.excerpt = _rows_and_excerpt(incident, report)
@@ -82,7 +82,7 @@ def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, versi
 
 def build_without_timeline(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
     """Return as much of the report as `show` prints by default."""
-    report = _base_report(incident, findings, version, with_change_steps(incident, steps(incident)))
+    report = _base_report(incident, findings, version, with_change_steps(incident, fact_steps(incident)))
     return in_original_lines(report, incident.line_maps)
 
 

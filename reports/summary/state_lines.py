@@ -20,7 +20,13 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.tolerances import APPROXIMATE_TIME, ONE_GATHERING
 from ha_report.incident.wording.of_resources import how_often
-from ha_report.incident.wording.times import duration_text, for_how_long, since, since_all, time_formatter
+from ha_report.incident.wording.times import (
+    common_since_phrase,
+    duration_text,
+    for_how_long,
+    since_phrase,
+    time_formatter,
+)
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
 from reports.summary.summary_data import StateLine
@@ -138,15 +144,16 @@ def _line_with_start_times(incident: Incident, kind: str, label: str, facts: Map
     if not begins:
         text = names
     elif len(begins) == len(facts) and times[-1] - times[0] <= APPROXIMATE_TIME:
-        text = Phrase("{names}, {since}", names=names, since=since_all([*begins.values()], clock))
+        text = Phrase("{names}, {since}", names=names, since=common_since_phrase([*begins.values()], clock))
     elif len(facts) <= MAX_NAMES_WITH_TIMES:
         names_with_times = (
-            Phrase("{name} {since|}", name=name, since=since(begins.get(name, Bounds()), clock)) for name in facts
+            Phrase("{name} {since|}", name=name, since=since_phrase(begins.get(name, Bounds()), clock))
+            for name in facts
         )
         text = Phrase.joined(names_with_times, ", ")
     else:
         first = min(begins.values(), key=lambda begin: begin.latest_us or 0)
-        text = Phrase("{names}, some {since}", names=names, since=since(first, clock))
+        text = Phrase("{names}, some {since}", names=names, since=since_phrase(first, clock))
     return StateLine(kind, label, text, ids_of(fact for name_facts in facts.values() for fact in name_facts))
 
 

@@ -16,7 +16,7 @@ from ha_report.incident.cluster_config.lookups import CLONES, agent_of, multi_no
 from ha_report.incident.facts.of_runs import dated_gaps, dated_run_intervals
 from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import RunInterval, concurrent_runs, doubtful_periods
+from ha_report.incident.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.times import instant
@@ -265,7 +265,7 @@ def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list
     for first, second in concurrent_runs(incident):
         until_us = min(first.end_us or end_us, second.end_us or end_us)
         add(first.resource, second.begin_us, until_us, "twice", quantity=2, evidence=lines.get(second.source))
-    for period in doubtful_periods(incident):
+    for period in possibly_running_periods(incident):
         add(
             period.resource,
             period.begin_us,

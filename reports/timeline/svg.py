@@ -15,7 +15,7 @@ from markupsafe import Markup, escape
 
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.tolerances import STANDBY_STOPS
-from ha_report.incident.wording.times import for_how_long, since
+from ha_report.incident.wording.times import for_how_long, since_phrase
 from ha_report.times import instant
 from reports.content.report_data import Bar, Lane, Mark
 from reports.text.formatting import clock_text
@@ -162,7 +162,7 @@ class SvgWriter:
             return clock_text(instant(time_us).astimezone(bar.begin.tzinfo).replace(microsecond=0), self.day)
 
         outage, short = bar.outage, str(state_macro("down-short", bar.is_dc, "", 0, brief=True)).strip()
-        time = outage and (since(outage.begin, clock) if outage.lasts else for_how_long(outage.length))
+        time = outage and (since_phrase(outage.begin, clock) if outage.lasts else for_how_long(outage.length))
         return str(state_macro("down", bar.is_dc, self.printed(time), 0, brief=True)).strip() if time else short, short
 
     def _bar_labels(self, bar: Bar, state_macro: SentenceMacro) -> tuple[str, str]:

@@ -21,7 +21,7 @@ from ha_report.diagnosis.advice.tools_and_versions import (
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import StackFacts
-from ha_report.incident.nodes.membership_changes import name_of
+from ha_report.incident.nodes.membership_changes import name_if_known
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
@@ -128,7 +128,7 @@ def stop_cluster(incident: Incident, node: str) -> Command:
 
 def lost_node_steps(incident: Incident, node: str, reporter: str | None, *, fenced: bool = False) -> Iterator[str]:
     """Yield the steps to see from the node `reporter` whether a lost node answers, and what to do if not."""
-    name = name_of(node)
+    name = name_if_known(node)
     if name is None:
         yield Phrase("Check the host name of {node}:", node=node)
         yield cluster_daemons.CLUSTER_NODES

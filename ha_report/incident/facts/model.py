@@ -97,16 +97,16 @@ class Fact(NamedTuple):
         return Bounds(shortest_us, longest_us)
 
 
-def numbered(facts: Iterable[Fact]) -> list[Fact]:
+def sorted_with_ids(facts: Iterable[Fact]) -> list[Fact]:
     """Return the facts of one kind in order of time, those without a time last, each with its id."""
     ordered = sorted(facts, key=order_of)
     return [fact._replace(id=f"{fact.kind.value}-{number}") for number, fact in enumerate(ordered, 1)]
 
 
-def numbered_by_key(facts: Mapping[_Key, Fact]) -> dict[_Key, Fact]:
-    """Give facts their ids as `numbered` does, and keep each under its key."""
+def with_ids_by_key(facts: Mapping[_Key, Fact]) -> dict[_Key, Fact]:
+    """Give facts their ids as `sorted_with_ids` does, and keep each under its key."""
     keys = sorted(facts, key=lambda key: order_of(facts[key]))
-    return dict(zip(keys, numbered(facts[key] for key in keys), strict=True))
+    return dict(zip(keys, sorted_with_ids(facts[key] for key in keys), strict=True))
 
 
 def order_of(fact: Fact) -> int:

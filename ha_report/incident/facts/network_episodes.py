@@ -12,7 +12,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Onset, absence_at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.membership_changes import name_of, node_names
+from ha_report.incident.nodes.membership_changes import name_if_known, node_names
 from ha_report.incident.nodes.partitions import Partition
 from ha_report.incident.tolerances import ATTRIBUTE_TO_STOP, CAUSE_TO_SPLIT, CLOCK_SKEW, LONGEST_TOKEN, ROUNDING
 
@@ -45,7 +45,7 @@ def is_part_of_departure(incident: Incident, link: Fact) -> bool:
     if any(link.span[1] >= (split.time_us or 0) for split in splits):
         return True
     endpoints = {link.node, *link.others}
-    has_unknown_end = not link.others or name_of(link.others[0]) is None
+    has_unknown_end = not link.others or name_if_known(link.others[0]) is None
     return any(
         (has_unknown_end or episode.node in endpoints) and link.span[1] >= episode.departure.time_us - CLOCK_SKEW
         for episode in episodes_during(incident, failure_span)

@@ -2,7 +2,7 @@
 
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import BOOT, CONFIGURATION_KINDS, TICKET, Change
-from ha_report.incident.facts.model import Fact, FactKind, numbered
+from ha_report.incident.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.history.time_bounds import at, within
 from ha_report.incident.incident import Incident, per_incident
@@ -16,10 +16,10 @@ _MAX_MONITORS = 20  # failed monitors; limited, as the log is read again around 
 def change_facts(incident: Incident) -> dict[Change, Fact]:
     """Return the fact of each change; a boot is a fact of its own."""
     distinct = list(dict.fromkeys(change for change in changes_of(incident) if change.kind != BOOT))
-    return dict(zip(distinct, numbered(map(_change_fact, distinct)), strict=True))
+    return dict(zip(distinct, sorted_with_ids(map(_change_fact, distinct)), strict=True))
 
 
-def changes(incident: Incident) -> list[Fact]:
+def all_change_facts(incident: Incident) -> list[Fact]:
     """Return what was changed, in the cluster and on its nodes."""
     return list(change_facts(incident).values())
 
@@ -40,7 +40,7 @@ def _change_fact(change: Change) -> Fact:
     )
 
 
-def jobs(incident: Incident) -> list[Fact]:
+def job_facts(incident: Incident) -> list[Fact]:
     """Return the jobs that began just before one of the latest failed monitors."""
     monitors = [failure for failure in failed_facts(incident) if is_recurring_monitor(failure)][-_MAX_MONITORS:]
     runs = {
@@ -49,7 +49,7 @@ def jobs(incident: Incident) -> list[Fact]:
         for preceding_jobs in jobs_before(incident, failure)
         for job in preceding_jobs
     }
-    return numbered(_job_fact(node, job) for (node, _, _), job in runs.items())
+    return sorted_with_ids(_job_fact(node, job) for (node, _, _), job in runs.items())
 
 
 def _job_fact(node: str | None, job: ScheduledJob) -> Fact:

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.tickets_and_dates import ticket_changes
 from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered, numbered_by_key
-from ha_report.incident.facts.of_nodes import absent
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids, with_ids_by_key
+from ha_report.incident.facts.of_nodes import all_absence_facts
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absence_at, absences_of
 from ha_report.incident.history.final_status import last_status, members_of
@@ -38,7 +38,7 @@ def links_down(incident: Incident) -> list[Fact]:
     for link_facts in grouped(one_sided, lambda fact: (frozenset((fact.node, *fact.others)), fact.detail)).values():
         ordered = sorted(link_facts, key=lambda fact: fact.time_us or 0)
         merged += map(_merge_link_reports, in_runs(ordered, _is_peer_report))
-    return numbered(merged)
+    return sorted_with_ids(merged)
 
 
 def _links_by_writer(incident: Incident) -> Iterator[Fact]:
@@ -148,7 +148,7 @@ def split_facts(incident: Incident) -> dict[Partition | None, Fact]:
         by_partition[None] = Fact(
             FactKind.SPLIT, begin, None, sides=sides, sources=distinct_sources(status and status.source)
         )
-    return numbered_by_key(by_partition)
+    return with_ids_by_key(by_partition)
 
 
 def splits(incident: Incident) -> list[Fact]:
@@ -246,7 +246,7 @@ def quorum_loss_facts(incident: Incident) -> list[Fact]:
                 sources=(status.source,),
             )
         )
-    return numbered(fact._replace(follows=_causing_absence_id(incident, fact)) for fact in facts)
+    return sorted_with_ids(fact._replace(follows=_causing_absence_id(incident, fact)) for fact in facts)
 
 
 def _quorum_events_by_node(incident: Incident) -> dict[str | None, list[Event]]:
@@ -297,7 +297,7 @@ def _causing_absence_id(incident: Incident, fact: Fact) -> str | None:
     time_us = (fact.time_us or END_OF_TIME) + CLOCK_SKEW
     ongoing = (
         absence
-        for absence in reversed(absent(incident))
+        for absence in reversed(all_absence_facts(incident))
         if (absence.time_us or 0) <= time_us <= absence.span[1] + CLOCK_SKEW
     )
     return next((absence.id for absence in ongoing), None)
@@ -316,7 +316,7 @@ def tickets(incident: Incident) -> list[Fact]:
         by_ticket.setdefault(ticket.name, []).append(
             switch_in_status(incident.window_us[1], ticket.source, is_on=ticket.is_granted)
         )
-    return numbered(
+    return sorted_with_ids(
         Fact(FactKind.TICKET, period.begin, period.end, detail=name, sources=period.sources)
         for name, observations in by_ticket.items()
         for period in switched_on_periods(observations)

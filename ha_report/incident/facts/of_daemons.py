@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_by, time_or_end
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered_by_key, order_of
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, with_ids_by_key
 from ha_report.incident.facts.of_fencing import result_facts
 from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident, per_incident
@@ -48,7 +48,7 @@ def death_facts(incident: Incident) -> dict[Event, Fact]:
         event: _death_fact(event)._replace(how="stopped", detail=COROSYNC, reason=None)
         for event in corosync_stops_under_pacemaker(incident)
     }
-    return numbered_by_key(died | stopped)
+    return with_ids_by_key(died | stopped)
 
 
 def _death_count(incident: Incident, death: Event) -> int:
@@ -100,7 +100,7 @@ def fencing_notifications(incident: Incident) -> list[Fact]:
 def notice_facts(incident: Incident) -> dict[FencingNotice, Fact]:
     """Return the fact for each such notice."""
     notices = (_build_notice(incident, line) for line in distinct_events(events_of(incident, "fencing-of-itself")))
-    return numbered_by_key({notice: _notice_fact(incident, notice) for notice in notices})
+    return with_ids_by_key({notice: _notice_fact(incident, notice) for notice in notices})
 
 
 def _build_notice(incident: Incident, line: Event) -> FencingNotice:

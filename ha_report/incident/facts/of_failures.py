@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from ha_report.incident.cluster_config.lookups import migration_threshold_of, primitives_in, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.absences import Onset, absences_of
 from ha_report.incident.history.final_status import last_status
@@ -37,10 +37,10 @@ _ONSETS_KEEPING_HISTORY = (Onset.CUT_OFF, Onset.LOST, Onset.UNKNOWN)  # it may c
 def failed_facts(incident: Incident) -> dict[Failure, Fact]:
     """Return the fact of each failure."""
     ordered = sorted(failures(incident), key=lambda failure: failure.time_us or END_OF_TIME)
-    return dict(zip(ordered, numbered(map(_failure_fact, ordered)), strict=True))
+    return dict(zip(ordered, sorted_with_ids(map(_failure_fact, ordered)), strict=True))
 
 
-def failed(incident: Incident) -> list[Fact]:
+def all_failure_facts(incident: Incident) -> list[Fact]:
     """Return the failed operations; identical failures in a row are one fact."""
     return list(failed_facts(incident).values())
 
@@ -109,7 +109,7 @@ def clean_ups(incident: Incident) -> list[Fact]:
                     sources=distinct_sources(first),
                 )
             )
-    return numbered(facts)
+    return sorted_with_ids(facts)
 
 
 def _is_about_resource(event: Event) -> bool:

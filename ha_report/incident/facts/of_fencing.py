@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.incident.event_lookups import distinct_events, events_of, logged_about
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_nodes import absent_facts, id_of_absence
 from ha_report.incident.grouping import grouped, in_runs
@@ -33,10 +33,10 @@ def request_facts(incident: Incident) -> dict[FenceRequest, Fact]:
         (request for node_requests in fence_requests(incident).values() for request in node_requests),
         key=lambda item: item.time_us,
     )
-    return dict(zip(requests, numbered(_request_fact(incident, request) for request in requests), strict=True))
+    return dict(zip(requests, sorted_with_ids(_request_fact(incident, request) for request in requests), strict=True))
 
 
-def requests(incident: Incident) -> list[Fact]:
+def all_request_facts(incident: Incident) -> list[Fact]:
     """Return the requests to fence a node."""
     return list(request_facts(incident).values())
 
@@ -85,14 +85,14 @@ def devices_tried(incident: Incident) -> list[Fact]:
             facts.append(
                 fact._replace(follows=id_of_absence(incident, node, first.time_us), sources=distinct_sources(first))
             )
-    return numbered(facts)
+    return sorted_with_ids(facts)
 
 
 def _is_retry(run: list[Event], event: Event) -> bool:
     return (event.time_us or 0) - (run[-1].time_us or 0) <= FENCE_DEVICE_TO_RESULT
 
 
-def results(incident: Incident, kind: FactKind) -> list[Fact]:
+def result_facts_of_kind(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return the fencings that succeeded, those that failed, or those that were confirmed by hand."""
     return [fact for fencing_facts in result_facts(incident).values() for fact in fencing_facts if fact.kind is kind]
 
@@ -116,7 +116,7 @@ def result_facts(incident: Incident) -> dict[Fencing, list[Fact]]:
     by_fencing: dict[Fencing, list[Fact]] = {fencing: [] for fencing in fencings(incident)}
     for kind in (FactKind.FENCING_FAILED, FactKind.FENCED, FactKind.FENCING_CONFIRMED):
         pairs_of_kind = sorted((pair for pair in pairs if pair[1].kind is kind), key=lambda pair: pair[1].time_us or 0)
-        for (fencing, _), fact in zip(pairs_of_kind, numbered(fact for _, fact in pairs_of_kind), strict=True):
+        for (fencing, _), fact in zip(pairs_of_kind, sorted_with_ids(fact for _, fact in pairs_of_kind), strict=True):
             by_fencing[fencing].append(fact)
     return by_fencing
 

@@ -7,7 +7,7 @@ from ha_report.incident.changes.model import ADDED, CONSTRAINT, DELETED
 from ha_report.incident.cluster_config.constraint_graph import MINUS_INFINITY, constraints, is_for_promoted_role
 from ha_report.incident.cluster_config.lookups import FALSE, configurations, primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.incident.facts.of_failures import bans_by_failures, failures_with_on_fail
 from ha_report.incident.facts.of_outages import outages
 from ha_report.incident.grouping import grouped
@@ -34,7 +34,7 @@ _BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P
 
 def bans(incident: Incident) -> list[Fact]:
     """Return when failures or a location constraint kept a resource off a node."""
-    return numbered([*bans_by_failures(incident), *_bans_by_constraints(incident)])
+    return sorted_with_ids([*bans_by_failures(incident), *_bans_by_constraints(incident)])
 
 
 def _bans_by_constraints(incident: Incident) -> Iterator[Fact]:
@@ -72,9 +72,9 @@ def _bans_by_constraints(incident: Incident) -> Iterator[Fact]:
             )
 
 
-def holds(incident: Incident) -> list[Fact]:
+def hold_facts(incident: Incident) -> list[Fact]:
     """Return when a resource was disabled, deleted or unmanaged, held by its on-fail, or not started for lack of quorum."""
-    return numbered(
+    return sorted_with_ids(
         [
             *_disabled_or_removed_holds(incident),
             *_unmanaged_holds(incident),

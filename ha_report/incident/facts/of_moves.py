@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.facts.model import Fact, FactKind, numbered
+from ha_report.incident.facts.model import Fact, FactKind, sorted_with_ids
 from ha_report.incident.facts.of_outages import outages, run_end_us
 from ha_report.incident.facts.of_runs import BoundedRun, killed_starts, runs_of
 from ha_report.incident.grouping import grouped
@@ -17,7 +17,7 @@ from ha_report.incident.incident import Incident, per_incident
 
 def moves(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return when a resource went from one node to another, or with RESTARTED when it started again on its node."""
-    return numbered(fact for fact in _moves_and_restarts(incident) if fact.kind is kind)
+    return sorted_with_ids(fact for fact in _moves_and_restarts(incident) if fact.kind is kind)
 
 
 @per_incident
@@ -76,13 +76,13 @@ def _move_or_restart_fact(
     return fact._replace(kind=FactKind.RESTARTED) if is_fully_logged and (has_failed or not is_clone) else None
 
 
-def ran_twice(incident: Incident) -> list[Fact]:
+def double_run_facts(incident: Incident) -> list[Fact]:
     """Return when a service that is not a clone certainly ran on two nodes at once."""
     facts: list[Fact] = []
     for name, runs in runs_of(incident, FactKind.RAN).items():
         if name not in multi_node_resources(incident) and is_user_service(incident, name):
             facts += _overlap_facts(runs)
-    return numbered(facts)
+    return sorted_with_ids(facts)
 
 
 def _overlap_facts(runs: list[BoundedRun]) -> Iterator[Fact]:

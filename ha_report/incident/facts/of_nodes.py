@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, logged_about
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.incident.facts.of_failures import failures_with_on_fail
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
 from ha_report.incident.history.dc_and_modes import dc_times
@@ -32,10 +32,10 @@ _MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
 def absent_facts(incident: Incident) -> dict[Absence, Fact]:
     """Return the fact of each absence."""
     ordered = sorted(absences(incident), key=lambda absence: absence.begin.time_us or END_OF_TIME)
-    return dict(zip(ordered, numbered(map(_absence_fact, ordered)), strict=True))
+    return dict(zip(ordered, sorted_with_ids(map(_absence_fact, ordered)), strict=True))
 
 
-def absent(incident: Incident) -> list[Fact]:
+def all_absence_facts(incident: Incident) -> list[Fact]:
     """Return when nodes were not members."""
     return list(absent_facts(incident).values())
 
@@ -65,10 +65,10 @@ def _absence_fact(absence: Absence) -> Fact:
     )
 
 
-def members(incident: Incident) -> list[Fact]:
+def member_facts(incident: Incident) -> list[Fact]:
     """Return when nodes were members, of the cluster or of their side of a split."""
     facts = (fact for node in history_of(incident).nodes for fact in _membership_facts(incident, node))
-    return numbered(part for fact in facts for part in _without_minority_periods(incident, fact))
+    return sorted_with_ids(part for fact in facts for part in _without_minority_periods(incident, fact))
 
 
 def _without_minority_periods(incident: Incident, fact: Fact) -> Iterator[Fact]:
@@ -126,7 +126,7 @@ def _membership_facts(incident: Incident, node: str) -> Iterator[Fact]:
 
 def boots(incident: Incident) -> list[Fact]:
     """Return when machines booted."""
-    return numbered(
+    return sorted_with_ids(
         Fact(
             FactKind.BOOTED,
             at(boot.time_us),
@@ -160,7 +160,7 @@ def dc_terms(incident: Incident) -> list[Fact]:
                     else end
                 )
             facts.append(Fact(FactKind.DC, begin, end, node=node, sources=distinct_sources(span.source)))
-    return numbered(facts)
+    return sorted_with_ids(facts)
 
 
 def _accepted_as_dc_us(incident: Incident, node: str, span: Span) -> int:
@@ -189,7 +189,7 @@ def standbys(incident: Incident) -> list[Fact]:
         )
         for failed, end in failures_with_on_fail(incident, "standby")
     ]
-    return numbered([*_mode_facts(incident, FactKind.STANDBY, "standby"), *by_failure])
+    return sorted_with_ids([*_mode_facts(incident, FactKind.STANDBY, "standby"), *by_failure])
 
 
 def maintenances(incident: Incident) -> list[Fact]:
@@ -198,7 +198,7 @@ def maintenances(incident: Incident) -> list[Fact]:
         Fact(FactKind.MAINTENANCE, period.begin, period.end, sources=period.sources)
         for period in cluster_maintenance(incident)
     )
-    return numbered([*cluster_wide, *_mode_facts(incident, FactKind.MAINTENANCE, "maintenance")])
+    return sorted_with_ids([*cluster_wide, *_mode_facts(incident, FactKind.MAINTENANCE, "maintenance")])
 
 
 def _mode_facts(incident: Incident, kind: FactKind, mode: str) -> Iterator[Fact]:

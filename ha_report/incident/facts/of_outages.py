@@ -6,10 +6,10 @@ from itertools import accumulate, pairwise
 
 from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.incident.facts.of_cluster import quorum_loss_facts
 from ha_report.incident.facts.of_failures import last_failure
-from ha_report.incident.facts.of_nodes import absent, id_of_absence
+from ha_report.incident.facts.of_nodes import all_absence_facts, id_of_absence
 from ha_report.incident.facts.of_runs import BoundedRun, killed_starts, runs_of, stop_finished_us, unanswered_start_us
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.disabled_periods import DISABLED
@@ -35,7 +35,9 @@ def _outages_by_kind(incident: Incident) -> dict[FactKind, list[Fact]]:
     names = dict.fromkeys([*history_of(incident).periods, *(base_name(row.id) for row in incident.resources)])
     unsplit = (fact for name in names for fact in _outages_of(incident, name))
     parts = [part for fact in unsplit for part in _split_at_killed_starts(incident, fact)]
-    return {kind: numbered(fact for fact in parts if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)}
+    return {
+        kind: sorted_with_ids(fact for fact in parts if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)
+    }
 
 
 def _outages_of(incident: Incident, name: str) -> Iterator[Fact]:
@@ -292,17 +294,19 @@ def _unplanned_absences(incident: Incident) -> TimeIndex[Fact]:
     """Return the unplanned absences, indexed by the bounds of their start."""
     unplanned = (
         fact
-        for fact in absent(incident)
+        for fact in all_absence_facts(incident)
         if fact.how not in (Onset.REQUEST.value, Onset.LEFT.value, Onset.UNKNOWN.value)
     )
     return TimeIndex(unplanned, lambda fact: (fact.begin.earliest_us or fact.time_us or 0, fact.time_us or 0))
 
 
-def not_promoted(incident: Incident) -> list[Fact]:
+def unpromoted_facts(incident: Incident) -> list[Fact]:
     """Return when a promotable resource had no promoted instance, after it had had one or at the end."""
     promoted = runs_of(incident, FactKind.PROMOTED)
     names = dict.fromkeys([*promoted, *sorted(promoted_nowhere(incident))])
-    return numbered(fact for name in names for fact in _unpromoted_periods(incident, name, promoted.get(name, [])))
+    return sorted_with_ids(
+        fact for name in names for fact in _unpromoted_periods(incident, name, promoted.get(name, []))
+    )
 
 
 def _unpromoted_periods(incident: Incident, name: str, runs: list[BoundedRun]) -> Iterator[Fact]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.incident.event_lookups import distinct_events, events_of
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered, order_of
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.final_status import last_status
 from ha_report.incident.history.time_bounds import Bounds, at
@@ -17,9 +17,9 @@ def ping_losses(incident: Incident) -> list[Fact]:
     """Return when a ping attribute was 0, by the logs or else by the last status."""
     changes = _attribute_changes(incident)
     if not changes:
-        return numbered(_losses_from_status(incident))
+        return sorted_with_ids(_losses_from_status(incident))
     by_attribute = grouped(changes, lambda event: event.reason)
-    return numbered(fact for events in by_attribute.values() for fact in _losses_from_log(incident, events))
+    return sorted_with_ids(fact for events in by_attribute.values() for fact in _losses_from_log(incident, events))
 
 
 def _attribute_changes(incident: Incident) -> list[Event]:

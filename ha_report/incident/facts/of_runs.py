@@ -14,7 +14,7 @@ from ha_report.incident.event_lookups import (
     results_of,
     time_or_end,
 )
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered, order_of
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import absence_at, absences
 from ha_report.incident.history.downtime import Downtime
@@ -67,7 +67,7 @@ def runs_of(incident: Incident, kind: FactKind) -> dict[str, list[BoundedRun]]:
 def run_facts(incident: Incident, kind: FactKind) -> list[Fact]:
     """Return when resources ran on nodes, or when they were promoted there."""
     runs = (run for resource_runs in runs_of(incident, kind).values() for run in resource_runs)
-    return numbered(part for run in runs for part in _observed_parts(incident, run))
+    return sorted_with_ids(part for run in runs for part in _observed_parts(incident, run))
 
 
 def _observed_parts(incident: Incident, run: BoundedRun) -> Iterator[Fact]:

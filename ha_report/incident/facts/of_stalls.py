@@ -7,7 +7,7 @@ and kernel/hung_task.c of Linux.
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_of, logged_by
-from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, numbered, numbered_by_key, order_of
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids, with_ids_by_key
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident, per_incident
@@ -46,7 +46,7 @@ def stalls(incident: Incident) -> list[Fact]:
     events = distinct_events(events_of(incident, "process-paused", "cpu-stuck", "late-heartbeat"))
     by_node = grouped(map(_stall_fact, filter(_is_stall, events)), lambda fact: fact.node)
     runs = (run for reports in by_node.values() for run in in_runs(reports, _overlaps))
-    return numbered(max(run, key=stall_seconds) for run in runs)
+    return sorted_with_ids(max(run, key=stall_seconds) for run in runs)
 
 
 def stall_seconds(stall: Fact) -> float:
@@ -143,7 +143,7 @@ def hangs(incident: Incident) -> list[Hang]:
     by_node = grouped(timeouts, lambda failure: failure.node)
     runs = (run for on_node in by_node.values() for run in in_runs(on_node, _is_soon_after))
     fact_by_hang = {hang: hang.fact for run in runs if (hang := _hang_from_timeouts(incident, run))}
-    return [hang._replace(fact=fact) for hang, fact in numbered_by_key(fact_by_hang).items()]
+    return [hang._replace(fact=fact) for hang, fact in with_ids_by_key(fact_by_hang).items()]
 
 
 def _failed_us(failure: Failure) -> int:

@@ -150,7 +150,7 @@ def concurrent_runs_during(incident: Incident, partition: Partition) -> tuple[tu
     return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_overlap_begin_us)]
 
 
-def doubtful_periods(incident: Incident) -> Iterator[ResourcePeriod]:
+def possibly_running_periods(incident: Incident) -> Iterator[ResourcePeriod]:
     """Yield the periods after a failed operation in which a resource possibly ran, except very short ones."""
     for by_node in history_of(incident).periods.values():
         for periods in by_node.values():

@@ -26,7 +26,7 @@ def label_for_node_id(node_id: str) -> str:
     return f"node {node_id}"
 
 
-def name_of(node: str) -> str | None:
+def name_if_known(node: str) -> str | None:
     """Return the name of a node; None if only its id is known."""
     return None if " " in node else node
 
@@ -64,7 +64,7 @@ def _is_reported_by_pacemaker(change: Event, reported: list[Event]) -> bool:
     """Say whether Pacemaker reports a change, too.  Without names in corosync.conf, it has none for a node that joins."""
     time_us = change.time_us or 0
     near = between(reported, time_us - ROUNDING, time_us + MEMBERSHIP_COMPLETE)
-    if change.value in MEMBER_STATES and name_of(change.node or ""):
+    if change.value in MEMBER_STATES and name_if_known(change.node or ""):
         return any(report.node != change.writer for report in near)
     return bool(near)
 

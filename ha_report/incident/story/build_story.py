@@ -28,7 +28,7 @@ _MAX_RESTARTS = 3  # more in a row are summarised in one step
 
 
 @per_incident
-def steps(incident: Incident) -> list[FactStep]:
+def fact_steps(incident: Incident) -> list[FactStep]:
     """Return the steps of the incident in order of time, those without a time last.  Only neighbours share a sentence."""
     story: list[FactStep] = []
     for (kind, is_end), run in groupby(boundaries(incident), lambda item: (item.fact.kind, item.is_end)):

@@ -16,12 +16,12 @@ from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.incident.wording.times import (
     TimeFormatter,
+    common_since_phrase,
+    common_when_phrase,
     enclosing_bounds,
     for_how_long,
-    since_all,
     time_formatter,
-    when,
-    when_all,
+    when_phrase,
 )
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
@@ -114,8 +114,8 @@ def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) 
     ends = (fact.end if fact.end and fact.kind in _REPEATING_KINDS else displayed_time(fact) for fact in ordered)
     times = slots._replace(
         fact=first._replace(occurrences=sum(fact.occurrences for fact in facts)),
-        when=when(displayed_time(first), clock),
-        last=when(max(ends, key=lambda end: end.time_us or 0), clock),
+        when=when_phrase(displayed_time(first), clock),
+        last=when_phrase(max(ends, key=lambda end: end.time_us or 0), clock),
     )
     if first.kind is FactKind.FENCING_FAILED and ordered[-1].occurrences > 1:  # only its first attempt is dated
         times = times._replace(last="")
@@ -142,7 +142,8 @@ def describe_interruption(incident: Incident, outages: Sequence[Fact]) -> Statem
     spans = [interruption.combined for interruption in interruptions(outages)]
     if spans[-1].end and not _total_duration_phrase(incident, spans):
         return statement_of(
-            Phrase("Service became available {when|}", when=when(spans[-1].end, time_formatter(incident))), outages
+            Phrase("Service became available {when|}", when=when_phrase(spans[-1].end, time_formatter(incident))),
+            outages,
         )
     if spans[-1].end:
         return statement_of(
@@ -282,8 +283,10 @@ def _slots(facts: Sequence[Fact], times: list[Bounds], clock: TimeFormatter | No
     slots = Slots(first, abbreviated_list(names), len(names), _nodes(facts), length=length)
     if clock is None:
         return slots
-    last = when_all([fact.end or Bounds() for fact in facts], clock) if first.occurrences > 1 else ""
-    return slots._replace(when=when_all(times, clock), since=since_all(times, clock) if first.lasts else "", last=last)
+    last = common_when_phrase([fact.end or Bounds() for fact in facts], clock) if first.occurrences > 1 else ""
+    return slots._replace(
+        when=common_when_phrase(times, clock), since=common_since_phrase(times, clock) if first.lasts else "", last=last
+    )
 
 
 def statement_of(text: Phrase, facts: Sequence[Fact]) -> Statement:

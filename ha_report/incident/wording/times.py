@@ -28,7 +28,7 @@ def time_formatter(incident: Incident) -> TimeFormatter:
     return lambda time_us: TimeWord(time_us, dated=bool(days - {instant(time_us).astimezone(incident.zone).date()}))
 
 
-def when(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
+def when_phrase(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
     """Return "at 12:00:05", "at about 12:00:05", "between 12:00:00 and 12:00:35"; nothing for an unknown time."""
     earliest_us, latest_us = time
     if latest_us is None:
@@ -42,7 +42,7 @@ def when(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
     return Phrase("between {earliest} and {latest}", earliest=clock(earliest_us), latest=clock(latest_us))
 
 
-def since(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
+def since_phrase(time: Bounds, clock: TimeFormatter, *, may_round: bool = True) -> str:
     """Return "since 12:00:05", "since about 12:00:05", "since 12:00:35 or earlier"; nothing if the start is unknown."""
     earliest_us, latest_us = time
     if earliest_us is None or latest_us is None:
@@ -66,14 +66,14 @@ def are_apart(times: list[Bounds]) -> bool:
     return len(latest_times) > 1 and max(latest_times) - min(latest_times) > CLOCK_SKEW
 
 
-def when_all(times: list[Bounds], clock: TimeFormatter) -> str:
-    """Return the words of `when` that hold for each of several times."""
-    return when(enclosing_bounds(times), clock, may_round=not are_apart(times))
+def common_when_phrase(times: list[Bounds], clock: TimeFormatter) -> str:
+    """Return the words of `when_phrase` that hold for each of several times."""
+    return when_phrase(enclosing_bounds(times), clock, may_round=not are_apart(times))
 
 
-def since_all(times: list[Bounds], clock: TimeFormatter) -> str:
-    """Return the words of `since` that hold for each of several times."""
-    return since(enclosing_bounds(times), clock, may_round=not are_apart(times))
+def common_since_phrase(times: list[Bounds], clock: TimeFormatter) -> str:
+    """Return the words of `since_phrase` that hold for each of several times."""
+    return since_phrase(enclosing_bounds(times), clock, may_round=not are_apart(times))
 
 
 @lru_cache(maxsize=1024)  # an outage appears both by itself and with the start that ended it

@@ -6,7 +6,7 @@ import shutil
 import pytest
 
 from ha_report.incident.history.run_intervals import all_run_intervals
-from ha_report.incident.story.build_story import steps
+from ha_report.incident.story.build_story import fact_steps
 from tests.support.incidents import DATA, copied, diagnosed_copy, errors, incident_of
 from tests.support.paths import SHARED
 
@@ -72,7 +72,7 @@ def test_a_move_that_only_snapshots_show_is_told_with_what_is_known_of_its_time(
             ("p_ip", "node01"),
             ("p_ip", "node02"),
         ]
-        [step] = [step for step in steps(incident) if step.facts[0].resource]
+        [step] = [step for step in fact_steps(incident) if step.facts[0].resource]
     assert step.sentence == f"p_ip moved from node01 to node02 between {begin} and {end}"
 
 

@@ -10,7 +10,7 @@ from ha_report.incident.history.reboot_causes import ShutdownKind, boot_ends
 from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.membership_changes import node_names
-from ha_report.incident.story.build_story import steps
+from ha_report.incident.story.build_story import fact_steps
 from ha_report.incident.wording.phrases import format_time
 from tests.support.incidents import incident_of, set_date
 
@@ -92,7 +92,7 @@ def test_a_node_that_booted_is_up_outside_the_cluster_even_if_the_fencing_is_rep
     assert history_of(incident).nodes["node02"][-1].state == Membership.BOOTED
     assert is_node_up(incident, "node02") is False
     assert "node02 went silent between 02:01:20 and 02:01:37 without a shutdown" in [
-        step.sentence for step in steps(incident)
+        step.sentence for step in fact_steps(incident)
     ]
 
 

@@ -7,7 +7,7 @@ import pytest
 from ha_report.incident.changes import limits
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import CHANGED, FILE, SETTING, Change
-from ha_report.incident.story.build_story import steps
+from ha_report.incident.story.build_story import fact_steps
 from ha_report.incident.story.changes import with_change_steps
 from reports.content.build_report import build_report
 from tests.incident.changes.logged_changes import (
@@ -282,7 +282,7 @@ def test_a_boot_names_a_new_kernel(read):
 def test_the_story_has_a_change_before_its_effect_and_an_upgrade_in_one_step(read):
     incident = read(RUNS, setting(10.5, 6, 81), stop(10), start(100))
     with_system(incident, package_changes=tuple(package(20 + number, f"p{number}", "upgraded") for number in range(9)))
-    story = with_change_steps(incident, steps(incident))
+    story = with_change_steps(incident, fact_steps(incident))
     assert [step.kind for step in story][:4] == ["started", "changed", "down", "changed"]
     assert story[3].sentence == "Someone changed the packages p0, p1, p2, p3, p4 and 4 more on red"
 

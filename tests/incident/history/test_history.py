@@ -12,7 +12,7 @@ from ha_report.incident.history.run_intervals import concurrent_runs
 from ha_report.incident.history.service_state import service_state
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.operations.folded_failures import failures as failures_of
-from ha_report.incident.story.build_story import steps
+from ha_report.incident.story.build_story import fact_steps
 from ha_report.placement.moves import moves
 from reports.content.build_report import build_report
 from reports.exports import report_json
@@ -158,7 +158,7 @@ def test_the_same_membership_shows_that_a_clock_is_seconds_behind_after_a_boot(r
     blue = stack_started(boot, "blue"), corosync(83, "blue", formed.format(ring)), start(86, node="blue")
     incident = read(files={"red/messages": "".join(red), "blue/messages": "".join(blue), "crm.txt": GROUP})
     assert (len(concurrent_runs(incident)), resource_location(incident, "web").running) == (twice, ("blue",))
-    assert sum(" moved " in step.sentence for step in steps(incident)) == 1 - twice
+    assert sum(" moved " in step.sentence for step in fact_steps(incident)) == 1 - twice
 
 
 def test_what_target_role_stopped_was_not_down(read):

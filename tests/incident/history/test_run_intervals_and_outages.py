@@ -5,7 +5,7 @@ import pytest
 from ha_report.incident.build import build
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.last_state import has_outage, is_down_now, is_node_up, resource_location
-from ha_report.incident.history.run_intervals import all_run_intervals, concurrent_runs, doubtful_periods
+from ha_report.incident.history.run_intervals import all_run_intervals, concurrent_runs, possibly_running_periods
 from ha_report.incident.history.service_state import impaired_resources, service_state
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
@@ -100,7 +100,7 @@ def test_a_short_stay_on_a_second_node_is_a_double_and_leaves_no_gap(read):
     ],
 )
 def test_a_failed_start_leaves_a_doubt_until_something_later_settles_it(read, after, doubts):
-    found = doubtful_periods(read(result(10, "start", 1), *after))
+    found = possibly_running_periods(read(result(10, "start", 1), *after))
     assert [(seconds(stay.begin_us), seconds(stay.end_us)) for stay in found] == doubts
 
 

@@ -1,7 +1,7 @@
 """The operator's log tells each step in a plain sentence."""
 
 from ha_report.incident.model.core import Source
-from ha_report.incident.story.build_story import steps
+from ha_report.incident.story.build_story import fact_steps
 from reports.text.language import language_of
 from tests.reports.incidents import BEGIN, FAILED_START, agent, event, incident, result
 from tests.support.incidents import DATA, copied, incident_of
@@ -9,7 +9,7 @@ from tests.support.incidents import DATA, copied, incident_of
 
 def sentences(case, language="en"):
     with copied(DATA / case) as folder, incident_of(folder) as incident:
-        return [language_of(language).text(step.sentence) for step in steps(incident)]
+        return [language_of(language).text(step.sentence) for step in fact_steps(incident)]
 
 
 def in_order(wanted, story):
@@ -55,13 +55,13 @@ def test_the_same_is_told_in_japanese():
 
 def test_steps_are_in_order_of_time():
     with copied(DATA / "split-brain" / "positive") as folder, incident_of(folder) as incident:
-        times = [step.time_us for step in steps(incident) if step.time_us is not None]
+        times = [step.time_us for step in fact_steps(incident) if step.time_us is not None]
     assert times == sorted(times)
 
 
 def story_of(events, **changes):
     ordered = sorted(events, key=lambda event: event.time_us)
-    return [str(step.sentence) for step in steps(incident(ordered, **changes))]
+    return [str(step.sentence) for step in fact_steps(incident(ordered, **changes))]
 
 
 def test_the_usage_of_a_command_is_no_reason():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.incident.story.build_story import steps
+from ha_report.incident.story.build_story import fact_steps
 from tests.incident.excerpts import (
     controller,
     fenced,
@@ -19,7 +19,7 @@ from tests.incident.excerpts import (
 
 
 def sentences(incident):
-    return [str(step.sentence) for step in steps(incident)]
+    return [str(step.sentence) for step in fact_steps(incident)]
 
 
 def test_a_stop_where_a_resource_never_ran_is_no_step(read):
@@ -27,7 +27,7 @@ def test_a_stop_where_a_resource_never_ran_is_no_step(read):
 
 
 def test_a_step_is_of_the_node_that_it_is_about_and_not_of_the_one_that_logged_it(read):
-    [step] = steps(read(scheduler(0, "Forcing web away from blue after 1000000 failures (max=1)")))
+    [step] = fact_steps(read(scheduler(0, "Forcing web away from blue after 1000000 failures (max=1)")))
     assert (step.kind, step.node) == ("barred", "blue")
 
 
@@ -49,7 +49,7 @@ def test_a_restart_within_a_minute_is_one_step_with_fewer_digits_for_a_longer_ti
 
 
 def test_the_proof_of_fencing_is_the_attempt_that_worked(read):
-    [_, step] = steps(read(fenced(0, "blue", "Timer expired"), fenced(60, "blue")))
+    [_, step] = fact_steps(read(fenced(0, "blue", "Timer expired"), fenced(60, "blue")))
     assert (str(step.sentence), step.source.line) == ("blue was fenced by red", 2)
 
 
@@ -66,7 +66,7 @@ def test_the_proof_of_fencing_is_the_attempt_that_worked(read):
     ],
 )
 def test_equal_sides_come_together_and_a_node_that_was_cut_off_comes_back(read, lines, keys):
-    assert [step.kind for step in steps(read(*lines))] == keys
+    assert [step.kind for step in fact_steps(read(*lines))] == keys
 
 
 def test_what_stopped_on_two_nodes_moved_from_the_one_where_it_stopped_last(read):
@@ -85,7 +85,7 @@ def test_many_restarts_in_a_row_are_one_step(read):
 
 
 def test_a_split_that_a_fencing_ended_is_no_reunion(read):
-    assert "whole" not in [step.kind for step in steps(read(split(0), fenced(20, "blue")))]
+    assert "whole" not in [step.kind for step in fact_steps(read(split(0), fenced(20, "blue")))]
 
 
 def test_a_standby_that_only_the_scheduler_shows_has_no_exact_time(read):

@@ -8,7 +8,7 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.history.time_bounds import at
 from ha_report.incident.model.core import NodeState, ResourceState, Snapshot
-from ha_report.incident.wording.times import for_how_long, since_all
+from ha_report.incident.wording.times import common_since_phrase, for_how_long
 from ha_report.times import SECOND
 from reports.content.build_report import build_report
 from reports.exports import report_json, verdict_json
@@ -58,7 +58,9 @@ def test_a_step_gives_the_range_of_starts_that_are_seconds_apart(later, is_range
 
 
 def test_a_list_is_not_dated_by_its_last_member():
-    assert since_all([at(18 * SECOND), at(26 * SECOND)], lambda us: str(us // SECOND)) == "since 26 or earlier"
+    assert (
+        common_since_phrase([at(18 * SECOND), at(26 * SECOND)], lambda us: str(us // SECOND)) == "since 26 or earlier"
+    )
 
 
 def test_a_title_on_an_offline_node_names_its_absence():

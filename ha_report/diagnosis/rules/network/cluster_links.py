@@ -37,7 +37,7 @@ from ha_report.incident.history.later_recovery import cluster_recovered_after
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import departures
-from ha_report.incident.nodes.membership_changes import label_for_node_id, name_of, node_names
+from ha_report.incident.nodes.membership_changes import label_for_node_id, name_if_known, node_names
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
@@ -200,7 +200,7 @@ def _link_down(incident: Incident, losses: list[Fact], no_link_reports: list[Eve
     """
     link = next((fact for fact in losses if fact.lasts), losses[-1])
     shared = set.intersection(*({fact.node, *fact.others} for fact in losses))
-    node = name_of(shared.pop() or "") or link.node if len(shared) == 1 else link.node
+    node = name_if_known(shared.pop() or "") or link.node if len(shared) == 1 else link.node
     card = card_fault(incident, node, link.time_us)
     last = [report for report in no_link_reports if link.lasts and report.writer == link.node][:1]
     return Finding(

@@ -12,7 +12,7 @@ from ha_report.incident.facts.episodes import Episode, episodes, quorum_lost_in
 from ha_report.incident.facts.model import Fact
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
-from ha_report.incident.nodes.membership_changes import name_of
+from ha_report.incident.nodes.membership_changes import name_if_known
 from ha_report.incident.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
@@ -62,7 +62,7 @@ def _cut_off(incident: Incident, node: str, lost: list[Episode], quorum: Fact) -
             "It lost contact with {others} at once. They may be healthy and see each other.",
             others=listed(episode.node for episode in lost),
         ),
-        node=name_of(node),
+        node=name_if_known(node),
         claim=Claim(includes_quorum=True, facts=ids_of(quorum)),
         time=utc(first.time_us),
         evidence=quotes(incident, [*faults[:1], *first.proof[:2], *reports, *quorum.sources[:1]]),

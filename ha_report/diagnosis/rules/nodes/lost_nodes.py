@@ -33,7 +33,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
 from ha_report.incident.nodes.fence_devices import fencing_is_off
-from ha_report.incident.nodes.membership_changes import name_of
+from ha_report.incident.nodes.membership_changes import name_if_known
 from ha_report.incident.nodes.partitions import is_reported_only_by_cut_off_nodes
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
@@ -99,7 +99,7 @@ def _draft(incident: Incident, episode: Episode) -> Finding:
         confidence=CAUSE_UNKNOWN if _is_unclean(episode) else LIKELY,
         title=_title(incident, episode, quorum),
         resource=episode.node if remote else None,
-        node=name_of(episode.node),
+        node=name_if_known(episode.node),
         time=utc(departure.time_us),
         evidence=merge_evidence(
             (line for failure in remote for line in result_lines(incident, failure)),
