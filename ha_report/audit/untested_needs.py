@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.faults.can_start import inquiry_into, run
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry
 from ha_report.diagnosis.investigation.faults.spares.all_faults import spare_faults
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
-from ha_report.diagnosis.investigation.faults.spares.file_contents import other_releases
+from ha_report.diagnosis.investigation.faults.spares.file_contents import differing_package_versions
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.grouping import grouped
@@ -92,7 +92,9 @@ def _differing_items(service: SpareComparison) -> Iterator[str]:
     if not spare_faults(service.incident, service.inquiry.resource, service.inquiry.node):  # a fault may hide files
         yield from _files_on_one_node_only(service)
     yield from (
-        name for name, here, there, _ in other_releases(service) if feature_release(here) == feature_release(there)
+        name
+        for name, here, there, _ in differing_package_versions(service)
+        if feature_release(here) == feature_release(there)
     )
     spare_values, active_values = (
         {row.name: row.value for row in system_of(service.incident, node).sysctls} for node in service.nodes.values()

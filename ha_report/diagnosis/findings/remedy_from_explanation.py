@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import Command, agent_log, diagnostic_steps
 from ha_report.diagnosis.advice.logs_and_checks import has_log
-from ha_report.diagnosis.investigation.faults.paths import correction
+from ha_report.diagnosis.investigation.faults.paths import generic_fix_steps
 from ha_report.diagnosis.investigation.hypothesis import Explanation, Hypothesis
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage
 from ha_report.incident.cluster_config.lookups import parameters_of
@@ -119,7 +119,7 @@ def _correction_steps(
     """Return the step for an error message about which the files reveal nothing more."""
     files = [file.path for file in service_config_files(incident, trouble)]
     nodes = listed(other.trouble.node for other in alike if other.trouble.node)
-    return correction(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files)
+    return generic_fix_steps(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files)
 
 
 def service_config_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:

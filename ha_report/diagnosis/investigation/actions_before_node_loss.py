@@ -20,7 +20,7 @@ _NETWORK_WORDS = lazy_compile(
     r"\b(?:eth|en[ospx]\w*|em|bond|team|br|vlan|ib)\d+\b|\b(?:iptables|nftables|firewalld?)\b"
 )
 _FIREWALL = lazy_compile(r"\b(?:ip6?tables|nft(?:ables)?|firewalld?|ufw|netfilter)\b")
-_DISRUPTIVE = lazy_compile(
+_DISRUPTIVE_PROGRAM = lazy_compile(
     r"ip|if(?:down|up|config)|nmcli|netplan|networkctl|ethtool|ip6?tables\S*|nft|firewall-cmd|ufw|tc|modprobe|rmmod|sysctl"
     r"|systemctl|service|p?kill(?:all)?|dpkg|apt(?:-get)?|dnf|yum|rpm|zypper|ansible\S*|puppet|salt\S*|\S+\.(?:sh|py)"
 )
@@ -52,7 +52,8 @@ def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> S
     )
     node_changes = (change for change in recent if change.node in names and change.kind in (COMMAND, PACKAGE))
     change = next(
-        (change for change in node_changes if change.kind == PACKAGE or _DISRUPTIVE.fullmatch(change.subject)), None
+        (change for change in node_changes if change.kind == PACKAGE or _DISRUPTIVE_PROGRAM.fullmatch(change.subject)),
+        None,
     )
     if change is None:
         return None
@@ -73,11 +74,11 @@ def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> S
                 )
             )
     is_firewall = _FIREWALL.search(change.command or change.subject) is not None
-    steps = tuple(_steps(change.node, is_firewall=is_firewall))
+    steps = tuple(_steps_to_check_change(change.node, is_firewall=is_firewall))
     return Suspect(Phrase("; just before, {change}", change=change.sentence), tuple(parts), steps, is_firewall)
 
 
-def _steps(node: str | None, *, is_firewall: bool) -> Iterator[str]:
+def _steps_to_check_change(node: str | None, *, is_firewall: bool) -> Iterator[str]:
     if is_firewall:
         yield Phrase(
             "The firewall on {node} must let corosync through (by default UDP 5404 to 5412), also with the rules that"

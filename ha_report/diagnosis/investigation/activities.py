@@ -26,13 +26,13 @@ _UNIT_END = lazy_compile(
 )
 _CRON = lazy_compile(r"\(\S+\) CMD \((.+)\)")
 _SCRIPT = lazy_compile(r"(?<![\w>])/(?:usr/local|opt|srv|root|home|etc/cron)[\w./-]+")
-_ROUTINE = lazy_compile(
+_ROUTINE_PROGRAM = lazy_compile(
     r"user[@-]|pacemaker|corosync|pcsd|sbd|ssh|dbus|ha-report|systemd-(?!tmpfiles|sysctl)|sudo$|su$|kernel$|crm|cib"
 )
-_TOOL = lazy_compile(
+_CONFIGURATION_TOOL = lazy_compile(
     r"ansible|puppet|salt|chef|cf-agent|cloud-init|user(?:mod|del)|group(?:mod|del)|gpasswd|chage|(?:ch)?passwd"
 )
-_NO_EDIT = lazy_compile(r"(?:crm\w*|pcs|cibadmin) |systemctl (?:daemon-reload|reset-failed)")
+_IGNORED_COMMAND = lazy_compile(r"(?:crm\w*|pcs|cibadmin) |systemctl (?:daemon-reload|reset-failed)")
 
 
 @dataclass(eq=False)
@@ -56,16 +56,16 @@ def activities_before(incident: Incident, node: str, end_us: int) -> list[Activi
     edits = (
         change
         for change in changes
-        if change.kind in (COMMAND, FILE, PACKAGE) and not _NO_EDIT.match(change.command or "")
+        if change.kind in (COMMAND, FILE, PACKAGE) and not _IGNORED_COMMAND.match(change.command or "")
     )
-    found = [*map(_change_activity, edits), *_logged_activities(incident, node, end_us)]
+    activities = [*map(_change_activity, edits), *_logged_activities(incident, node, end_us)]
     scripts = gathered_sections(incident, node, "culprits.txt")
-    for activity in found:
+    for activity in activities:
         activity.texts += [
             (Phrase("its script mentions {words}", words=line.text), Source(line.file, line.line))
             for line in scripts.get(f"job {activity.name}", ())
         ]
-    return sorted(found, key=lambda activity: activity.begin_us)
+    return sorted(activities, key=lambda activity: activity.begin_us)
 
 
 def is_file_change(activity: Activity) -> bool:
@@ -114,28 +114,28 @@ def _change_activity(change: Change) -> Activity:
 
 def _logged_activities(incident: Incident, node: str, end_us: int) -> Iterator[Activity]:
     """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
-    managed = {unit_name(resource.agent) for resource in configured_resources(incident)}
-    latest: dict[str, Activity] = {}  # by the name under which it logs
+    managed_units = {unit_name(resource.agent) for resource in configured_resources(incident)}
+    latest_by_name: dict[str, Activity] = {}  # by the name under which it logs
     for time_us, line in lines_up_to(incident, node, end_us):
-        if (match := _MESSAGE.search(line.text)) is None or _ROUTINE.match(match["program"]):
+        if (match := _MESSAGE.search(line.text)) is None or _ROUTINE_PROGRAM.match(match["program"]):
             continue
         program, words = match["program"], match["words"]
-        done = _UNIT_END.match(words) if program == "systemd" else None
-        if done and (job := latest.get(_stem(done["unit"]))) and job.end_us is None:
+        unit_end = _UNIT_END.match(words) if program == "systemd" else None
+        if unit_end and (job := latest_by_name.get(_program_stem(unit_end["unit"]))) and job.end_us is None:
             job.end_us = time_us
-        elif begun := _activity_started_by(program, words, time_us, line):
+        elif activity := _activity_started_by(program, words, time_us, line):
             if (
-                begun.name not in managed
-                and not _ROUTINE.match(begun.name)
+                activity.name not in managed_units
+                and not _ROUTINE_PROGRAM.match(activity.name)
                 and incident.fields_of(line.text).node in (None, node)
             ):
-                latest[_stem(begun.name)] = begun
-                yield begun
-        elif (writer := latest.get(_stem(program))) and time_us <= (writer.end_us or time_us) + SECOND:
+                latest_by_name[_program_stem(activity.name)] = activity
+                yield activity
+        elif (writer := latest_by_name.get(_program_stem(program))) and time_us <= (writer.end_us or time_us) + SECOND:
             writer.texts.append((clause_of(words), Source(line.file, line.line)))
 
 
-def _stem(name: str) -> str:
+def _program_stem(name: str) -> str:
     return name.partition("@")[0].partition(".")[0]
 
 
@@ -155,6 +155,8 @@ def _activity_started_by(program: str, words: str, time_us: int, line: Evidence)
     if command := _CRON.match(words):
         name = posixpath.basename([*_SCRIPT.findall(command[1]), *command[1].split(), program][0])
         return Activity(name, Phrase("the cron job {name} ran", name=name), time_us, texts)
-    if tool := _TOOL.match(program) or (words.startswith("ansible-") and _TOOL.match(words)):
+    if tool := _CONFIGURATION_TOOL.match(program) or (
+        words.startswith("ansible-") and _CONFIGURATION_TOOL.match(words)
+    ):
         return Activity(tool[0], Phrase("{name} ran", name=tool[0]), time_us, texts, time_us)
     return None

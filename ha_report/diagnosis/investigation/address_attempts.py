@@ -35,8 +35,8 @@ _INVALID_PARAMETER = lazy_compile(
     r"IP address \[.*\] not valid|Invalid netmask|Bogus netmask|Invalid broadcast|is mandatory|address collision"
     r"|unrecognized arp_sender|exceeds maximum character|inet prefix is expected"
 )
-FINDIF = lazy_compile(r"findif.*failed")
-_RCS = (OcfRc.UNKNOWN_ERROR, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM, None)
+FINDIF_FAILED = lazy_compile(r"findif.*failed")
+_FINDIF_RETURN_CODES = (OcfRc.UNKNOWN_ERROR, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM, None)
 ROUTE_FAULT_KINDS = ("no-segment", "interface-down")
 
 
@@ -72,8 +72,8 @@ class Attempt(NamedTuple):
     @property
     def missing_nic(self) -> str | None:
         """The interface that is missing according to the agent."""
-        found = _NO_NIC.search(self.messages)
-        return next(filter(None, found.groups()), None) if found else None
+        match = _NO_NIC.search(self.messages)
+        return next(filter(None, match.groups()), None) if match else None
 
     @property
     def is_misconfigured(self) -> bool:
@@ -95,7 +95,7 @@ def attempt_of(incident: Incident, failure: Failure) -> Attempt:
 
 def may_be_findif(failure: Failure) -> bool:
     """Say whether findif can be the reason: agents run it for a start, and newer ones for each monitor."""
-    if not is_address(failure) or failure.rc not in _RCS or not agent_answered(failure):
+    if not is_address(failure) or failure.rc not in _FINDIF_RETURN_CODES or not agent_answered(failure):
         return False
     return failure.operation == "start" or (failure.operation == "monitor" and "findif" in (failure.reason or ""))
 
@@ -113,11 +113,11 @@ def start_without_nic(incident: Incident, monitor: Failure) -> Failure | None:
     """Return the start, within a minute after the monitor `monitor`, that failed because the interface was missing."""
     if not is_address(monitor) or monitor.time_us is None:
         return None
-    after = (
+    later_failures = (
         failure
         for failure in failures_at(incident, monitor.resource, monitor.node)
         if failure.time_us is not None
         and 0 <= failure.time_us - monitor.time_us <= ADDRESS_RESTARTED
         and may_be_findif(failure)
     )
-    return next((failure for failure in after if lacks_nic(attempt_of(incident, failure))), None)
+    return next((failure for failure in later_failures if lacks_nic(attempt_of(incident, failure))), None)

@@ -57,7 +57,7 @@ class ChangeRelevance(IntEnum):
     NONE = 0
     ENVIRONMENT = 1  # the node, the cluster, the rest of the group, the agents
     SERVICE = 2
-    NAMED = 3  # by the message, or it is the resource itself
+    NAMED = 3  # a message names the changed object, or the resource itself was changed
 
 
 class FindingSubject(NamedTuple):
@@ -77,17 +77,17 @@ class FindingSubject(NamedTuple):
 @per_incident
 def first_failures_by_resource(incident: Incident) -> dict[str, dict[str | None, Failure]]:
     """Map each failed resource to its first failure on each node."""
-    found: dict[str, dict[str | None, Failure]] = defaultdict(dict)
+    first_failures: dict[str, dict[str | None, Failure]] = defaultdict(dict)
     for failure in failures(incident):
-        found[failure.resource].setdefault(failure.node, failure)
-    return dict(found)
+        first_failures[failure.resource].setdefault(failure.node, failure)
+    return dict(first_failures)
 
 
 def finding_subject(incident: Incident, finding: Finding) -> FindingSubject:
     """Collect the resources, nodes, programs and paths that a finding is about."""
     names = [base_name(name) for name in (finding.resource, *finding.claim.resources[:_MAX_RESOURCES]) if name]
-    holders = {parent.id for name in names for parent in parents_of(incident, name)}
-    failed = first_failures_by_resource(incident).get(names[0], {}) if finding.resource else {}
+    parent_ids = {parent.id for name in names for parent in parents_of(incident, name)}
+    failures_by_node = first_failures_by_resource(incident).get(names[0], {}) if finding.resource else {}
     agent = (agent_of(incident, names[0]) if finding.resource else None) or ""
     values = " ".join((parameters_of(incident, names[0]) or {}).values()) if finding.resource else ""
     words = [agent.rpartition(":")[2], *(path.rpartition("/")[2] for path in _PATH.findall(values) if "bin/" in path)]
@@ -95,7 +95,7 @@ def finding_subject(incident: Incident, finding: Finding) -> FindingSubject:
         *names[:1],
         *(
             program
-            for failure in failed.values()
+            for failure in failures_by_node.values()
             for program in programs_of(from_failures.trouble_of_failure(incident, failure).agent)
         ),
     ]
@@ -103,12 +103,12 @@ def finding_subject(incident: Incident, finding: Finding) -> FindingSubject:
         *(part.words or "" for part in finding.parts),
         *(incident.fields_of(line.text).message for line in finding.evidence),
     ]
-    has_service = failed or finding.claim.topic is Topic.HELD_BACK
+    has_service = failures_by_node or finding.claim.topic is Topic.HELD_BACK
     return FindingSubject(
         topic=finding.claim.topic,
-        resources=frozenset({*names, *holders}),
-        neighbours=frozenset(member for holder in holders for member in members_in(incident, holder)),
-        nodes=frozenset(filter(None, (finding.node, *finding.claim.nodes, *failed))),
+        resources=frozenset({*names, *parent_ids}),
+        neighbours=frozenset(member for holder in parent_ids for member in members_in(incident, holder)),
+        nodes=frozenset(filter(None, (finding.node, *finding.claim.nodes, *failures_by_node))),
         programs=frozenset(_WORD.findall(" ".join(words).lower())) - _COMMON_WORDS if has_service else frozenset(),
         agents=("fence-agents",)
         if agent.startswith("stonith:")
@@ -121,7 +121,7 @@ def finding_subject(incident: Incident, finding: Finding) -> FindingSubject:
 
 def relevance_of(subject: FindingSubject, change: Change, time_us: int) -> ChangeRelevance:
     """Rate a change for a finding whose trouble began at `time_us`."""
-    if subject.faulty and change.kind not in (PACKAGE, BOOT, KERNEL) and not _may_break(subject, change):
+    if subject.faulty and change.kind not in (PACKAGE, BOOT, KERNEL) and not _may_have_caused_fault(subject, change):
         return ChangeRelevance.NONE
     if change.kind not in NODE_KINDS:
         is_reaction = (
@@ -132,12 +132,14 @@ def relevance_of(subject: FindingSubject, change: Change, time_us: int) -> Chang
             _cib_relevance(subject, change), ChangeRelevance.ENVIRONMENT if is_reaction else ChangeRelevance.NONE
         )
     if not subject.resources:
-        is_near = change.kind != COMMAND or time_us - change.time_us <= RECENT_COMMAND
+        is_recent = change.kind != COMMAND or time_us - change.time_us <= RECENT_COMMAND
         affects_stack = _AFFECTS_STACK.search((change.command if change.kind == COMMAND else change.subject) or "")
-        return ChangeRelevance.SERVICE if is_near and (affects_stack or change.kind == KERNEL) else ChangeRelevance.NONE
+        return (
+            ChangeRelevance.SERVICE if is_recent and (affects_stack or change.kind == KERNEL) else ChangeRelevance.NONE
+        )
     if subject.topic is Topic.HELD_BACK:
-        is_ended = _STOP_COMMAND.match(change.command or "") and _mentions_service(subject, change.command or "")
-        return ChangeRelevance.NAMED if change.kind == COMMAND and is_ended else ChangeRelevance.NONE
+        stops_service = _STOP_COMMAND.match(change.command or "") and _mentions_service(subject, change.command or "")
+        return ChangeRelevance.NAMED if change.kind == COMMAND and stops_service else ChangeRelevance.NONE
     if change.kind in (BOOT, KERNEL):
         return ChangeRelevance.ENVIRONMENT
     if change.kind == FILE and change.effect == CHANGED and (change.after or "").endswith(_DEFAULT_DIRECTORY_MODE):
@@ -147,7 +149,7 @@ def relevance_of(subject: FindingSubject, change: Change, time_us: int) -> Chang
     return _path_relevance(subject, change.subject) if change.kind == FILE else _command_relevance(subject, change)
 
 
-def _may_break(subject: FindingSubject, change: Change) -> bool:
+def _may_have_caused_fault(subject: FindingSubject, change: Change) -> bool:
     """Say whether a change could have caused the proven fault. Other changes to the service would be misleading."""
     text = " ".join(filter(None, (change.subject, change.name, change.before, change.command)))
     if "/etc/hosts" in text or text.startswith(_ROUTE_COMMANDS):
@@ -163,10 +165,10 @@ def _cib_relevance(subject: FindingSubject, change: Change) -> ChangeRelevance:
         is_named = is_held_back and any(
             _has_word(subject.message, word) for word in (change.subject, *change.resources)
         )
-        is_near = not subject.neighbours.isdisjoint(change.resources)
+        affects_environment = not subject.neighbours.isdisjoint(change.resources)
         if is_named:
             return ChangeRelevance.NAMED
-        if is_near:
+        if affects_environment:
             return ChangeRelevance.ENVIRONMENT
         return ChangeRelevance.NONE
     if change.kind != SETTING:
@@ -175,7 +177,7 @@ def _cib_relevance(subject: FindingSubject, change: Change) -> ChangeRelevance:
         return ChangeRelevance.NONE  # the end of a standby holds nothing back
     if is_held_back and _has_word(subject.message, name.rpartition(" ")[2]):
         return ChangeRelevance.NAMED
-    is_near = bool(
+    affects_environment = bool(
         (
             is_held_back
             and (change.subject in subject.nodes or name.endswith(("standby", "maintenance", "maintenance-mode")))
@@ -183,7 +185,7 @@ def _cib_relevance(subject: FindingSubject, change: Change) -> ChangeRelevance:
         or (subject.topic is Topic.FENCING and _FENCING_PROPERTY.match(name))
         or (subject.topic is Topic.FAULT and subject.resources and name.startswith("op_defaults"))
     )
-    return ChangeRelevance.ENVIRONMENT if is_near else ChangeRelevance.NONE
+    return ChangeRelevance.ENVIRONMENT if affects_environment else ChangeRelevance.NONE
 
 
 def _has_word(text: str, word: str) -> bool:
@@ -216,18 +218,18 @@ def _path_relevance(subject: FindingSubject, path: str) -> ChangeRelevance:
 
     if any(concerns(named.rstrip(".")) for named in _PATH.findall(subject.message)):
         return ChangeRelevance.NAMED
-    is_needed = path == "/etc/hosts" and _UNRESOLVED.search(subject.message)
+    explains_unresolved_name = path == "/etc/hosts" and _UNRESOLVED.search(subject.message)
     return (
         ChangeRelevance.SERVICE
-        if is_needed or any(map(concerns, subject.paths)) or _mentions_service(subject, path)
+        if explains_unresolved_name or any(map(concerns, subject.paths)) or _mentions_service(subject, path)
         else ChangeRelevance.NONE
     )
 
 
 def _command_relevance(subject: FindingSubject, change: Change) -> ChangeRelevance:
     command = change.command or ""
-    jobs = (word.removesuffix("timer") + "service" for word in command.split() if word.endswith(".timer"))
-    if any(_has_word(subject.message, word) for word in (*_ADDRESS.findall(command), *jobs)):
+    timer_services = (word.removesuffix("timer") + "service" for word in command.split() if word.endswith(".timer"))
+    if any(_has_word(subject.message, word) for word in (*_ADDRESS.findall(command), *timer_services)):
         return ChangeRelevance.NAMED
     affects_route = command.startswith(_ROUTE_COMMANDS) and _UNREACHABLE.search(subject.message)
     is_named = not subject.resources.isdisjoint(command.split()) or _mentions_service(subject, command)

@@ -57,8 +57,8 @@ class DaemonProblem(NamedTuple):
 @per_incident
 def daemon_problems(incident: Incident) -> tuple[DaemonProblem, ...]:
     """Return the problems that daemons report, in order of time, without those that follow from another one."""
-    problems = [problem for problem in _reported(incident) if not _is_expected(incident, problem)]
-    causes = {id(problem): _causes(problem, problems) for problem in problems}
+    problems = [problem for problem in _reported_problems(incident) if not _is_expected(incident, problem)]
+    causes = {id(problem): _explaining_problems(problem, problems) for problem in problems}
     kept = [_with_consequences(problem, problems, causes) for problem in problems if not causes[id(problem)]]
     return tuple(sorted(kept, key=lambda problem: END_OF_TIME if problem.first_us is None else problem.first_us))
 
@@ -74,19 +74,19 @@ def _may_report_problem(event: Event) -> bool:
 
 def _site_symptom_events(incident: Incident) -> Iterator[Event]:
     """Yield the remaining events that match a site's own symptom; those apply at every log level."""
-    rows = [row for row in active_site().symptoms if row.programs]
-    for event in incident.event_rows if rows else ():
+    symptoms = [symptom for symptom in active_site().symptoms if symptom.programs]
+    for event in incident.event_rows if symptoms else ():
         if not _may_report_problem(event) and any(
-            event.program in row.programs and row.search(event.text[:MAX_TEXT_LENGTH]) for row in rows
+            event.program in symptom.programs and symptom.search(event.text[:MAX_TEXT_LENGTH]) for symptom in symptoms
         ):
             yield event
 
 
-def _reported(incident: Incident) -> list[DaemonProblem]:
+def _reported_problems(incident: Incident) -> list[DaemonProblem]:
     """Return all reported problems, with equal reports of a node merged."""
     groups: dict[tuple[object, ...], list[Event]] = defaultdict(list)
-    found: dict[tuple[object, ...], tuple[Symptom, Mapping[str, str]]] = {}
-    kinds: dict[tuple[str, str | None], int] = defaultdict(int)
+    first_matches: dict[tuple[object, ...], tuple[Symptom, Mapping[str, str]]] = {}
+    counts_by_kind: dict[tuple[str, str | None], int] = defaultdict(int)
     for event in (
         *possible_problem_reports(incident),
         *failed_unit_events(incident),
@@ -100,11 +100,11 @@ def _reported(incident: Incident) -> list[DaemonProblem]:
         kind = symptom.id, event.writer
         key = (*kind, *sorted({value for name, value in names.items() if name in symptom.title_names}))
         if key not in groups:
-            kinds[kind] += 1
-            key = key if kinds[kind] <= _MAX_PROBLEMS else (*kind, "others")
+            counts_by_kind[kind] += 1
+            key = key if counts_by_kind[kind] <= _MAX_PROBLEMS else (*kind, "others")
         groups[key].append(event)
-        found.setdefault(key, match)
-    return [_problem(incident, *found[key], _deduplicated(events)) for key, events in groups.items()]
+        first_matches.setdefault(key, match)
+    return [_build_problem(incident, *first_matches[key], _deduplicated(events)) for key, events in groups.items()]
 
 
 def _was_retried(incident: Incident, event: Event) -> bool:
@@ -129,14 +129,14 @@ def _other_pasted_lines(incident: Incident) -> Iterator[Event]:
             )  # fmt: skip
 
 
-def _problem(
+def _build_problem(
     incident: Incident, symptom: Symptom, names: Mapping[str, str], events: tuple[Event, ...]
 ) -> DaemonProblem:
     writer = events[0].writer
     if "nodeid" in names:
         number = names["nodeid"]
         names = {**names, "peer": node_names(incident).get(number) or label_for_node_id(number)}
-    return DaemonProblem(symptom, writer, names, events, _restart(incident, events[-1]))
+    return DaemonProblem(symptom, writer, names, events, _next_successful_start(incident, events[-1]))
 
 
 def _deduplicated(events: Iterable[Event]) -> tuple[Event, ...]:
@@ -151,12 +151,18 @@ def _deduplicated(events: Iterable[Event]) -> tuple[Event, ...]:
 
 
 def _is_expected(incident: Incident, problem: DaemonProblem) -> bool:
-    """Say whether a healthy cluster also logs this, or the finding for a lost node covers it."""
+    """Say whether a healthy cluster also logs the problem, or the finding for a lost node covers it."""
     symptom = problem.symptom
-    near = events_of(incident, *symptom.expected_near) if symptom.expected_near else []
-    dated = {event.text for event in problem.events if event.time_us is not None}  # `systemctl status` repeats them
-    reports = (event for event in problem.events if event.time_us is not None or not near or event.text not in dated)
-    unexpected = [event for event in reports if not _is_near(near, event)]
+    excusing_events = events_of(incident, *symptom.expected_near) if symptom.expected_near else []
+    dated_texts = {
+        event.text for event in problem.events if event.time_us is not None
+    }  # `systemctl status` repeats them
+    reports = (
+        event
+        for event in problem.events
+        if event.time_us is not None or not excusing_events or event.text not in dated_texts
+    )
+    unexpected = [event for event in reports if not _is_near(excusing_events, event)]
     if len(unexpected) < symptom.least or (symptom.down == DAEMON_DOWN and _kept_running(incident, problem.events[-1])):
         return True
     return symptom.departure and any(
@@ -185,7 +191,7 @@ def _is_near(events: list[Event], event: Event) -> bool:
     )
 
 
-def _causes(problem: DaemonProblem, problems: list[DaemonProblem]) -> list[DaemonProblem]:
+def _explaining_problems(problem: DaemonProblem, problems: list[DaemonProblem]) -> list[DaemonProblem]:
     """Return the problems of the same node that explain this one."""
     return [
         other
@@ -198,8 +204,8 @@ def explains(cause: Symptom, symptom: Symptom) -> bool:
     """Say whether `symptom` is a consequence of `cause`."""
     if not symptom.follows_from(cause):
         return False
-    rows = daemon_symptoms()
-    return not cause.follows_from(symptom) or rows.index(cause) < rows.index(symptom)
+    symptoms = daemon_symptoms()
+    return not cause.follows_from(symptom) or symptoms.index(cause) < symptoms.index(symptom)
 
 
 def _overlaps_in_time(cause: DaemonProblem, problem: DaemonProblem) -> bool:
@@ -217,48 +223,50 @@ def _with_consequences(
 
 @cached_by_site(256)
 def _anchors_of(program: str | None) -> tuple[tuple[str, Symptom], ...]:
-    """Return the anchors of a program's rows, without digits, in the order of the rows.
+    """Return the anchors of a program's symptoms in order, without digits.
 
     A line without a program can be of any daemon.
     """
-    rows = (row for row in daemon_symptoms() if program is None or program in row.programs)
-    return tuple((words.translate(_NO_DIGITS), row) for row in rows for words in row.anchors)
+    symptoms = (symptom for symptom in daemon_symptoms() if program is None or program in symptom.programs)
+    return tuple((words.translate(_NO_DIGITS), symptom) for symptom in symptoms for words in symptom.anchors)
 
 
 @cached_by_site(8192)
-def _rows_for(program: str | None, text: str) -> tuple[Symptom, ...]:
+def _candidate_symptoms(program: str | None, text: str) -> tuple[Symptom, ...]:
     """Return the symptoms that may match a message. `text` has its digits removed, so that results can be cached."""
-    return tuple(dict.fromkeys(row for words, row in _anchors_of(program) if words in text))
+    return tuple(dict.fromkeys(symptom for words, symptom in _anchors_of(program) if words in text))
 
 
 def symptom_of(program: str | None, text: str) -> tuple[Symptom, Mapping[str, str]] | None:
-    """Return the first row that matches the message, with the values in it."""
-    for row in _rows_for(program, text.translate(_NO_DIGITS)):
-        if (match := row.pattern.search(text)) is not None and has_usable_values(row, match):
+    """Return the first symptom that matches the message, with the values in it."""
+    for symptom in _candidate_symptoms(program, text.translate(_NO_DIGITS)):
+        if (match := symptom.pattern.search(text)) is not None and has_usable_values(symptom, match):
             names = {**_disk_of_servant(program, text), **match.groupdict()}
-            return row, {
-                name: tidy
+            return symptom, {
+                name: stripped
                 for name, value in names.items()
-                if value and not re.search(r"[{}\0]", value) and (tidy := strip_trailing_punctuation(value))
+                if value and not re.search(r"[{}\0]", value) and (stripped := strip_trailing_punctuation(value))
             }
     return None
 
 
 def _disk_of_servant(program: str | None, text: str) -> dict[str, str]:
     """Return the disk that an sbd servant process names at the start of its message, under the key "disk"."""
-    found = _SERVANT.match(text) if program in (None, "sbd") else None
-    return {"disk": found[1]} if found else {}
+    match = _SERVANT.match(text) if program in (None, "sbd") else None
+    return {"disk": match[1]} if match else {}
 
 
-def _restart(incident: Incident, last: Event) -> Event | None:
+def _next_successful_start(incident: Incident, last: Event) -> Event | None:
     """Return the node's first successful cluster start after `last`."""
     if last.time_us is None:
         return None
     later = between(events_of(incident, "stack-started"), last.time_us + 1, END_OF_TIME - 1)
-    return next((event for event in later if event.writer == last.writer and _worked(incident, event)), None)
+    return next(
+        (event for event in later if event.writer == last.writer and _joined_cluster_after(incident, event)), None
+    )
 
 
-def _worked(incident: Incident, start: Event) -> bool:
+def _joined_cluster_after(incident: Incident, start: Event) -> bool:
     start_us = start.time_us or 0
     joined = between(
         events_of(incident, "membership", "node-state", "controller-state"), start_us, start_us + LATEST_JOIN

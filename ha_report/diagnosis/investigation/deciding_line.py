@@ -3,7 +3,7 @@
 The earliest is preferred, since later errors are usually consequences. A lead proves nothing, so reports only quote it.
 """
 
-from ha_report.diagnosis.investigation.error_classes import class_row
+from ha_report.diagnosis.investigation.error_classes import error_class_symptom
 from ha_report.diagnosis.investigation.program_messages import (
     MessageOrigin,
     ProgramMessage,
@@ -58,20 +58,24 @@ def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]
         lines = tuple(line for line in lines if not _CLIENT_REQUEST.search(line.words))
     if trouble.kind is TroubleKind.LOST_NODE:  # an ordinary program does not bring a machine down
         lines = tuple(line for line in lines if line.origin is not MessageOrigin.BYSTANDER)
-    survived = _survived(lines)
-    serious = [line for line in lines if _is_serious(line) and not (line in survived and line.level is LogLevel.NONE)]
+    demoted_lines = _lines_followed_by_success(lines)
+    serious = [
+        line for line in lines if _is_serious(line) and not (line in demoted_lines and line.level is LogLevel.NONE)
+    ]
     routine = (
         _routine_messages(incident, trouble)
         if any(line.origin is not MessageOrigin.AGENT for line in serious)
         else set()
     )
-    found: dict[str, ProgramMessage] = {}
-    survived |= _unrelated_lines(incident, trouble, serious)
-    for line in sorted(serious, key=lambda line: _rank(line, survived)):
+    leads_by_text: dict[str, ProgramMessage] = {}
+    demoted_lines |= _unrelated_lines(incident, trouble, serious)
+    for line in sorted(serious, key=lambda line: _lead_sort_key(line, demoted_lines)):
         if without_varying_numbers(line.words) not in routine:
-            found.setdefault(without_varying_numbers(line.words), line)
-    has_service_lead = any(line.origin is MessageOrigin.SERVICE and line not in survived for line in found.values())
-    return *(() if has_service_lead else _exit_message(incident, trouble)), *found.values()
+            leads_by_text.setdefault(without_varying_numbers(line.words), line)
+    has_service_lead = any(
+        line.origin is MessageOrigin.SERVICE and line not in demoted_lines for line in leads_by_text.values()
+    )
+    return *(() if has_service_lead else _exit_message(incident, trouble)), *leads_by_text.values()
 
 
 def _unrelated_lines(incident: Incident, trouble: Trouble, lines: list[ProgramMessage]) -> set[ProgramMessage]:
@@ -120,7 +124,7 @@ def deciding_line(incident: Incident, trouble: Trouble) -> ProgramMessage | None
             if message.origin is MessageOrigin.SERVICE and message.speaker != "systemd" and message.words
         ]
         line = next(
-            (message for message in service_lines[-2:] if class_row(message.words)), line
+            (message for message in service_lines[-2:] if error_class_symptom(message.words)), line
         )  # some give their reason as a warning
     if line is None or _NON_FATAL.search(line.words):
         return None
@@ -137,7 +141,7 @@ def _names_reason(line: ProgramMessage) -> bool:
     if line.origin is not MessageOrigin.SERVICE or _CLEANUP_MESSAGE.search(line.words):
         return False
     has_reason = clarity(line.words) >= Clarity.REASON or " at line " in line.words
-    return class_row(line.words) is not None or (has_reason and line.level >= LogLevel.ERROR)
+    return error_class_symptom(line.words) is not None or (has_reason and line.level >= LogLevel.ERROR)
 
 
 def _is_serious(line: ProgramMessage) -> bool:
@@ -149,7 +153,7 @@ def _is_serious(line: ProgramMessage) -> bool:
     return line.clarity >= minimum and not is_harmless(line.words)
 
 
-def _survived(lines: tuple[ProgramMessage, ...]) -> set[ProgramMessage]:
+def _lines_followed_by_success(lines: tuple[ProgramMessage, ...]) -> set[ProgramMessage]:
     """Return the non-fatal lines after which the same program reported a success."""
     attributed = [
         (line, line.source) for line in lines if line.speaker and line.source and line.origin is not MessageOrigin.PASTE
@@ -162,12 +166,12 @@ def _survived(lines: tuple[ProgramMessage, ...]) -> set[ProgramMessage]:
     }
 
 
-def _rank(line: ProgramMessage, survived: set[ProgramMessage]) -> tuple[int, ...]:
+def _lead_sort_key(line: ProgramMessage, demoted_lines: set[ProgramMessage]) -> tuple[int, ...]:
     """Return a sort key: related lines first, then lines with a reason, then by origin, specificity and time."""
     names_reason = _names_reason(line)
     return (
         line.origin is MessageOrigin.BYSTANDER,
-        line in survived,
+        line in demoted_lines,
         -line.clarity,
         line.origin,
         not names_reason,
@@ -187,13 +191,18 @@ def _routine_messages(incident: Incident, trouble: Trouble) -> set[str]:
     }
 
 
-def unrelated_shapes(incident: Incident, trouble: Trouble) -> set[str]:
+def irrelevant_messages(incident: Incident, trouble: Trouble) -> set[str]:
     """Return the normalized messages that explain nothing: they are routine, or the service continued after them."""
     lines = messages_of(incident, trouble)
     progress = last_progress(incident, trouble) if trouble.timed_out else None
-    passed = {*_survived(lines), *(line for line in lines if progress and line.time_us < progress.time_us)}
-    remaining = {without_varying_numbers(line.words) for line in lines if line not in passed}
-    return _routine_messages(incident, trouble) | ({without_varying_numbers(line.words) for line in passed} - remaining)
+    survived_lines = {
+        *_lines_followed_by_success(lines),
+        *(line for line in lines if progress and line.time_us < progress.time_us),
+    }
+    remaining = {without_varying_numbers(line.words) for line in lines if line not in survived_lines}
+    return _routine_messages(incident, trouble) | (
+        {without_varying_numbers(line.words) for line in survived_lines} - remaining
+    )
 
 
 def concurrent_error(
@@ -207,11 +216,11 @@ def concurrent_error(
         *(TimeRange(at - EDGE_OF_TROUBLE, at + EDGE_OF_TROUBLE) for at in (first_us, last_us)),
     )
     earlier, at_first, at_last = (system_messages(incident, node, period, frozenset()) for period in periods)
-    shapes = {without_varying_numbers(line.words) for line in at_last} - {
+    new_messages = {without_varying_numbers(line.words) for line in at_last} - {
         without_varying_numbers(line.words) for line in earlier
     }
     return next(
-        (line for line in at_first if without_varying_numbers(line.words) in shapes and _is_serious(line)), None
+        (line for line in at_first if without_varying_numbers(line.words) in new_messages and _is_serious(line)), None
     )
 
 
@@ -249,7 +258,7 @@ def last_progress(incident: Incident, trouble: Trouble) -> ProgramMessage | None
         if line.origin is MessageOrigin.SERVICE and line.speaker != "systemd"
     ]
     early = {without_varying_numbers(line.words) for line in lines if line.time_us < middle_us}
-    working = [
+    progress_lines = [
         line
         for line in lines
         if middle_us <= line.time_us <= period.end_us - TIMEOUT_REACTION
@@ -257,4 +266,4 @@ def last_progress(incident: Incident, trouble: Trouble) -> ProgramMessage | None
         and line.clarity is Clarity.NOTHING
         and (_PROGRESS.search(line.words) or without_varying_numbers(line.words) not in early)
     ]
-    return max(reversed(working), key=lambda line: line.time_us, default=None)
+    return max(reversed(progress_lines), key=lambda line: line.time_us, default=None)

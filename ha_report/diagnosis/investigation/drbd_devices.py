@@ -14,12 +14,12 @@ STANDALONE = "StandAlone"
 
 
 def drbd_connections(incident: Incident) -> Iterator[tuple[str | None, DrbdConnection]]:
-    """Yield the connections that the files show, each with the node that has it; None if the file does not name it."""
+    """Yield (node, connection) for each collected DRBD connection. The node is None if the file does not name it."""
     for node, facts in machine_facts(incident):
         yield from ((connection.host or node, connection) for connection in facts.drbd_connections)
 
 
-def failures_by_split(incident: Incident) -> list[Failure]:
+def failures_caused_by_disconnection(incident: Incident) -> list[Failure]:
     """Return the failures of DRBD that the lost connection explains: those for which the agent names no other cause."""
     if all(connection.state != STANDALONE for _, connection in drbd_connections(incident)):
         return []

@@ -15,28 +15,32 @@ CONTENT_ERRORS = (Error.SYNTAX, Error.KEY, Error.UNSET)
 
 
 @cached_by_site()
-def _class_rows() -> tuple[Symptom, ...]:
-    return tuple(row for row in (*active_site().symptoms, *built_in_symptoms()) if row.error_class)
+def _error_class_symptoms() -> tuple[Symptom, ...]:
+    return tuple(symptom for symptom in (*active_site().symptoms, *built_in_symptoms()) if symptom.error_class)
 
 
-def class_row(text: str) -> Symptom | None:
+def error_class_symptom(text: str) -> Symptom | None:
     """Return the symptom of the error class that a message explicitly states."""
-    return next((row for row in _class_rows() if row.search(text[:_MAX_SEARCHED_LENGTH])), None)
+    return next((symptom for symptom in _error_class_symptoms() if symptom.search(text[:_MAX_SEARCHED_LENGTH])), None)
 
 
 @cached_by_site(1024)
-def classified(text: str) -> Message:
+def classify_message(text: str) -> Message:
     """Parse a message, and tag it with each error class that it states or suggests."""
     words = text[:_MAX_SEARCHED_LENGTH].replace(" /run/systemd/unit-root/", " /")  # where systemd prepares a sandbox
-    rows = (
-        row for row in _class_rows() if row.search(words) or (row.similar and re.search(row.similar, words.lower()))
+    symptoms = (
+        symptom
+        for symptom in _error_class_symptoms()
+        if symptom.search(words) or (symptom.similar and re.search(symptom.similar, words.lower()))
     )
-    return Message(words, frozenset(Error(row.error_class) for row in rows))
+    return Message(words, frozenset(Error(symptom.error_class) for symptom in symptoms))
 
 
-def words_of_class(error: Error) -> str:
+def error_class_regex(error: Error) -> str:
     """Return an expression for the words that suggest a class, in lower case."""
-    return "|".join(row.similar for row in built_in_symptoms() if row.error_class == error.value and row.similar)
+    return "|".join(
+        symptom.similar for symptom in built_in_symptoms() if symptom.error_class == error.value and symptom.similar
+    )
 
 
 def subjects_of(message: Message) -> list[str]:
@@ -57,9 +61,9 @@ def subjects_of(message: Message) -> list[str]:
     return [*message.libraries, *others, *message.accounts] or message.paths
 
 
-def values_of(text: str) -> dict[str, str]:
+def placeholder_values_in(text: str) -> dict[str, str]:
     """Return the unambiguous values in a message, keyed by the placeholders of the error classes' texts."""
-    message = classified(text)
+    message = classify_message(text)
     candidates = {
         "port": [*map(str, message.ports)],
         "address": [*map(str, message.addresses)],

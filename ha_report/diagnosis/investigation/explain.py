@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from ha_report.diagnosis.investigation.deciding_line import has_given_up, leads_of
-from ha_report.diagnosis.investigation.error_classes import class_row, classified, values_of
+from ha_report.diagnosis.investigation.error_classes import classify_message, error_class_symptom, placeholder_values_in
 from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis
 from ha_report.diagnosis.investigation.node_hypotheses import node_hypotheses
@@ -39,34 +39,42 @@ def explain(
     incident: Incident,
     trouble: Trouble,
     rule_hypothesis: Hypothesis,
-    found: FoundSymptom | None = None,
+    symptom_match: FoundSymptom | None = None,
     nodes: str | None = None,
 ) -> Explanation:
     """Return the explanation of a trouble.
 
-    A fault that a message names takes precedence, then a known symptom, then the rule's own hypothesis. `found` is the
+    A fault that a message names takes precedence, then a known symptom, then the rule's own hypothesis. `symptom_match` is the
     symptom that triggered the rule, and `nodes` lists all nodes on which the trouble occurred.
     """
-    found = found or symptom_for(incident, trouble)
-    if node_causes := node_hypotheses(incident, trouble, has_row=found is not None):
+    symptom_match = symptom_match or symptom_for(incident, trouble)
+    if node_causes := node_hypotheses(incident, trouble, has_row=symptom_match is not None):
         return Explanation(trouble, node_causes[0], (rule_hypothesis, *node_causes), fault=node_causes[0])
-    symptom_causes = symptom_hypotheses(incident, trouble, found, nodes) if found else []
+    symptom_causes = symptom_hypotheses(incident, trouble, symptom_match, nodes) if symptom_match else []
     confirmed = (candidate for candidate in symptom_causes[1:] if candidate.row)
-    known = _with_adjusted_confidence(next(confirmed, symptom_causes[0]), found, rule_hypothesis) if found else None
-    known = _with_exit_status(incident, trouble, known) if known and _restates(known) else known
-    baseline = known or rule_hypothesis
-    reason = _reason(incident, trouble)
-    leads = _new_leads(incident, trouble, known, rule_hypothesis)
-    quoted = _worth_quoting(trouble, baseline, leads)
+    symptom_cause = (
+        _with_adjusted_confidence(next(confirmed, symptom_causes[0]), symptom_match, rule_hypothesis)
+        if symptom_match
+        else None
+    )
+    symptom_cause = (
+        _with_exit_status(incident, trouble, symptom_cause)
+        if symptom_cause and _only_restates_failure(symptom_cause)
+        else symptom_cause
+    )
+    baseline = symptom_cause or rule_hypothesis
+    reason = _agent_reason(incident, trouble)
+    leads = _new_leads(incident, trouble, symptom_cause, rule_hypothesis)
+    quoted = _leads_to_quote(trouble, baseline, leads)
     messages = _lines_to_explain(baseline, reason, (*quoted, *leads) if baseline.confidence != CERTAIN else quoted)
     faults = fault_hypotheses(incident, trouble, tuple(dict.fromkeys(line.words for line in messages)))
     fault = _with_naming_line(faults[0], messages) if faults and faults[0].confidence != POSSIBLE else None
-    is_known = known is not None and not _restates(known)
-    if fault and is_known and fault.only_locates and not fault.clause:
-        fault = fault._replace(fix=())  # the row says what to do
-    cause = fault if fault and fault.clause and not (fault.only_locates and is_known) else baseline
+    has_symptom_cause = symptom_cause is not None and not _only_restates_failure(symptom_cause)
+    if fault and has_symptom_cause and fault.only_locates and not fault.clause:
+        fault = fault._replace(fix=())  # the symptom says what to do
+    cause = fault if fault and fault.clause and not (fault.only_locates and has_symptom_cause) else baseline
     has_reason = any(line.clarity is Clarity.REASON and line.origin is MessageOrigin.SERVICE for line in quoted)
-    is_unexplained = fault is None and not is_known and not has_reason and baseline.confidence != CERTAIN
+    is_unexplained = fault is None and not has_symptom_cause and not has_reason and baseline.confidence != CERTAIN
     preceding = (
         (_earlier_failure_cause(incident, trouble, rule_hypothesis.confidence) or job_before(incident, trouble))
         if is_unexplained
@@ -84,7 +92,7 @@ def explain(
             *filter(None, [preceding]),
             *(Hypothesis(Basis.LEAD, POSSIBLE, line.words) for line in leads),
         ),
-        known,
+        symptom_cause,
         fault,
         (
             *(other for other in faults if _is_worth_reporting(other, fault, baseline)),
@@ -92,56 +100,65 @@ def explain(
             *(_coincident_errors(incident, trouble) if is_unexplained and not quoted else ()),
         ),
         reason,
-        (*quoted, *(() if known else _other_errors(incident, trouble, reason, rule_hypothesis))),
-        None if cause is fault else _headline(incident, trouble, baseline, found, reason, quoted),
+        (*quoted, *(() if symptom_cause else _other_errors(incident, trouble, reason, rule_hypothesis))),
+        None if cause is fault else _line_for_title(incident, trouble, baseline, symptom_match, reason, quoted),
     )
 
 
 def _earlier_failure_cause(incident: Incident, trouble: Trouble, confidence: Confidence) -> Hypothesis | None:
     """Return the cause of the failure that led to this one: a service that is in trouble often cannot stop, either."""
     earlier = failure_before(incident, trouble)
-    found = explain(incident, earlier, Hypothesis(Basis.RULE, POSSIBLE, "")) if earlier else None
-    if found is None or found.cause.basis is Basis.RULE or found.cause.confidence == POSSIBLE or _restates(found.cause):
+    explanation = explain(incident, earlier, Hypothesis(Basis.RULE, POSSIBLE, "")) if earlier else None
+    if (
+        explanation is None
+        or explanation.cause.basis is Basis.RULE
+        or explanation.cause.confidence == POSSIBLE
+        or _only_restates_failure(explanation.cause)
+    ):
         return None
-    cause = found.cause
+    cause = explanation.cause
     return cause._replace(
         basis=Basis.EARLIER,
         confidence=CAUSE_UNKNOWN if confidence == CAUSE_UNKNOWN else LIKELY,
         clause=Phrase("it had just failed its monitor, as {why}", why=cause.clause),
-        message=cause.message or found.headline,
+        message=cause.message or explanation.headline,
         row=None,
         longer_timeout_may_help=False,
     )
 
 
-def _restates(hypothesis: Hypothesis) -> bool:
+def _only_restates_failure(hypothesis: Hypothesis) -> bool:
     return hypothesis.row is not None and hypothesis.row.restates and hypothesis.basis is Basis.ROW
 
 
-def _is_fence_symptom(found: FoundSymptom) -> bool:
-    return found.symptom.agents[0].startswith("stonith:")
+def _is_fence_symptom(symptom_match: FoundSymptom) -> bool:
+    return symptom_match.symptom.agents[0].startswith("stonith:")
 
 
-def _generic_message(found: FoundSymptom | None) -> str | None:
+def _generic_message(symptom_match: FoundSymptom | None) -> str | None:
     """Return the full message if a symptom matched only generic text that any program might write."""
     match = (
-        found.symptom.search(found.message) if found and found.symptom.agents and not _is_fence_symptom(found) else None
+        symptom_match.symptom.search(symptom_match.message)
+        if symptom_match and symptom_match.symptom.agents and not _is_fence_symptom(symptom_match)
+        else None
     )
-    return clause_of(found.message) if found and match and is_generic_match(match) else None
+    return clause_of(symptom_match.message) if symptom_match and match and is_generic_match(match) else None
 
 
-def _with_adjusted_confidence(known: Hypothesis, found: FoundSymptom, rule_hypothesis: Hypothesis) -> Hypothesis:
+def _with_adjusted_confidence(
+    symptom_cause: Hypothesis, symptom_match: FoundSymptom, rule_hypothesis: Hypothesis
+) -> Hypothesis:
     """Adjust a symptom's confidence for a generic message or a timeout."""
-    if known.confidence == CERTAIN and _generic_message(found):
-        return known._replace(confidence=LIKELY)
+    if symptom_cause.confidence == CERTAIN and _generic_message(symptom_match):
+        return symptom_cause._replace(confidence=LIKELY)
     return (
-        known._replace(confidence=rule_hypothesis.confidence)
-        if known.longer_timeout_may_help and known.confidence != CERTAIN
-        else known
+        symptom_cause._replace(confidence=rule_hypothesis.confidence)
+        if symptom_cause.longer_timeout_may_help and symptom_cause.confidence != CERTAIN
+        else symptom_cause
     )
 
 
-def _reason(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+def _agent_reason(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
     if trouble.failure is None:
         return next((line for line in leads_of(incident, trouble) if line.origin is MessageOrigin.AGENT), None)
     words = reported_reason(incident, trouble.failure)
@@ -149,20 +166,28 @@ def _reason(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
 
 
 def _new_leads(
-    incident: Incident, trouble: Trouble, known: Hypothesis | None, rule_hypothesis: Hypothesis
+    incident: Incident, trouble: Trouble, symptom_cause: Hypothesis | None, rule_hypothesis: Hypothesis
 ) -> list[ProgramMessage]:
     """Return the best leads, excluding the symptom's own message and the rule's evidence."""
-    row = known.row if known and known.row and not (known.row.error_class and known.row.restates) else None
-    leads = (line for line in leads_of(incident, trouble) if not (row and row.regex and row.pattern.search(line.words)))
-    leads = (line for line in leads if _concerns(incident, trouble, line))
+    symptom = (
+        symptom_cause.row
+        if symptom_cause and symptom_cause.row and not (symptom_cause.row.error_class and symptom_cause.row.restates)
+        else None
+    )
+    leads = (
+        line
+        for line in leads_of(incident, trouble)
+        if not (symptom and symptom.regex and symptom.pattern.search(line.words))
+    )
+    leads = (line for line in leads if _concerns_trouble(incident, trouble, line))
     return [
         line
         for line in leads
-        if row or line.origin is MessageOrigin.AGENT or line.source not in rule_hypothesis.sources
+        if symptom or line.origin is MessageOrigin.AGENT or line.source not in rule_hypothesis.sources
     ][:_MAX_LEADS]
 
 
-def _worth_quoting(
+def _leads_to_quote(
     trouble: Trouble, baseline: Hypothesis, leads: Sequence[ProgramMessage]
 ) -> tuple[ProgramMessage, ...]:
     """Return the best lead if it adds to the hypothesis.
@@ -170,7 +195,7 @@ def _worth_quoting(
     If that error was not fatal, add the service's most severe other one.
     """
     if not leads or (
-        baseline.row and not _restates(baseline) and not _has_new_information(trouble, baseline, leads[0])
+        baseline.row and not _only_restates_failure(baseline) and not _has_new_information(trouble, baseline, leads[0])
     ):
         return ()
     lead, later = leads[0], [line for line in leads[1:] if line.origin is MessageOrigin.SERVICE]
@@ -193,24 +218,31 @@ def _other_errors(
     return [line for line in lines if " " in line.words and not is_mentioned(line.words, reason.words)][-_MAX_QUOTED:]
 
 
-def _has_new_information(trouble: Trouble, known: Hypothesis, lead: ProgramMessage) -> bool:
+def _has_new_information(trouble: Trouble, symptom_cause: Hypothesis, lead: ProgramMessage) -> bool:
     """Say whether a lead adds information to a symptom. If the cause is proved, only the service's own error does."""
-    if (known.message and is_mentioned(lead.words, known.message.words)) or lead.origin > MessageOrigin.AGENT:
+    if (
+        symptom_cause.message and is_mentioned(lead.words, symptom_cause.message.words)
+    ) or lead.origin > MessageOrigin.AGENT:
         return False
-    if known.row and known.row.error_class and known.message and known.message.origin is MessageOrigin.SERVICE:
+    if (
+        symptom_cause.row
+        and symptom_cause.row.error_class
+        and symptom_cause.message
+        and symptom_cause.message.origin is MessageOrigin.SERVICE
+    ):
         return False  # that is the deciding line, and the others follow from it
     is_vague = lead.clarity < Clarity.REASON and clarity(lead.words) < Clarity.EVENT
     if is_vague and symptom_in_messages(trouble.agent, [lead.words]):
         return False  # it matches a weaker symptom
     is_service_error = lead.origin is MessageOrigin.SERVICE and lead.clarity is Clarity.REASON
-    return known.confidence != CERTAIN or (is_service_error and trouble.kind is TroubleKind.OPERATION)
+    return symptom_cause.confidence != CERTAIN or (is_service_error and trouble.kind is TroubleKind.OPERATION)
 
 
-def _headline(
+def _line_for_title(
     incident: Incident,
     trouble: Trouble,
     baseline: Hypothesis,
-    found: FoundSymptom | None,
+    symptom_match: FoundSymptom | None,
     reason: ProgramMessage | None,
     quoted: Sequence[ProgramMessage],
 ) -> ProgramMessage | None:
@@ -221,11 +253,11 @@ def _headline(
         and _title_needs_lead(incident, trouble, baseline, reason, quoted[0])
     ):
         return quoted[0]
-    words = _generic_message(found)
+    words = _generic_message(symptom_match)
     is_in_title = (
-        found
-        and found.symptom.error_class
-        and any(value in baseline.clause for value in values_of(words or "").values())
+        symptom_match
+        and symptom_match.symptom.error_class
+        and any(value in baseline.clause for value in placeholder_values_in(words or "").values())
     )
     is_new = words and not is_in_title and not is_generic_error(words) and not is_mentioned(words, baseline.clause)
     return ProgramMessage(None, words, LogLevel.NONE, MessageOrigin.PASTE) if words and is_new else None
@@ -235,14 +267,14 @@ def _title_needs_lead(
     incident: Incident, trouble: Trouble, baseline: Hypothesis, reason: ProgramMessage | None, lead: ProgramMessage
 ) -> bool:
     """Say whether the title of a hypothesis needs a lead."""
-    if not _is_close(trouble, lead):
+    if not _is_closely_related(trouble, lead):
         return False
     is_service_error = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
     is_final = is_service_error and trouble.timed_out and has_given_up(incident, trouble)
     if baseline.row:
         has_ended = bool(baseline.row.programs) and baseline.row.down != FAULT and baseline.confidence == CAUSE_UNKNOWN
         is_exit_message = has_ended and lead.origin is MessageOrigin.SERVICE
-        return _restates(baseline) or is_exit_message or (is_final and baseline.confidence != CERTAIN)
+        return _only_restates_failure(baseline) or is_exit_message or (is_final and baseline.confidence != CERTAIN)
     if trouble.timed_out or trouble.failure is None:
         return is_final
     if reason is None:
@@ -253,7 +285,7 @@ def _title_needs_lead(
     return is_only_reason and (is_mentioned(reason.words, lead.words) or clarity(reason.words) < Clarity.EVENT)
 
 
-def _is_close(trouble: Trouble, lead: ProgramMessage) -> bool:
+def _is_closely_related(trouble: Trouble, lead: ProgramMessage) -> bool:
     """Say whether a lead is related closely enough for a title.
 
     Over a long period, some program always logs an error.
@@ -263,7 +295,7 @@ def _is_close(trouble: Trouble, lead: ProgramMessage) -> bool:
     return lead.origin is not MessageOrigin.KERNEL or lead.clarity is Clarity.REASON
 
 
-def _concerns(incident: Incident, trouble: Trouble, line: ProgramMessage) -> bool:
+def _concerns_trouble(incident: Incident, trouble: Trouble, line: ProgramMessage) -> bool:
     """Say whether a line concerns a trouble.
 
     In a bundle, another program's line must name something that the resource uses.
@@ -284,23 +316,23 @@ def _lines_to_explain(
 
     A service error of a known class excludes other classes.
     """
-    first = baseline.message if baseline.row and not _restates(baseline) else reason
+    first = baseline.message if baseline.row and not _only_restates_failure(baseline) else reason
     lines = [
         line for line in (first, *leads[:1], *(line for line in leads if line.origin <= MessageOrigin.AGENT)) if line
     ]
-    if first and first.origin is MessageOrigin.SERVICE and class_row(first.words):
-        errors = classified(first.words).errors
-        return [line for line in lines if classified(line.words).errors <= errors]
+    if first and first.origin is MessageOrigin.SERVICE and error_class_symptom(first.words):
+        errors = classify_message(first.words).errors
+        return [line for line in lines if classify_message(line.words).errors <= errors]
     return lines
 
 
-def _with_exit_status(incident: Incident, trouble: Trouble, known: Hypothesis) -> Hypothesis:
+def _with_exit_status(incident: Incident, trouble: Trouble, symptom_cause: Hypothesis) -> Hypothesis:
     """Add the service's exit status to a symptom that only restates the failure."""
     end = service_end(incident, trouble)
     if end is None or end.by is not EndedBy.ERROR:
-        return known
-    sources = (*known.sources, *filter(None, [end.source]))
-    return known._replace(clause=exit_status_clause(end.status), cause="", sources=sources)
+        return symptom_cause
+    sources = (*symptom_cause.sources, *filter(None, [end.source]))
+    return symptom_cause._replace(clause=exit_status_clause(end.status), cause="", sources=sources)
 
 
 def _with_naming_line(fault: Hypothesis, lines: Sequence[ProgramMessage]) -> Hypothesis:
@@ -321,7 +353,7 @@ def _is_worth_reporting(other: Hypothesis, fault: Hypothesis | None, baseline: H
 
 def _coincident_errors(incident: Incident, trouble: Trouble) -> list[Hypothesis]:
     """Return the best error of another program as a coincidence: it may be the service under an unknown name."""
-    line = next((line for line in leads_of(incident, trouble) if not _concerns(incident, trouble, line)), None)
+    line = next((line for line in leads_of(incident, trouble) if not _concerns_trouble(incident, trouble, line)), None)
     if line is None or service_end(incident, trouble):
         return []
     sentence = Phrase(

@@ -7,7 +7,7 @@ from itertools import chain
 
 from ha_report.diagnosis.advice import Command, is_command
 from ha_report.diagnosis.investigation.deciding_line import leads_of
-from ha_report.diagnosis.investigation.error_classes import classified
+from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.faults.connections import connection_faults
 from ha_report.diagnosis.investigation.faults.full_file_systems import space_faults
 from ha_report.diagnosis.investigation.faults.inquiry import (
@@ -18,18 +18,22 @@ from ha_report.diagnosis.investigation.faults.inquiry import (
     best_faults,
 )
 from ha_report.diagnosis.investigation.faults.packages_and_accounts import software_faults
-from ha_report.diagnosis.investigation.faults.parameters import changed_parameters, lowered_timeout, misspelt_parameters
+from ha_report.diagnosis.investigation.faults.parameters import (
+    changed_parameter_faults,
+    lowered_timeout_fault,
+    misspelt_parameter_faults,
+)
 from ha_report.diagnosis.investigation.faults.paths import path_faults
 from ha_report.diagnosis.investigation.faults.ports_and_routes import address_faults
 from ha_report.diagnosis.investigation.faults.runtime_blockers import (
     firewall_faults,
     lock_faults,
-    stopped_processes,
+    suspended_process_faults,
     variable_faults,
 )
-from ha_report.diagnosis.investigation.faults.service_config import old_values, setting_faults
-from ha_report.diagnosis.investigation.faults.spares.unmet_needs import unmet_needs
-from ha_report.diagnosis.investigation.faults.systemd_and_kernel import reported_faults, unusual_settings
+from ha_report.diagnosis.investigation.faults.service_config import setting_faults, stale_value_faults
+from ha_report.diagnosis.investigation.faults.spares.unmet_needs import unmet_need_faults
+from ha_report.diagnosis.investigation.faults.systemd_and_kernel import logged_faults, unusual_setting_faults
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, messages_of
@@ -73,24 +77,26 @@ def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, 
     lines = [line.words for line in messages_of(incident, trouble) if line.origin <= MessageOrigin.AGENT][-_MAX_LINES:]
     parameters = parameters_of(incident, trouble.resource or "") or {}
     context = tuple(map(Message, dict.fromkeys((*parameters.values(), *lines))))
-    peers = tuple(node for node in _peers(incident, trouble.resource or "") if node != trouble.node)
-    inquiry = Inquiry(incident, trouble, trouble.node, peers, tuple(map(classified, messages)), context)
+    peers = tuple(node for node in _healthy_peers(incident, trouble.resource or "") if node != trouble.node)
+    inquiry = Inquiry(incident, trouble, trouble.node, peers, tuple(map(classify_message, messages)), context)
     faults = best_faults(
-        _downgrade_unless_named(inquiry, fault) for fault in _faults(inquiry) if not _is_from_repair(inquiry, fault)
+        _downgrade_unless_named(inquiry, fault)
+        for fault in _find_faults(inquiry)
+        if not _is_from_repair(inquiry, fault)
     )
     if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
         faults = [fault for fault in faults if fault.confidence == CERTAIN]
     others = [dict(_same_fault_on_other_nodes(inquiry, fault)) if fault is faults[0] else {} for fault in faults]
-    return tuple(_hypothesis(inquiry.node, *pair) for pair in zip(faults, others, strict=True))
+    return tuple(_hypothesis_from_fault(inquiry.node, *pair) for pair in zip(faults, others, strict=True))
 
 
-def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothesis:
+def _hypothesis_from_fault(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothesis:
     return Hypothesis(
         Basis.FAULT,
         fault.confidence,
         fault.title,
-        parts=(*fault.parts, *_also_on(fault, others)),
-        fix=tuple(_for_all_nodes({node: fault, **others})),
+        parts=(*fault.parts, *_other_nodes_parts(fault, others)),
+        fix=tuple(_merged_fix_steps({node: fault, **others})),
         verify=fault.verify,
         key=(fault.culprit, fault.title),
         culprit=fault.culprit,
@@ -101,28 +107,28 @@ def _hypothesis(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothe
     )
 
 
-def _faults(inquiry: Inquiry) -> list[Fault]:
+def _find_faults(inquiry: Inquiry) -> list[Fault]:
     if inquiry.trouble.lasts is False or not inquiry.incident.facts:
-        return best_faults((*reported_faults(inquiry), lowered_timeout(inquiry)))
+        return best_faults((*logged_faults(inquiry), lowered_timeout_fault(inquiry)))
     finders = (
-        reported_faults,
-        misspelt_parameters,
-        changed_parameters,
+        logged_faults,
+        misspelt_parameter_faults,
+        changed_parameter_faults,
         software_faults,
         space_faults,
         path_faults,
-        old_values,
+        stale_value_faults,
         address_faults,
         connection_faults,
         firewall_faults,
         lock_faults,
         variable_faults,
-        stopped_processes,
-        unmet_needs,
+        suspended_process_faults,
+        unmet_need_faults,
         setting_faults,
-        unusual_settings,
+        unusual_setting_faults,
     )  # the deepest cause first
-    return best_faults((*chain.from_iterable(find(inquiry) for find in finders), lowered_timeout(inquiry)))
+    return best_faults((*chain.from_iterable(find(inquiry) for find in finders), lowered_timeout_fault(inquiry)))
 
 
 @per_incident
@@ -137,10 +143,10 @@ def _unresolved_failures(incident: Incident, resource: str) -> dict[str | None, 
 
 
 @per_incident
-def _peers(incident: Incident, resource: str) -> tuple[str, ...]:
+def _healthy_peers(incident: Incident, resource: str) -> tuple[str, ...]:
     """Return the nodes without an unresolved failure of a resource: first where it runs, then where it ran."""
-    ran = (run.node for run in reversed(run_intervals_of(incident, resource)))
-    nodes = dict.fromkeys((*resource_location(incident, resource).running, *ran, *cluster_nodes(incident)))
+    past_nodes = (run.node for run in reversed(run_intervals_of(incident, resource)))
+    nodes = dict.fromkeys((*resource_location(incident, resource).running, *past_nodes, *cluster_nodes(incident)))
     return tuple(node for node in nodes if node not in _unresolved_failures(incident, resource))
 
 
@@ -155,14 +161,14 @@ def _same_fault_on_other_nodes(first: Inquiry, cause: Fault) -> Iterator[tuple[s
             is_similar = node_trouble and (
                 is_unit_fault or any(cause.culprit in line.words for line in leads_of(incident, node_trouble))
             )
-            faults = _faults(inquiry._replace(trouble=node_trouble) if node_trouble and is_similar else inquiry)
+            faults = _find_faults(inquiry._replace(trouble=node_trouble) if node_trouble and is_similar else inquiry)
             yield from (
                 (node, fault) for fault in faults if (fault.culprit, fault.title) == (cause.culprit, cause.title)
             )
 
 
-def _also_on(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
-    """Report that other nodes have the same fault, unless it is one of the configuration."""
+def _other_nodes_parts(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
+    """Yield a sentence that names the other nodes with the same fault, unless they all share the same proof."""
     if cause.parts and (
         different := {
             node: fault.parts[0] for node, fault in others.items() if fault.parts and fault.parts != cause.parts
@@ -172,7 +178,7 @@ def _also_on(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Part]:
         yield Part(cause.parts[0].aspect, Phrase("The same is true of {nodes}.", nodes=listed(different)), proof)
 
 
-def _for_all_nodes(faults: Mapping[str, Fault]) -> Iterator[str]:
+def _merged_fix_steps(faults: Mapping[str, Fault]) -> Iterator[str]:
     """Yield the steps of the fixes, merging nodes that need the same commands."""
     nodes_by_commands: dict[tuple[str, ...], list[str]] = defaultdict(list)
     for node, fault in faults.items():

@@ -16,7 +16,12 @@ from ha_report.diagnosis.investigation.activities import (
     is_file_change,
     was_running,
 )
-from ha_report.diagnosis.investigation.error_classes import CONTENT_ERRORS, class_row, classified, subjects_of
+from ha_report.diagnosis.investigation.error_classes import (
+    CONTENT_ERRORS,
+    classify_message,
+    error_class_symptom,
+    subjects_of,
+)
 from ha_report.diagnosis.investigation.faults.paths import missing_link_target
 from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.service_endings import service_end, was_ended_from_outside
@@ -70,7 +75,7 @@ class _Search(NamedTuple):
 
 def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | None) -> Trigger | None:
     """Return the trigger of a failed operation, given its deciding line and the object known to be faulty."""
-    message = classified(words)
+    message = classify_message(words)
     subjects = [faulty] if faulty and faulty.startswith("/") else [*filter(None, [faulty]), *subjects_of(message)]
     if link := missing_link_target(incident, trouble.node or "", faulty or ""):
         subjects.append(link[0])
@@ -235,7 +240,7 @@ def _editing_the_subject(search: _Search) -> Iterator[Trigger]:
 
 
 def _typical_of_the_class(search: _Search) -> Iterator[Trigger]:
-    row = class_row(search.message.words)
+    row = error_class_symptom(search.message.words)
     folders = {posixpath.dirname(subject) for subject in search.subjects if Error.KEY in search.message.errors}
     for activity in search.activities if row and row.changed_by else ():
         for text, source in activity.texts:

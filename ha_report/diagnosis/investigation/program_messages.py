@@ -7,7 +7,7 @@ from itertools import compress, groupby
 from operator import attrgetter, itemgetter
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.error_classes import class_row
+from ha_report.diagnosis.investigation.error_classes import error_class_symptom
 from ha_report.diagnosis.investigation.pasted_lines import (
     PastedLine,
     lines_before,
@@ -96,7 +96,7 @@ class ProgramMessage(NamedTuple):
             self.origin is MessageOrigin.SERVICE
             and self.level > LogLevel.LOW
             and not is_generic_error(self.words)
-            and class_row(self.words)
+            and error_class_symptom(self.words)
         ):
             return Clarity.REASON
         if self.origin is not MessageOrigin.AGENT and self.level is LogLevel.NONE and not is_complaint(self.words):

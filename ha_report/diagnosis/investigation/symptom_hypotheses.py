@@ -7,7 +7,7 @@ from itertools import groupby
 from ha_report.diagnosis.advice.command_type import concrete_values, filled_in
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
-from ha_report.diagnosis.investigation.error_classes import values_of
+from ha_report.diagnosis.investigation.error_classes import placeholder_values_in
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
@@ -188,7 +188,7 @@ def _placeholder_values(incident: Incident, trouble: Trouble, found: FoundSympto
     names = _resource_values(incident, trouble, nodes) if row.agents else {}
     if row.error_class:  # a parameter with such a name can be about something else
         names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
-        names |= values_of(clause_of(found.message))
+        names |= placeholder_values_in(clause_of(found.message))
     names |= {**found.groups, **trouble.named}
     names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP's account names use the lower-case SID
     if users := _users(incident, trouble, row, names):

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from ha_report.diagnosis.investigation.deciding_line import deciding_line, only_finds_service_down, unrelated_shapes
-from ha_report.diagnosis.investigation.error_classes import classified
+from ha_report.diagnosis.investigation.deciding_line import deciding_line, irrelevant_messages, only_finds_service_down
+from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, messages_of
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
@@ -109,7 +109,7 @@ def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | Non
         lines = [line for line in lines if line.speaker == "systemd"]
     if _symptom_in_lines(incident, trouble, lines) is None:
         return None
-    unrelated = unrelated_shapes(incident, trouble)
+    unrelated = irrelevant_messages(incident, trouble)
     lines = [line for line in lines if without_varying_numbers(line.words) not in unrelated]
     found = _symptom_in_lines(incident, trouble, lines)
     if found is None or found.symptom.breadth != BREADTH_ALL_AGENTS:
@@ -130,12 +130,12 @@ def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | Non
 def _is_client_error(found: FoundSymptom) -> bool:
     """Say whether the agent only reports, as a client, that its service did not respond or rejected the login."""
     is_down = found.proof != CERTAIN and only_finds_service_down(found.message)
-    return not found.symptom.is_site_specific and (is_down or Error.LOGIN in classified(found.message).errors)
+    return not found.symptom.is_site_specific and (is_down or Error.LOGIN in classify_message(found.message).errors)
 
 
 def _is_more_specific(service_symptom: FoundSymptom, agent_symptom: FoundSymptom) -> bool:
     """Say whether the service names a cause that its agent's message does not."""
-    if Error.LOGIN in classified(agent_symptom.message).errors:
+    if Error.LOGIN in classify_message(agent_symptom.message).errors:
         variants = (candidate for candidate in service_symptom.symptom.candidates if candidate.words)
         return service_symptom.symptom.error_class == Error.LOGIN.value and any(
             candidate.pattern.search(service_symptom.message) for candidate in variants

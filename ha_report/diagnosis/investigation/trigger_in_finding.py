@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.investigation.activities import edits_accounts, is_file_change
-from ha_report.diagnosis.investigation.error_classes import class_row, classified
+from ha_report.diagnosis.investigation.error_classes import classify_message, error_class_symptom
 from ha_report.diagnosis.investigation.find_trigger import Trigger, trigger_of
 from ha_report.diagnosis.investigation.hypothesis import Basis
 from ha_report.diagnosis.investigation.preceding_events import job_before
@@ -27,15 +27,15 @@ def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Find
         return None
     quoted = [part.words for part in finding.parts if part.aspect is Aspect.SAID and part.words]
     message = next(iter(quoted), "")
-    if not classified(message).errors and not classified(message).paths:
-        message = next(filter(class_row, quoted), message)
+    if not classify_message(message).errors and not classify_message(message).paths:
+        message = next(filter(error_class_symptom, quoted), message)
     trigger = trigger_of(incident, trouble, message, finding.claim.faulty)
     if trigger is None or _is_covered_by_cause(trigger, finding):
         return None
     coincidence = job_before(incident, trouble)
     parts = [part for part in finding.parts if not (coincidence and part in coincidence.parts)]
     parts += [_part(incident, Trigger(trigger.within), trouble)] if trigger.within else []
-    touches_named_path = trigger.is_named and bool(classified(message).paths)
+    touches_named_path = trigger.is_named and bool(classify_message(message).paths)
     titles = (with_trigger_clause(finding.title, clause) for clause in _trigger_clauses(trigger) if trigger.is_named)
     return finding._replace(
         title=next(

@@ -4,7 +4,7 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.diagnosis.investigation.faults.service_config import number_of
+from ha_report.diagnosis.investigation.faults.service_config import line_number_text
 from ha_report.incident.nodes.node_differences import differences_of
 from ha_report.incident.nodes.node_system import denials_near
 from parsers.bundle_layouts import LAYOUTS, kind_of_section
@@ -134,7 +134,7 @@ def test_the_numbers_of_lines_in_a_supportconfig_are_not_those_of_the_file(read)
     incident, system = read(SUPPORTCONFIG | {"haproxy.txt": sections(("/etc/haproxy/haproxy.cfg", HAPROXY))})
     (file,) = system.config_files
     assert (file.path, [line.number for line in file.lines]) == ("/etc/haproxy/haproxy.cfg", [0, 0])
-    assert number_of(file.lines[1]) == "2 (not counting comments and empty lines)"
+    assert line_number_text(file.lines[1]) == "2 (not counting comments and empty lines)"
     assert "bind 192.0.2.9:80" in incident.quotes.evidence(file.lines[1].source).text
 
 

@@ -4,11 +4,15 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.interfaces import interface_fault
-from ha_report.diagnosis.investigation.faults.packages_and_accounts import agent_fault, missing_account, missing_package
+from ha_report.diagnosis.investigation.faults.packages_and_accounts import (
+    agent_fault,
+    missing_account_fault,
+    missing_package_fault,
+)
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
-from ha_report.diagnosis.investigation.faults.paths import full_disk, missing_path
-from ha_report.diagnosis.investigation.faults.permissions import ACCOUNT_PARAMETER, denied_only_here
-from ha_report.diagnosis.investigation.faults.ports_and_routes import unresolved
+from ha_report.diagnosis.investigation.faults.paths import full_disk_fault, missing_path_fault
+from ha_report.diagnosis.investigation.faults.permissions import ACCOUNT_PARAMETER, local_denial_fault
+from ha_report.diagnosis.investigation.faults.ports_and_routes import unresolved_name_fault
 from ha_report.diagnosis.investigation.faults.systemd_and_kernel import obstacles_of_unit
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import linked_resources
@@ -29,7 +33,7 @@ from ha_report.placement.cib_at_time import latest_cib
 _INPUT_PARAMETER = lazy_compile(r"(?i)conf|cfg|^(?:pgdata|datadir|device)$")
 _PROGRAM_PARAMETER = lazy_compile(r"(?i)bin(?:ary|file|dir)?$|exe$|program|script|^(?:pgctl|psql)$")
 # Agents that add no interface, account or file to a node, other than what they mount.
-_PROVIDE_NOTHING = frozenset(
+_AGENTS_WITHOUT_SIDE_EFFECTS = frozenset(
     "IPaddr2 IPaddr IPv6addr IPsrcaddr Route SendArp Filesystem LVM LVM-activate drbd Raid1 iscsi lvmlockd controld sfex ping"
     " pingd ethmonitor azure-lb portblock Dummy Delay Stateful pgsql mysql apache nginx".split()
 )
@@ -45,18 +49,18 @@ def start_faults(incident: Incident, resource: str, node: str, time_us: int | No
         return ()
     if fault := agent_fault(inquiry):
         return (fault,)
-    found = (
+    faults = (
         interface_fault(inquiry),
         *_parameter_faults(inquiry, is_running=runs_elsewhere(inquiry)),
         *obstacles_of_unit(inquiry),
     )
-    return uncertain_if_provided(inquiry, [fault for fault in found if fault])
+    return uncertain_if_provided(inquiry, [fault for fault in faults if fault])
 
 
 def inquiry_into(incident: Incident, resource: str, node: str, time_us: int | None = None) -> Inquiry | None:
     """Build the inquiry for starting a primitive on a node; None if its parameters there are not known."""
     configured = resource_of(incident, resource)
-    parameters = _parameters(incident, configured, node) if configured else None
+    parameters = _parameters_on_node(incident, configured, node) if configured else None
     if configured is None or parameters is None:
         return None
     trouble = Trouble(TroubleKind.OPERATION, resource, node, time_us, agent=configured.agent, named=parameters)
@@ -72,26 +76,26 @@ def runs_elsewhere(inquiry: Inquiry) -> bool:
 
 def uncertain_if_provided(inquiry: Inquiry, faults: list[Fault]) -> tuple[Fault, ...]:
     """Mark the faults as uncertain if a resource that starts earlier may provide what is missing."""
-    if faults and not _agents_of(inquiry, "order") <= _PROVIDE_NOTHING:
+    if faults and not _linked_agents(inquiry, "order") <= _AGENTS_WITHOUT_SIDE_EFFECTS:
         return tuple(fault._replace(rc=None) for fault in faults)
     return tuple(faults)
 
 
 def may_come_with_storage(inquiry: Inquiry, path: str) -> bool:
     """Say whether a path may be a link into a file system that moves with the resource."""
-    agents = _agents_of(inquiry, "order") | _agents_of(inquiry, "colocation")
+    agents = _linked_agents(inquiry, "order") | _linked_agents(inquiry, "colocation")
     return "Filesystem" in agents and not is_below(path, "/usr", "/bin", "/sbin")
 
 
 def start_proof(incident: Incident, resource: str, fault: Fault) -> tuple[Source, ...]:
     """Return the line of the parameter that names the faulty thing, and the lines that show the fault."""
     configured = resource_of(incident, resource)
-    named = configured.parameter_sources.get(fault.parameter or "") if configured else None
-    shown = (Source(line.file, line.line) for part in fault.parts for line in part.proof)
-    return tuple(filter(None, (named, *shown)))
+    parameter_source = configured.parameter_sources.get(fault.parameter or "") if configured else None
+    fault_sources = (Source(line.file, line.line) for part in fault.parts for line in part.proof)
+    return tuple(filter(None, (parameter_source, *fault_sources)))
 
 
-def _parameters(incident: Incident, resource: ConfiguredResource, node: str) -> dict[str, str] | None:
+def _parameters_on_node(incident: Incident, resource: ConfiguredResource, node: str) -> dict[str, str] | None:
     """Return the parameters on a node, including inherited ones; None if they depend on rules and there is no CIB."""
     if not resource.by_rule:
         levels = (*reversed(parents_of(incident, resource.id)), resource)
@@ -109,7 +113,7 @@ def _parameters(incident: Incident, resource: ConfiguredResource, node: str) -> 
     )
 
 
-def _agents_of(inquiry: Inquiry, kind: str) -> set[str | None]:
+def _linked_agents(inquiry: Inquiry, kind: str) -> set[str | None]:
     """Return the agents of the primitives that start before the resource ("order"), or run with it ("colocation")."""
     incident = inquiry.incident
     others = (name for name in linked_resources(incident, kind, inquiry.resource) if name != inquiry.resource)
@@ -119,9 +123,12 @@ def _agents_of(inquiry: Inquiry, kind: str) -> set[str | None]:
 
 
 def _parameter_faults(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault | None]:
-    """Report what is wrong with the accounts, paths and names in parameters; a node where it runs shows what it needs."""
+    """Yield the faults of the accounts, paths and host names in the parameters.
+
+    `is_running` means that the resource runs on a peer, which then shows what the resource needs.
+    """
     configured = inquiry.trouble.named
-    is_stock = (inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
+    is_stock_agent = (inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
     for name, value in {**defaults_of(inquiry.incident, inquiry.trouble), **configured}.items():
         faults: list[Fault | None] = []
         if value.startswith("/"):
@@ -130,16 +137,16 @@ def _parameter_faults(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault |
                 and bool(_INPUT_PARAMETER.search(name) or _PROGRAM_PARAMETER.search(name))
                 and not is_log(value)
             )
-            if is_running or (is_needed and is_stock):
+            if is_running or (is_needed and is_stock_agent):
                 faults += _path_faults(inquiry, name, value, is_needed=is_needed, is_running=is_running)
         elif value and ACCOUNT_PARAMETER.search(name):
-            fault = missing_account(inquiry, value, POSSIBLE, needs_peer=True)
-            faults.append(_failing(fault, is_certain=name in configured or is_stock))
+            fault = missing_account_fault(inquiry, value, POSSIBLE, needs_peer=True)
+            faults.append(_with_failure_rc(fault, is_certain=name in configured or is_stock_agent))
         elif name in configured and is_running:
-            faults.append(unresolved(inquiry, value.partition(":")[0], POSSIBLE))
+            faults.append(unresolved_name_fault(inquiry, value.partition(":")[0], POSSIBLE))
         yield from (fault._replace(parameter=name) for fault in faults if fault)
     if is_running:
-        yield missing_package(inquiry)
+        yield missing_package_fault(inquiry)
 
 
 def _path_faults(
@@ -150,22 +157,22 @@ def _path_faults(
     is_disk = (
         peer_status is not None
         and peer_status.kind == "block device"
-        and _agents_of(inquiry, "order") <= {*ADDRESS_AGENTS}
+        and _linked_agents(inquiry, "order") <= {*ADDRESS_AGENTS}
     )
-    is_provided = is_below(path, *cluster_mounts(incident), *cluster_links(incident)) or (
+    is_provided_at_run_time = is_below(path, *cluster_mounts(incident), *cluster_links(incident)) or (
         is_volatile(path) and not is_disk
     )
-    if is_provided or (is_running and not (peer_status.exists if peer_status else is_needed)):
+    if is_provided_at_run_time or (is_running and not (peer_status.exists if peer_status else is_needed)):
         return
-    if fault := missing_path(inquiry, path, LIKELY):
-        yield _failing(fault, is_certain=is_needed and not may_come_with_storage(inquiry, path))
+    if fault := missing_path_fault(inquiry, path, LIKELY):
+        yield _with_failure_rc(fault, is_certain=is_needed and not may_come_with_storage(inquiry, path))
     elif not is_disk:
-        yield denied_only_here(
-            inquiry, path, is_run=bool(_PROGRAM_PARAMETER.search(name)) and not _INPUT_PARAMETER.search(name)
+        yield local_denial_fault(
+            inquiry, path, must_execute=bool(_PROGRAM_PARAMETER.search(name)) and not _INPUT_PARAMETER.search(name)
         )
     if is_log(path) or (peer_status and peer_status.kind == "directory"):
-        yield full_disk(inquiry, path, POSSIBLE)
+        yield full_disk_fault(inquiry, path, POSSIBLE)
 
 
-def _failing(fault: Fault | None, *, is_certain: bool) -> Fault | None:
+def _with_failure_rc(fault: Fault | None, *, is_certain: bool) -> Fault | None:
     return fault._replace(rc=OcfRc.UNKNOWN_ERROR) if fault and is_certain else fault

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.advice.constraints import add_order
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.ports_and_routes import free_port
-from ha_report.diagnosis.investigation.faults.service_config import where_set
+from ha_report.diagnosis.investigation.faults.ports_and_routes import steps_to_free_port
+from ha_report.diagnosis.investigation.faults.service_config import config_line_parts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost_resource
 from ha_report.incident.cluster_config.lookups import configurations
@@ -24,7 +24,9 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
 _ANY_ADDRESS = ("0.0.0.0", "::", "*", "")  # noqa: S104 - not bound
-_TAKEN = lazy_compile(r"(?i)\b(?:is|already|address) in use|already running|another (?:instance|process|server)")
+_ALREADY_RUNNING = lazy_compile(
+    r"(?i)\b(?:is|already|address) in use|already running|another (?:instance|process|server)"
+)
 
 
 def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
@@ -34,17 +36,17 @@ def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
             address = next(map(str, message.addresses), None)
             is_local = address is None and any(name in message.words for name in ("127.0.0.1", "localhost", "::1"))
             host = inquiry.node if is_local else _node_with_address(inquiry, address)
-            yield from (_refused(inquiry, host, address, port) for port in message.ports if host)
-        elif inquiry.trouble.operation == "start" and _TAKEN.search(message.words) and not message.ports:
-            yield _second_copy(inquiry)
+            yield from (_refused_connection_fault(inquiry, host, address, port) for port in message.ports if host)
+        elif inquiry.trouble.operation == "start" and _ALREADY_RUNNING.search(message.words) and not message.ports:
+            yield _second_instance_fault(inquiry)
 
 
-def _second_copy(inquiry: Inquiry) -> Fault | None:
+def _second_instance_fault(inquiry: Inquiry) -> Fault | None:
     """Report a process of the service that listens on a node where no resource accounts for it."""
     service_listeners = (
         row for row in listeners_on(inquiry.incident, inquiry.node) if row.pid and _belongs_to_service(inquiry, row)
     )
-    copy = next((row for row in service_listeners if not _owners(inquiry, row)), None)
+    copy = next((row for row in service_listeners if not _possible_owning_resources(inquiry, row)), None)
     if copy is None or inquiry.node in resource_location(inquiry.incident, inquiry.resource).running:
         return None
     process = f"{copy.process} (pid {copy.pid})"
@@ -57,7 +59,7 @@ def _second_copy(inquiry: Inquiry) -> Fault | None:
     )
     title = Phrase("another {process} is already running there", process=copy.process)
     parts = (inquiry.fact(fact, copy.source),)
-    return Fault(LIKELY, copy.process or "", title, parts, free_port(inquiry, copy, process))
+    return Fault(LIKELY, copy.process or "", title, parts, steps_to_free_port(inquiry, copy, process))
 
 
 def _node_with_address(inquiry: Inquiry, address: str | None) -> str | None:
@@ -65,39 +67,39 @@ def _node_with_address(inquiry: Inquiry, address: str | None) -> str | None:
     return next((node for node, network in networks if address and network and network.find_address(address)), None)
 
 
-def _refused(inquiry: Inquiry, host: str, address: str | None, port: int) -> Fault | None:
+def _refused_connection_fault(inquiry: Inquiry, host: str, address: str | None, port: int) -> Fault | None:
     listeners = [row for row in listeners_on(inquiry.incident, host, port) if row.protocol.startswith("tcp")]
     if not listeners:
-        return _only_on_peer(inquiry, host, port)
+        return _missing_local_server_fault(inquiry, host, port)
     if _belongs_to_service(inquiry, listeners[0]):
         return None
     wanted = [address] if address else ["127.0.0.1", "::1"]
-    reached = (row for row in listeners if is_on_all_addresses(row) or _address(row) in wanted)
+    reached = (row for row in listeners if is_on_all_addresses(row) or _bound_address(row) in wanted)
     if listener := next(reached, None):
-        return _too_early(inquiry, host, listener)
-    return _other_address(inquiry, host, address or "127.0.0.1", listeners[0])
+        return _start_order_fault(inquiry, host, listener)
+    return _wrong_bind_address_fault(inquiry, host, address or "127.0.0.1", listeners[0])
 
 
-def _address(listener: ListeningPort) -> str:
+def _bound_address(listener: ListeningPort) -> str:
     return listener.address.partition("%")[0].strip("[]").removeprefix("::ffff:")
 
 
 def is_on_all_addresses(listener: ListeningPort) -> bool:
     """Say whether a process listens on each address of its node."""
-    return _address(listener) in _ANY_ADDRESS
+    return _bound_address(listener) in _ANY_ADDRESS
 
 
 def _belongs_to_service(inquiry: Inquiry, listener: ListeningPort) -> bool:
     return matches_program_name((listener.process or "").lower(), inquiry.service_names)
 
 
-def _owner(inquiry: Inquiry, listener: ListeningPort) -> str | None:
-    """Return the resource whose service listens, if only one has its name."""
-    owners = _owners(inquiry, listener)
+def _owning_resource(inquiry: Inquiry, listener: ListeningPort) -> str | None:
+    """Return the resource that a listening process belongs to; None unless exactly one matches its name or port."""
+    owners = _possible_owning_resources(inquiry, listener)
     return owners.pop() if len(owners) == 1 else None
 
 
-def _owners(inquiry: Inquiry, listener: ListeningPort) -> set[str]:
+def _possible_owning_resources(inquiry: Inquiry, listener: ListeningPort) -> set[str]:
     incident, process = inquiry.incident, (listener.process or "").lower()
     return {
         resource.id
@@ -109,9 +111,9 @@ def _owners(inquiry: Inquiry, listener: ListeningPort) -> set[str]:
     }
 
 
-def _other_address(inquiry: Inquiry, host: str, address: str, listener: ListeningPort) -> Fault:
-    server, bound = listener.process or Phrase("the server"), _address(listener)
-    name = _owner(inquiry, listener) or server
+def _wrong_bind_address_fault(inquiry: Inquiry, host: str, address: str, listener: ListeningPort) -> Fault:
+    server, bound = listener.process or Phrase("the server"), _bound_address(listener)
+    name = _owning_resource(inquiry, listener) or server
     words = {"server": name, "address": address, "port": listener.port, "bound": bound, "node": host}
     title = Phrase("nothing listens on {address}:{port}, as {server} listens on {bound} only", **words)
     fact = Phrase("On {node}, {process} listens on {bound}:{port}.", process=server, **words)
@@ -121,14 +123,14 @@ def _other_address(inquiry: Inquiry, host: str, address: str, listener: Listenin
         "Make {server} listen on {address} in its configuration on {node}, and have the cluster restart it.",
         **words,
     )
-    parts = inquiry.fact(fact, listener.source), *(where_set(inquiry._replace(node=host), line) if line else ())
+    parts = inquiry.fact(fact, listener.source), *(config_line_parts(inquiry._replace(node=host), line) if line else ())
     verify = Phrase("{server} must be listening on {address}:{port}:", **words), networking.LISTENERS.on(host)
     return Fault(CERTAIN, f"{address}:{listener.port}", title, parts, (step,), verify)
 
 
-def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | None:
+def _start_order_fault(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | None:
     """Report a missing order constraint, if the server is listening now but was still starting when the resource started."""
-    incident, period, owner = inquiry.incident, inquiry.trouble.period, _owner(inquiry, listener)
+    incident, period, owner = inquiry.incident, inquiry.trouble.period, _owning_resource(inquiry, listener)
     if (
         owner is None
         or period is None
@@ -158,12 +160,16 @@ def _too_early(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | 
     return Fault(CERTAIN, owner, title, (inquiry.fact(fact, listener.source, run.source),), fix)
 
 
-def _only_on_peer(inquiry: Inquiry, host: str, port: int) -> Fault | None:
+def _missing_local_server_fault(inquiry: Inquiry, host: str, port: int) -> Fault | None:
     """Report a server outside the cluster that runs on the other node, but not on this one."""
     for peer in inquiry.peers if host == inquiry.node and listeners_on(inquiry.incident, host) else ():
         for listener in listeners_on(inquiry.incident, peer, port):
             is_server = listener.process and listener.pid != 1 and listener.protocol.startswith("tcp")  # no socket unit
-            if is_server and not _belongs_to_service(inquiry, listener) and not _owners(inquiry, listener):
+            if (
+                is_server
+                and not _belongs_to_service(inquiry, listener)
+                and not _possible_owning_resources(inquiry, listener)
+            ):
                 words = {"process": listener.process, "port": port, "node": host, "peer": peer}
                 differs = Phrase("{process} listens on port {port} on {peer}; on {node}, nothing does.", **words)
                 step = Phrase("Start {process} on {node}, on port {port}, and have it start at boot.", **words)

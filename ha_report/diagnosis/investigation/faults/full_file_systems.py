@@ -4,7 +4,7 @@ import posixpath
 from collections.abc import Iterator
 
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.paths import lack_of_space
+from ha_report.diagnosis.investigation.faults.paths import no_space_fault
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, messages_in
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import machine_facts
@@ -19,8 +19,8 @@ from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, rank_of
 from ha_report.translation import Phrase
 
-_FULL = 100
-_NEARLY_FULL = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
+_FULL_PERCENT = 100
+_NEARLY_FULL_PERCENT = 90  # percent: a program deletes the file that did not fit, and ext4 keeps some space for root
 _FILE = lazy_compile(r"(?<![\w./-])[\w./-]{1,200}/[\w.-]+")
 _USAGE = lazy_compile(r"(\d{1,15})\t(/.*)")
 _FAILED_TASK = lazy_compile(r"(?i)\b((?:archiv|purg|rotat|prun|clean|upload|ship)[\w-]*(?: \w+)?) failed")
@@ -30,11 +30,13 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the full file systems of the paths in the messages, or else of those that the resource uses."""
     machines = (facts for node, facts in machine_facts(inquiry.incident) if node == inquiry.node)
     disks = [disk for facts in machines for disk in facts.file_systems]
-    threshold = _NEARLY_FULL if inquiry.reports(Error.NO_SPACE) else _FULL
+    threshold = _NEARLY_FULL_PERCENT if inquiry.reports(Error.NO_SPACE) else _FULL_PERCENT
     full = [disk for disk in disks if disk.used_percent >= threshold and _is_writable(inquiry, disk)]
     for disk in sorted(full, key=lambda disk: -disk.used_percent):
         if (confidence := _confidence(inquiry, disk, disks)) is not None:
-            yield _with_backlog(inquiry, _with_largest(inquiry, disk, lack_of_space(inquiry, disk, confidence)))
+            yield _with_failed_cleanup_task(
+                inquiry, _with_largest_directory(inquiry, disk, no_space_fault(inquiry, disk, confidence))
+            )
 
 
 def _is_writable(inquiry: Inquiry, disk: FileSystem) -> bool:
@@ -44,26 +46,26 @@ def _is_writable(inquiry: Inquiry, disk: FileSystem) -> bool:
 
 def _confidence(inquiry: Inquiry, disk: FileSystem, disks: list[FileSystem]) -> Confidence | None:
     """Return how strongly a full file system is linked to the failure; None if the resource is not known to use it."""
-    inner = [other.mount for other in disks if not is_below(disk.mount, other.mount)]
+    other_mounts = [other.mount for other in disks if not is_below(disk.mount, other.mount)]
     confidences = [
         confidence
         for confidence, text in inquiry.texts(Error.NO_SPACE)
-        if any(is_below(path, disk.mount) and not is_below(path, *inner) for path in text.paths)
+        if any(is_below(path, disk.mount) and not is_below(path, *other_mounts) for path in text.paths)
     ]
     if any(Error.NO_SPACE in message.errors and not message.paths for message in inquiry.messages):
         if confidences:
             return CERTAIN
-        if disk.used_percent >= _FULL:
+        if disk.used_percent >= _FULL_PERCENT:
             return LIKELY
         return None
     return min(confidences, key=rank_of, default=None)
 
 
-def _with_largest(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
+def _with_largest_directory(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
     """Return a fault with the deepest directory that holds more than half of what is used."""
     heading = f"{'inodes' if disk.of_inodes else 'space'} {disk.mount}"
     lines = gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get(heading, [])
-    sizes = [(int(found[1]), found[2], line) for line in lines if (found := _USAGE.fullmatch(line.text))]
+    sizes = [(int(match[1]), match[2], line) for line in lines if (match := _USAGE.fullmatch(line.text))]
     total = next((size for size, path, _ in sizes if path == disk.mount), 0)
     large = [entry for entry in sizes if entry[1] != disk.mount and 0 < total < 2 * entry[0]]
     if not large:
@@ -76,12 +78,12 @@ def _with_largest(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
     )
 
 
-def _with_backlog(inquiry: Inquiry, fault: Fault) -> Fault:
+def _with_failed_cleanup_task(inquiry: Inquiry, fault: Fault) -> Fault:
     """Return a fault with the task that failed to move files out of the directory in which the service ran out of space."""
-    found = next(_failed_tasks(inquiry), None)
-    if found is None:
+    failed_task = next(_failed_tasks(inquiry), None)
+    if failed_task is None:
         return fault
-    task, folder, line = found
+    task, folder, line = failed_task
     words = {"task": task, "folder": folder, "node": inquiry.node, "mount": fault.culprit}
     fact = inquiry.fact(Phrase("Before that, it logged: {words}.", words=line.words), line.source)
     fix = (

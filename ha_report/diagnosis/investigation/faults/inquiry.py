@@ -27,7 +27,7 @@ UNIT_SETTING_FAULT, UNIT_RUN_FAULT = "unit-setting", "unit-run"
 class Fault(NamedTuple):
     """Something that the files show to be wrong on a node."""
 
-    # That it caused the failure.  CERTAIN: a message names the thing, with the error that this fault causes.
+    # How sure it is to be the cause.  CERTAIN: a message names the culprit, with the error that this fault causes.
     # LIKELY: a message of unknown meaning names it.  POSSIBLE: the resource merely uses it.
     confidence: Confidence
     culprit: str
@@ -83,16 +83,19 @@ class Inquiry(NamedTuple):
         return self.trouble.speakers
 
     @property
-    def worked_us(self) -> int:
+    def last_good_start_us(self) -> int:
         """When the resource last started successfully on this node; 0 if it never did."""
         return last_good_start(self.incident, self.resource, self.node, self.trouble.time_us) or 0
 
     def is_unchanged(self, status: PathStatus) -> bool:
         """Say whether a path is unchanged since the resource's last successful start."""
-        return status.changed_us is not None and status.changed_us + SECOND < self.worked_us
+        return status.changed_us is not None and status.changed_us + SECOND < self.last_good_start_us
 
     def texts(self, *errors: Error) -> Iterator[tuple[Confidence, Message]]:
-        """Yield all texts, each with the confidence in a fault that causes one of `errors` and concerns a thing in it."""
+        """Yield each message and context line with a confidence.
+
+        The confidence applies to a fault that causes one of `errors` and concerns an object that the text names.
+        """
         for message in self.messages:
             if message.errors & {*errors}:
                 confidence = CERTAIN
@@ -145,9 +148,9 @@ def per_inquiry(function: Callable[[Inquiry], Result]) -> Callable[[Inquiry], Re
 
 def best_faults(faults: Iterable[Fault | None]) -> list[Fault]:
     """Return the best-supported fault for each object, best first."""
-    found: dict[str, Fault] = {}
+    by_culprit: dict[str, Fault] = {}
     for fault in sorted(
         filter(None, faults), key=lambda fault: (rank_of(fault.confidence), fault.only_locates, not fault.title)
     ):
-        found.setdefault(fault.culprit, fault)
-    return list(found.values())
+        by_culprit.setdefault(fault.culprit, fault)
+    return list(by_culprit.values())

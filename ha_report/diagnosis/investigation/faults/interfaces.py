@@ -32,7 +32,7 @@ _MAX_LINES = 3
 
 
 def interface_fault(inquiry: Inquiry) -> Fault | None:
-    """Report what the network of the node lacks for a resource that is an address."""
+    """Return the fault in the node's network that keeps an IP address resource from starting."""
     parameters = inquiry.trouble.named
     address, nic = parameters.get("ip", ""), base_interface_name(parameters.get("nic", ""))
     if inquiry.trouble.agent_type not in ("IPaddr2", "IPaddr") or (ip := ip_of(address)) is None or ip.is_loopback:
@@ -41,14 +41,20 @@ def interface_fault(inquiry: Inquiry) -> Fault | None:
     if network is None or not network.is_whole:
         return None
     if nic and network.interfaces and nic not in (*network.names(), "lo"):
-        return _no_interface(inquiry, network, address, nic)
+        return _missing_interface_fault(inquiry, network, address, nic)
     if needs_route(parameters) and network.down_in_segment(address):  # else the agent sets it up
-        return _down(inquiry, network, address)
-    is_inside = network.in_segment(address) or network.find_address(address) or _is_provided(inquiry, address)
-    return None if is_inside or not (network.addresses or network.routes) else _off_segment(inquiry, network, address)
+        return _interface_down_fault(inquiry, network, address)
+    is_in_segment = (
+        network.in_segment(address) or network.find_address(address) or _is_routed_by_other_address(inquiry, address)
+    )
+    return (
+        None
+        if is_in_segment or not (network.addresses or network.routes)
+        else _wrong_segment_fault(inquiry, network, address)
+    )
 
 
-def _is_provided(inquiry: Inquiry, address: str) -> bool:
+def _is_routed_by_other_address(inquiry: Inquiry, address: str) -> bool:
     """Say whether another cluster address can provide the route."""
     others = (
         resource.parameters for resource, _ in address_resources(inquiry.incident) if resource.id != inquiry.resource
@@ -58,10 +64,10 @@ def _is_provided(inquiry: Inquiry, address: str) -> bool:
     return any(network is not None and ip is not None and ip in network for network in networks)
 
 
-def _no_interface(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Fault:
+def _missing_interface_fault(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Fault:
     words = {"node": inquiry.node, "nic": nic}
     lines = [row.source for row in network.interfaces if row.name != "lo"][:_MAX_LINES]
-    instead = listed(name for name, _ in network.in_segment(address))
+    actual_interfaces = listed(name for name, _ in network.in_segment(address))
     fact = inquiry.fact(Phrase("{node} has no interface {nic}.", **words), *lines)
     fix = inquiry.on_node(
         Phrase("Add the interface {nic} to {node}, or rename the one that it has:", **words), networking.ADDRESSES
@@ -70,15 +76,17 @@ def _no_interface(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str
         LIKELY,
         nic,
         Phrase("there is no interface {nic}", nic=nic),
-        (fact, *_other_interfaces(inquiry, network, address, nic)),
-        rename_or_unset_nic_steps(inquiry.incident, inquiry.resource, nic, instead) if instead else fix,
+        (fact, *_other_interfaces_parts(inquiry, network, address, nic)),
+        rename_or_unset_nic_steps(inquiry.incident, inquiry.resource, nic, actual_interfaces)
+        if actual_interfaces
+        else fix,
         kind="no-interface",
         parameter="nic",
         rc=OcfRc.NOT_CONFIGURED,
     )
 
 
-def _other_interfaces(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Iterator[Part]:
+def _other_interfaces_parts(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Iterator[Part]:
     if network.names():
         yield inquiry.fact(Phrase("{node} has {names}.", node=inquiry.node, names=listed(network.names())))
     if in_segment := listed(name for name, _ in network.in_segment(address)):
@@ -92,20 +100,22 @@ def _other_interfaces(inquiry: Inquiry, network: NodeNetwork, address: str, nic:
         yield inquiry.fact(Phrase("No node has {nic}.", nic=nic))
 
 
-def rename_or_unset_nic_steps(incident: Incident, resource: str, nic: str, instead: str = "") -> tuple[str, ...]:
+def rename_or_unset_nic_steps(
+    incident: Incident, resource: str, nic: str, actual_interfaces: str = ""
+) -> tuple[str, ...]:
     """Return the steps for an address whose interface has another name on a node."""
     step = Phrase(
         "Give the interface the same name on every node, here {nic}{instead}, or omit nic, so that each node uses"
         " its own interface in that segment:",
         nic=nic,
-        instead=Phrase(" instead of {interfaces}", interfaces=instead) if instead else "",
+        instead=Phrase(" instead of {interfaces}", interfaces=actual_interfaces) if actual_interfaces else "",
     )
     return step, *delete_parameter(incident, resource, "nic")
 
 
-def _down(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault:
+def _interface_down_fault(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault:
     down = dict(network.down_in_segment(address))
-    words = {"nic": listed(down), "node": inquiry.node, "segment": _segment(inquiry, address)}
+    words = {"nic": listed(down), "node": inquiry.node, "segment": _segment_name(inquiry, address)}
     fact = inquiry.fact(Phrase("The interface {nic} is down on {node}.", **words), *down.values())
     effect = inquiry.fact(
         Phrase(
@@ -130,14 +140,14 @@ def _down(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault:
     )
 
 
-def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault | None:
+def _wrong_segment_fault(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault | None:
     """Return a fault if no interface is in the address's network. With nic and cidr_netmask, it starts anyway."""
-    others, is_needed = interfaces_in_segment(inquiry.incident, address), needs_route(inquiry.trouble.named)
+    others, is_route_needed = interfaces_in_segment(inquiry.incident, address), needs_route(inquiry.trouble.named)
     others.pop(inquiry.node, None)
-    if not is_needed and not _has_static_address(inquiry.incident, address):
+    if not is_route_needed and not _has_static_address(inquiry.incident, address):
         return None
     segments = network.segments()
-    words = {"node": inquiry.node, "segment": _segment(inquiry, address)}
+    words = {"node": inquiry.node, "segment": _segment_name(inquiry, address)}
     local_segments = listed(Phrase("{name} in {network}", name=name, network=segment) for name, segment, _ in segments)
     parts = [
         inquiry.fact(
@@ -157,11 +167,11 @@ def _off_segment(inquiry: Inquiry, network: NodeNetwork, address: str) -> Fault 
         address,
         Phrase("no interface there is in {segment}", **words),
         tuple(parts),
-        (give_interface(inquiry.node, words["segment"], peer_hint),),
-        inquiry.on_node(connected_route(address)),
+        (step_to_add_interface(inquiry.node, words["segment"], peer_hint),),
+        inquiry.on_node(connected_route_command(address)),
         kind="no-segment",
         parameter="ip",
-        rc=OcfRc.UNKNOWN_ERROR if is_needed and ":" not in address else None,  # for IPv6, any route will do
+        rc=OcfRc.UNKNOWN_ERROR if is_route_needed and ":" not in address else None,  # for IPv6, any route will do
     )
 
 
@@ -174,20 +184,20 @@ def _has_static_address(incident: Incident, address: str) -> bool:
     return bool(NodeNetwork("", None, addresses=static).in_segment(address))
 
 
-def _segment(inquiry: Inquiry, address: str) -> str:
+def _segment_name(inquiry: Inquiry, address: str) -> str:
     return segment_of(inquiry.incident, address, inquiry.trouble.named) or Phrase(
         "{address}'s network segment", address=address
     )
 
 
-def give_interface(nodes: str, segment: str, peer_hint: str = "") -> str:
+def step_to_add_interface(nodes: str, segment: str, peer_hint: str = "") -> str:
     """Return the step for nodes that are outside the network of an address."""
     return Phrase(
         "Give {nodes} an interface with an address in {segment}{like}.", nodes=nodes, segment=segment, like=peer_hint
     )
 
 
-def connected_route(address: str | None) -> Command:
+def connected_route_command(address: str | None) -> Command:
     """Return the command that shows the connected route to an address."""
     route = networking.CONNECTED_ROUTE_IPV6 if ":" in (address or "") else networking.CONNECTED_ROUTE
     return route.given(ip=address or "ADDRESS")

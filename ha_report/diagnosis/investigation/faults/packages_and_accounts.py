@@ -20,9 +20,9 @@ _MIN_WORD_LENGTH = 4  # letters of a word that can point to a package
 _GENERIC_WORDS = frozenset(
     "common core data file files server client utils tools libs base config plugin plugins module modules system linux".split()
 )
-_NOT_NEEDED = ("-doc", "-dev", "-devel", "-dbg", "-dbgsym", "-debuginfo", "-lang")
-# The packages of agents that are named otherwise, on Debian, Red Hat and SUSE.
-_PACKAGES = {
+_OPTIONAL_PACKAGE_SUFFIXES = ("-doc", "-dev", "-devel", "-dbg", "-dbgsym", "-debuginfo", "-lang")
+# Packages whose names differ from their agent's, on Debian, Red Hat and SUSE.
+_PACKAGES_BY_AGENT = {
     "apache": r"apache2|httpd",
     "pgsql": r"postgresql(?:-[\d.]+|\d*-server)",
     "pgsqlms": r"postgresql(?:-[\d.]+|\d*-server)",
@@ -35,9 +35,9 @@ _PACKAGES = {
 
 def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the accounts and packages that the resource needs and its node lacks."""
-    yield from filter(None, _accounts(inquiry))
+    yield from filter(None, _account_faults(inquiry))
     installed = packages_of(inquiry.incident, inquiry.node)
-    absent = {**dict(_only_on_peers(inquiry)), **dict(_removed(inquiry))}
+    absent = {**dict(_packages_only_on_peers(inquiry)), **dict(_removed_packages(inquiry))}
     related = {
         package: confidence
         for package in absent
@@ -45,12 +45,12 @@ def software_faults(inquiry: Inquiry) -> Iterator[Fault]:
     }
     best = min(related.values(), key=rank_of, default=None)
     if closest := sorted((package for package in related if related[package] == best), key=len):
-        yield _to_install(inquiry, closest[0], related[closest[0]], *absent[closest[0]])
+        yield _package_fault(inquiry, closest[0], related[closest[0]], *absent[closest[0]])
     if best != CERTAIN:
-        yield from _libraries(inquiry)
+        yield from _missing_library_faults(inquiry)
 
 
-def _libraries(inquiry: Inquiry) -> Iterator[Fault]:
+def _missing_library_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the libraries that the loader does not find, although a package of that name is installed."""
     for message in inquiry.messages:
         for library in message.libraries if Error.MISSING in message.errors else ():
@@ -76,7 +76,7 @@ def agent_fault(inquiry: Inquiry) -> Fault | None:
     incident, node = inquiry.incident, inquiry.node
     agent, unit = agent_on(incident, node, inquiry.trouble.agent), unit_of(incident, node, inquiry.trouble.agent)
     if unit is not None and unit.state.startswith("masked"):
-        return masked_unit(inquiry, unit.name, unit.source)._replace(rc=OcfRc.UNKNOWN_ERROR)
+        return masked_unit_fault(inquiry, unit.name, unit.source)._replace(rc=OcfRc.UNKNOWN_ERROR)
     if agent is None or agent.installed:
         return None
     words = {"agent": agent.name, "node": node}
@@ -86,22 +86,24 @@ def agent_fault(inquiry: Inquiry) -> Fault | None:
     return Fault(LIKELY, agent.name, "", (fact,), fix, kind="no-agent", rc=OcfRc.NOT_INSTALLED)
 
 
-def masked_unit(inquiry: Inquiry, unit: str, source: Source | None) -> Fault:
+def masked_unit_fault(inquiry: Inquiry, unit: str, source: Source | None) -> Fault:
     """Report that a unit is masked, as `source` shows."""
     fact = inquiry.fact(Phrase("The unit {unit} is masked on {node}.", unit=unit, node=inquiry.node), source)
     fix = inquiry.on_node(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit))
     return Fault(LIKELY, unit, "", (fact,), fix, kind="unit-masked")
 
 
-def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
+def _account_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     configured = {value for name, value in inquiry.parameters.items() if ACCOUNT_PARAMETER.search(name)}
     named = {name for message in inquiry.messages for name in message.names}
     for account in system_of(inquiry.incident, inquiry.node).accounts:
         if account.name in configured | named:
-            yield missing_account(inquiry, account.name, CERTAIN if account.name in named else POSSIBLE)
+            yield missing_account_fault(inquiry, account.name, CERTAIN if account.name in named else POSSIBLE)
 
 
-def missing_account(inquiry: Inquiry, name: str, confidence: Confidence, *, needs_peer: bool = False) -> Fault | None:
+def missing_account_fault(
+    inquiry: Inquiry, name: str, confidence: Confidence, *, needs_peer: bool = False
+) -> Fault | None:
     """Return a fault for a missing account. If no node has it, it may be a database account."""
     local_account = account_of(inquiry.incident, inquiry.node, name)
     others = ((peer, account_of(inquiry.incident, peer, name)) for peer in inquiry.peers)
@@ -114,13 +116,13 @@ def missing_account(inquiry: Inquiry, name: str, confidence: Confidence, *, need
     if peer and peer_account and peer_account.uid is not None:
         differs = Phrase("{peer} has the account {account}; {node} does not.", peer=peer, **words)
         part = inquiry.difference(differs, local_account.source, peer_account.source)
-        fix = _create_account(inquiry, name, peer_account.uid, peer)
+        fix = _steps_to_create_account(inquiry, name, peer_account.uid, peer)
     verify = inquiry.on_node(Phrase("The account must be listed:"), system.USER.given(name=name))
     title = Phrase("the account {account} does not exist", **words)
     return Fault(confidence if peer else weakest(confidence, LIKELY), name, title, (part,), fix, verify, "no-account")
 
 
-def _create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -> tuple[str, ...]:
+def _steps_to_create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -> tuple[str, ...]:
     """Return the step that creates an account with the UID that it has on `peer`, unless that is known to be taken."""
     words = {"account": name, "node": inquiry.node, "peer": peer}
     holder = next((row.name for row in system_of(inquiry.incident, inquiry.node).accounts if row.uid == uid), None)
@@ -136,52 +138,56 @@ def _create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -> tuple[s
     return inquiry.on_node(step, repairs.ADD_ACCOUNT.given(uid=str(uid), name=name))
 
 
-def create_group(inquiry: Inquiry, name: str) -> tuple[str, ...]:
+def steps_to_create_group(inquiry: Inquiry, name: str) -> tuple[str, ...]:
     """Return the step that looks up the number of a group on another node, and creates the group."""
     step = Phrase(
         "Create the group {group} on {node}, with the same ID as on the other nodes:", group=name, node=inquiry.node
     )
-    shown = (system.GROUP.given(name=name).on(peer) for peer in inquiry.peers[:1])
-    return inquiry.on_node(step, *shown, units.ADD_GROUP.given(gid=None, name=name))
+    lookup_commands = (system.GROUP.given(name=name).on(peer) for peer in inquiry.peers[:1])
+    return inquiry.on_node(step, *lookup_commands, units.ADD_GROUP.given(gid=None, name=name))
 
 
-def missing_package(inquiry: Inquiry) -> Fault | None:
+def missing_package_fault(inquiry: Inquiry) -> Fault | None:
     """Report the package with the name of the agent or unit, if only the other node has it."""
     wanted = (inquiry.trouble.agent_type or "").lower().removesuffix(".service")
     names, installed = (
-        re.compile(_PACKAGES.get(wanted) or re.escape(wanted)),
+        re.compile(_PACKAGES_BY_AGENT.get(wanted) or re.escape(wanted)),
         packages_of(inquiry.incident, inquiry.node),
     )
     if not installed or any(map(names.fullmatch, installed)):
         return None
     package = next(filter(names.fullmatch, packages_of(inquiry.incident, inquiry.peers[0])), None)
-    return _to_install(inquiry, package, POSSIBLE, *_only_on(inquiry, inquiry.peers[0], package)) if package else None
+    return (
+        _package_fault(inquiry, package, POSSIBLE, *_peer_only_title_and_part(inquiry, inquiry.peers[0], package))
+        if package
+        else None
+    )
 
 
-def _to_install(inquiry: Inquiry, package: str, confidence: Confidence, title: str, part: Part) -> Fault:
+def _package_fault(inquiry: Inquiry, package: str, confidence: Confidence, title: str, part: Part) -> Fault:
     step = Phrase("Install {package} on {node}:", package=package, node=inquiry.node)
     fix = inquiry.on_node(step, *install_package(inquiry.incident, package))
     return Fault(confidence, package, title, (part,), fix, kind="no-package")
 
 
-def _only_on(inquiry: Inquiry, peer: str, package: str) -> tuple[Phrase, Part]:
+def _peer_only_title_and_part(inquiry: Inquiry, peer: str, package: str) -> tuple[Phrase, Part]:
     words = {"package": package, "peer": peer, "node": inquiry.node}
     differs = Phrase("{peer} has the package {package}; {node} does not.", **words)
     part = inquiry.difference(differs, packages_of(inquiry.incident, peer)[package].source)
     return Phrase("the package {package} is not installed", **words), part
 
 
-def _only_on_peers(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
+def _packages_only_on_peers(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
     installed = packages_of(inquiry.incident, inquiry.node)
     for peer in inquiry.peers[:1] if installed else ():
         for package in packages_of(inquiry.incident, peer):
             if package not in installed and _confidence(inquiry, package) is not None:
-                yield package, _only_on(inquiry, peer, package)
+                yield package, _peer_only_title_and_part(inquiry, peer, package)
 
 
-def _removed(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
+def _removed_packages(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
     """Yield the packages that were removed for good after the resource last started on the node, and before it failed."""
-    since_us, failed_us = inquiry.worked_us, inquiry.trouble.time_us
+    since_us, failed_us = inquiry.last_good_start_us, inquiry.trouble.time_us
     latest = {change.package: change for change in system_of(inquiry.incident, inquiry.node).package_changes}
     for package, change in latest.items():
         if (
@@ -196,16 +202,18 @@ def _removed(inquiry: Inquiry) -> Iterator[tuple[str, tuple[Phrase, Part]]]:
 
 def _confidence(inquiry: Inquiry, package: str) -> Confidence | None:
     """Judge by its name how strongly a package is linked to a failure. Its contents are not known."""
-    if package.endswith(_NOT_NEEDED):
+    if package.endswith(_OPTIONAL_PACKAGE_SUFFIXES):
         return None
-    words = set(_words(package))
+    words = set(_significant_words(package))
     service_words = {word for word in words if word.removeprefix("lib") in inquiry.service_names}
     for message in inquiry.messages:
         is_library = any(_provides_library(package, library) for library in message.libraries)
         provides_program = package in _programs(message) or (service_words and all(map(is_program, message.paths)))
         if is_library or (Error.MISSING in message.errors and provides_program):
             return CERTAIN
-    message_words = {word for message in inquiry.messages for word in _words(message.words)} - _GENERIC_WORDS
+    message_words = {
+        word for message in inquiry.messages for word in _significant_words(message.words)
+    } - _GENERIC_WORDS
     reports_missing = inquiry.reports(Error.MISSING)
     if (service_words and (words - service_words) & message_words) or (reports_missing and words & message_words):
         return LIKELY
@@ -216,7 +224,7 @@ def _programs(message: Message) -> set[str]:
     return {*message.names, *map(posixpath.basename, message.paths)}
 
 
-def _words(text: str) -> list[str]:
+def _significant_words(text: str) -> list[str]:
     return [word for word in re.findall(r"[a-z]+", text.lower()) if len(word) >= _MIN_WORD_LENGTH]
 
 

@@ -40,7 +40,7 @@ def defaults_of(incident: Incident, trouble: Trouble) -> dict[str, str]:
     return stock_parameters(trouble.agent)
 
 
-def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
+def misspelt_parameter_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the misspelt parameters.
 
     One is proved to be the cause if a message has the intended name or its default.
@@ -52,7 +52,7 @@ def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
     defaults = defaults_of(incident, trouble)
     for name, value in resource.parameters.items():
         unset = [other for other in similar_names(name, defaults) if other not in resource.parameters]
-        named = [other for other in unset if _is_named(inquiry, other, defaults[other])]
+        named = [other for other in unset if _is_parameter_mentioned(inquiry, other, defaults[other])]
         if len(named or unset) != 1:
             continue
         intended, is_named = (named or unset)[0], bool(named)
@@ -65,18 +65,18 @@ def misspelt_parameters(inquiry: Inquiry) -> Iterator[Fault]:
             confidence = POSSIBLE
         words = {"name": name, "meant": intended, "agent": trouble.agent, "default": default}
         fact = Phrase("{agent} has no parameter {name}, and ignores it.", **words)
-        instead = Phrase("It uses the default for {meant}, {default}.", **words) if default else ""
+        default_note = Phrase("It uses the default for {meant}, {default}.", **words) if default else ""
         fix = (
             Phrase("Set {meant} instead:", **words),
             *set_parameter(incident, resource.id, intended, value),
             Phrase("Delete {name}:", **words),
             *delete_parameter(incident, resource.id, name),
         )
-        part = inquiry.fact(Phrase.joined([fact, instead]), resource.parameter_sources.get(name, resource.source))
+        part = inquiry.fact(Phrase.joined([fact, default_note]), resource.parameter_sources.get(name, resource.source))
         yield Fault(confidence, name, Phrase("its parameter {name} is a misspelling of {meant}", **words), (part,), fix)
 
 
-def _is_named(inquiry: Inquiry, name: str, default: str) -> bool:
+def _is_parameter_mentioned(inquiry: Inquiry, name: str, default: str) -> bool:
     """Say whether a message has a parameter's name, or the path that is its default."""
     return any(
         not {name, f"OCF_RESKEY_{name}"}.isdisjoint(message.names)
@@ -85,7 +85,7 @@ def _is_named(inquiry: Inquiry, name: str, default: str) -> bool:
     )
 
 
-def changed_parameters(inquiry: Inquiry) -> Iterator[Fault]:
+def changed_parameter_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the parameters that were changed while the resource worked, if it has not started since."""
     incident, resource = inquiry.incident, inquiry.resource
     failed_us = inquiry.trouble.time_us and onset_of(incident, resource, inquiry.trouble.time_us)
@@ -123,7 +123,7 @@ def _undo_steps(incident: Incident, change: Change, name: str) -> tuple[str, ...
     )
 
 
-def lowered_timeout(inquiry: Inquiry) -> Fault | None:
+def lowered_timeout_fault(inquiry: Inquiry) -> Fault | None:
     """Return a fault if the timeout was lowered before it was hit, unless the operation used to fit into the new value."""
     incident, trouble = inquiry.incident, inquiry.trouble
     change = _last_change_of_timeout(inquiry) if trouble.timed_out else None

@@ -5,16 +5,16 @@ import shlex
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs, set_parameter, system
-from ha_report.diagnosis.investigation.error_classes import CONTENT_ERRORS, classified
+from ha_report.diagnosis.investigation.error_classes import CONTENT_ERRORS, classify_message
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.permissions import (
-    denied_to_service,
-    foreign_entries,
-    missing_execute_bit,
-    wrong_permissions,
+    execute_bit_fault,
+    foreign_owner_fault,
+    permission_fault,
+    service_access_fault,
 )
 from ha_report.diagnosis.investigation.faults.service_config import SHARED_FOLDERS, service_lines
-from ha_report.diagnosis.investigation.faults.verify_candidate_causes import not_mounted
+from ha_report.diagnosis.investigation.faults.verify_candidate_causes import verify_not_mounted
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.gathered_sections import gathered_sections
@@ -64,31 +64,35 @@ _OWNER_EXECUTE = 0o100
 def path_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what is wrong with each path that a message or a parameter names, and with the service's configuration."""
     for find, errors in (
-        (missing_path, (Error.MISSING,)),
-        (wrong_permissions, (Error.DENIED,)),
-        (missing_execute_bit, (Error.MISSING,)),
-        (_read_only, (Error.READ_ONLY,)),
-        (content_difference, CONTENT_ERRORS),
+        (missing_path_fault, (Error.MISSING,)),
+        (permission_fault, (Error.DENIED,)),
+        (execute_bit_fault, (Error.MISSING,)),
+        (_read_only_mount_fault, (Error.READ_ONLY,)),
+        (content_difference_fault, CONTENT_ERRORS),
     ):
-        named = {
+        confidence_by_path = {
             path: confidence
             for confidence, text in reversed([*inquiry.texts(*errors)])
             for path in _paths_in(inquiry, text)
         }
-        named = dict.fromkeys(_paths_of_service(inquiry), POSSIBLE) | named
-        is_named = any(_paths_in(inquiry, message) or message.programs for message in inquiry.messages)
-        if inquiry.reports(*errors) and not is_named and find is not content_difference:
+        confidence_by_path = dict.fromkeys(_paths_of_service(inquiry), POSSIBLE) | confidence_by_path
+        names_any_path = any(_paths_in(inquiry, message) or message.programs for message in inquiry.messages)
+        if inquiry.reports(*errors) and not names_any_path and find is not content_difference_fault:
             # The message has a relative name, or none.  Another node must then show that the path is not as it should be.
-            compared = (path for path in named if path_on_peer(inquiry, path) or path in inquiry.parameters.values())
-            named |= dict.fromkeys(compared, LIKELY)
-        for path, confidence in named.items():
+            compared = (
+                path
+                for path in confidence_by_path
+                if path_on_peer(inquiry, path) or path in inquiry.parameters.values()
+            )
+            confidence_by_path |= dict.fromkeys(compared, LIKELY)
+        for path, confidence in confidence_by_path.items():
             if not is_below(path, *_KERNEL_DIRECTORIES):
                 yield find(inquiry, path, confidence)
     for text in (*inquiry.messages, *inquiry.context):
         if "ermission denied" in text.words:
-            yield from (no_exec(inquiry, path) for path in text.paths if _is_executed(inquiry, path, text))
-    yield from _newly_inaccessible(inquiry)
-    yield foreign_entries(inquiry)
+            yield from (noexec_mount_fault(inquiry, path) for path in text.paths if _is_executed(inquiry, path, text))
+    yield from _newly_inaccessible_faults(inquiry)
+    yield foreign_owner_fault(inquiry)
 
 
 def _paths_in(inquiry: Inquiry, message: Message) -> list[str]:
@@ -107,7 +111,7 @@ def _configured_paths(inquiry: Inquiry) -> list[str]:
     return [path for line in service_lines(inquiry) if "/" in line.text for path in Message(line.text).paths]
 
 
-def _newly_inaccessible(inquiry: Inquiry) -> Iterator[Fault | None]:
+def _newly_inaccessible_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report the configured paths that became inaccessible since the last start, unless a message is more specific."""
     worked_us = last_good_start(inquiry.incident, inquiry.resource, None, inquiry.trouble.time_us) or 0
     is_unspecific = not any(
@@ -117,7 +121,7 @@ def _newly_inaccessible(inquiry: Inquiry) -> Iterator[Fault | None]:
     for path in _configured_paths(inquiry) if is_unspecific and worked_us else ():
         status = status_of(inquiry.incident, inquiry.node, path)
         if status and status.exists and has_fixed_content(path) and (status.changed_us or 0) + SECOND >= worked_us:
-            yield denied_to_service(inquiry, path)
+            yield service_access_fault(inquiry, path)
 
 
 def _is_executed(inquiry: Inquiry, path: str, message: Message) -> bool:
@@ -128,7 +132,7 @@ def _is_executed(inquiry: Inquiry, path: str, message: Message) -> bool:
     return status.kind == "file" and bool((status.mode or 0) & _OWNER_EXECUTE)
 
 
-def no_exec(inquiry: Inquiry, path: str) -> Fault | None:
+def noexec_mount_fault(inquiry: Inquiry, path: str) -> Fault | None:
     """Return a fault if a program is on a noexec file system, even one that the cluster has since unmounted."""
     incident = inquiry.incident
     provider, mount = provider_of(incident, path, inquiry.resource), mount_of(incident, inquiry.node, path)
@@ -165,26 +169,30 @@ def path_on_peer(inquiry: Inquiry, path: str) -> tuple[str, PathStatus] | None:
     return next(((peer, status) for peer, status in statuses if status and status.exists), None)
 
 
-def missing_path(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+def missing_path_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Report the first part of a path that does not exist, unless the service would create it."""
     missing = first_missing_ancestor(inquiry.incident, inquiry.node, path)
     if missing is None:
         return None
-    if link := _dangling_link(inquiry, missing.path, confidence):
+    if link := _dangling_link_fault(inquiry, missing.path, confidence):
         return link
-    if unmounted := _unmounted(inquiry, missing.path, confidence):
+    if unmounted := _unmounted_fault(inquiry, missing.path, confidence):
         return unmounted
-    found = path_on_peer(inquiry, missing.path)
+    peer_and_status = path_on_peer(inquiry, missing.path)
     is_folder, is_output = missing.path != path, is_log(path) or (is_volatile(path) and not is_below(path, "/dev"))
     if is_output and not (is_folder and (confidence == CERTAIN or not is_volatile(path))):
         return None  # the service would make it
     words = {"path": missing.path, "node": inquiry.node}
     title = Phrase("the directory {path} is missing", **words) if is_folder else Phrase("{path} is missing", **words)
     verify = inquiry.on_node(Phrase("{path} must exist:", **words), system.PATH_PARTS.given(path=missing.path))
-    if found is not None:
-        peer, peer_status = found
+    if peer_and_status is not None:
+        peer, peer_status = peer_and_status
         differs = Phrase("{peer} has {path}; {node} does not.", peer=peer, **words)
-        fix = _create_steps(inquiry, peer_status) if is_output else _copy_steps(inquiry, peer, peer_status.path)
+        fix = (
+            _steps_to_create_directory(inquiry, peer_status)
+            if is_output
+            else _steps_to_copy_from_peer(inquiry, peer, peer_status.path)
+        )
         return Fault(
             confidence,
             missing.path,
@@ -205,7 +213,7 @@ def missing_path(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault |
     return Fault(confidence, missing.path, title, (fact,), (step,), verify, "no-path")
 
 
-def _create_steps(inquiry: Inquiry, peer_status: PathStatus) -> tuple[str, ...]:
+def _steps_to_create_directory(inquiry: Inquiry, peer_status: PathStatus) -> tuple[str, ...]:
     mode = "" if peer_status.mode is None else f"{peer_status.mode:o}"
     names = {"path": peer_status.path, "owner": peer_status.owner or "", "group": peer_status.group or "", "mode": mode}
     step = Phrase(
@@ -219,8 +227,11 @@ def _create_steps(inquiry: Inquiry, peer_status: PathStatus) -> tuple[str, ...]:
     )
 
 
-def _copy_steps(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
-    """Return the steps to fetch a file or folder; a copy of a service's data would be out of date, or in use."""
+def _steps_to_copy_from_peer(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
+    """Return the steps to get a path that only the peer has.
+
+    Only static files are copied, because a copy of a service's data would be out of date or inconsistent.
+    """
     words = {"path": path, "peer": peer, "node": inquiry.node}
     if is_below(path, "/dev"):
         return (Phrase("Attach the disk to {node}, under the name {path}.", **words),)
@@ -230,25 +241,27 @@ def _copy_steps(inquiry: Inquiry, peer: str, path: str) -> tuple[str, ...]:
     return inquiry.on_node(Phrase("Copy {path} from {peer} to {node}:", **words), copy)
 
 
-def content_difference(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+def content_difference_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Report a file that should be the same as on the other node, and is not."""
-    local_status, found = status_of(inquiry.incident, inquiry.node, path), path_on_peer(inquiry, path)
-    if local_status is None or found is None or not has_fixed_content(path):
+    local_status, peer_and_status = status_of(inquiry.incident, inquiry.node, path), path_on_peer(inquiry, path)
+    if local_status is None or peer_and_status is None or not has_fixed_content(path):
         return None
-    peer, peer_status = found
+    peer, peer_status = peer_and_status
     if (
         None in (local_status.checksum, peer_status.checksum)
         or local_status.checksum == peer_status.checksum
         or inquiry.is_unchanged(local_status)
     ):
         return None
-    is_new = max(local_status.modified_us or 0, peer_status.modified_us or 0) >= (inquiry.incident.window_us[0] or 0)
-    if confidence == POSSIBLE and not is_new and path.endswith(NODE_SPECIFIC_SUFFIXES):
+    was_modified_in_period = max(local_status.modified_us or 0, peer_status.modified_us or 0) >= (
+        inquiry.incident.window_us[0] or 0
+    )
+    if confidence == POSSIBLE and not was_modified_in_period and path.endswith(NODE_SPECIFIC_SUFFIXES):
         return None
     texts = (config_files(inquiry.incident, node).get(path) for node in (inquiry.node, peer))
     if all(text and text.is_whole for text in texts):  # their lines are compared
         return None
-    fault = differing_file(inquiry, peer, local_status, peer_status)
+    fault = differing_file_fault(inquiry, peer, local_status, peer_status)
     replace = inquiry.on_node(
         Phrase("If the file should be the same on all nodes, back it up and copy the one from {peer}:", peer=peer),
         repairs.KEEP_COPY.given(path=path),
@@ -257,7 +270,7 @@ def content_difference(inquiry: Inquiry, path: str, confidence: Confidence) -> F
     return fault if confidence == POSSIBLE else fault._replace(confidence=LIKELY, fix=(*fault.fix, *replace))
 
 
-def differing_file(inquiry: Inquiry, peer: str, local_status: PathStatus, peer_status: PathStatus) -> Fault:
+def differing_file_fault(inquiry: Inquiry, peer: str, local_status: PathStatus, peer_status: PathStatus) -> Fault:
     """Report that a file differs between two nodes, with the step that compares them."""
     words = {"path": local_status.path, "peer": peer, "node": inquiry.node}
     differs = inquiry.difference(
@@ -268,16 +281,16 @@ def differing_file(inquiry: Inquiry, peer: str, local_status: PathStatus, peer_s
     return inquiry.risk("other-content", local_status.path, differs, step, compare)
 
 
-def full_disk(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+def full_disk_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Report the file system of a path, if it has no space or no inodes left."""
     disk = full_file_system(inquiry.incident, inquiry.node, path)
     mount = mount_of(inquiry.incident, inquiry.node, path)
     if disk is None or (mount and "ro" in mount.options):  # images are always full
         return None
-    return lack_of_space(inquiry, disk, confidence)
+    return no_space_fault(inquiry, disk, confidence)
 
 
-def lack_of_space(inquiry: Inquiry, disk: FileSystem, confidence: Confidence) -> Fault:
+def no_space_fault(inquiry: Inquiry, disk: FileSystem, confidence: Confidence) -> Fault:
     """Report that a file system has no space or no inodes left."""
     words = {"mount": disk.mount, "node": inquiry.node}
     if disk.of_inodes:
@@ -301,7 +314,7 @@ def lack_of_space(inquiry: Inquiry, disk: FileSystem, confidence: Confidence) ->
     )
 
 
-def _read_only(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+def _read_only_mount_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     mount = mount_of(inquiry.incident, inquiry.node, path) if inquiry.reports(Error.READ_ONLY) else None
     if mount is None or "ro" not in mount.options:
         return None
@@ -310,9 +323,9 @@ def _read_only(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | N
     return Fault(confidence, mount.directory, title, (inquiry.fact(fact, mount.source),), ())
 
 
-def correction(node: str, error: str, files: Sequence[str] = ()) -> tuple[str, ...]:
+def generic_fix_steps(node: str, error: str, files: Sequence[str] = ()) -> tuple[str, ...]:
     """Return the step, if any, for an error that no fact explains; `files` are those of the service's configuration."""
-    message = classified(error)
+    message = classify_message(error)
     words = {"node": node}
     paths = [
         path for path in message.paths if not is_log(path) and not is_program(path) and "/usr/lib/python" not in path
@@ -330,7 +343,7 @@ def correction(node: str, error: str, files: Sequence[str] = ()) -> tuple[str, .
     return ()
 
 
-def _dangling_link(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+def _dangling_link_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return a fault if a path that seems to be missing is a symbolic link without a target."""
     link = missing_link_target(inquiry.incident, inquiry.node, path)
     if link is None:
@@ -354,9 +367,9 @@ def missing_link_target(incident: Incident, node: str, path: str) -> tuple[str, 
     return None
 
 
-def _unmounted(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+def _unmounted_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Report the file system that /etc/fstab lists for a missing path, if it is not mounted."""
-    result = not_mounted(inquiry._replace(named={"subject": path}))
+    result = verify_not_mounted(inquiry._replace(named={"subject": path}))
     if not result.holds:
         return None
     words = {"path": path, "mount": result.names["mount"], "node": inquiry.node}

@@ -48,18 +48,18 @@ _RUNS_AS = lazy_compile(
 _SYSTEM_DIRECTORY = lazy_compile(
     r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
 )
-_LETTERS = {READ: "r", WRITE: "w", EXECUTE: "x"}
+_PERMISSION_LETTERS = {READ: "r", WRITE: "w", EXECUTE: "x"}
 ANY_EXECUTE_BIT = 0o111
 
 
-def wrong_permissions(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+def permission_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return a fault for the first component of a path whose owner or mode denies access."""
     components, account, denied = (
         _path_components(inquiry, path),
         service_account(inquiry),
-        _first_denied(inquiry, path),
+        _first_denied_component(inquiry, path),
     )
-    has_other_uid = denied and account and _other_uid(inquiry, account, denied[0].path)
+    has_other_uid = denied and account and _uid_mismatch_fault(inquiry, account, denied[0].path)
     if has_other_uid:
         suspects = []
     elif denied:
@@ -67,28 +67,32 @@ def wrong_permissions(inquiry: Inquiry, path: str, confidence: Confidence) -> Fa
     else:
         suspects = components[::-1]
     for status in suspects:
-        if fault := _peer_difference(inquiry, status, confidence):
+        if fault := _peer_difference_fault(inquiry, status, confidence):
             return fault
     if denied and _SYSTEM_DIRECTORY.fullmatch(denied[0].path) and confidence != CERTAIN:
         return None
     return _access_fault(inquiry, account, *denied, confidence) if denied and confidence != POSSIBLE else None
 
 
-def denied_only_here(inquiry: Inquiry, path: str, *, is_run: bool) -> Fault | None:
-    """Return a fault if the service can access a path on the peer, but not here. `is_run` marks it as a program."""
+def local_denial_fault(inquiry: Inquiry, path: str, *, must_execute: bool) -> Fault | None:
+    """Return a fault if the service can access a path on the peer, but not here. `must_execute` marks it as a program."""
     peer_inquiry = inquiry._replace(node=inquiry.peers[0]) if inquiry.peers else inquiry
     local_status, peer_status = (status_of(inquiry.incident, node, path) for node in (inquiry.node, peer_inquiry.node))
     if (
-        is_run
+        must_execute
         and local_status
         and _has_no_execute_bit(local_status)
         and peer_status
         and (peer_status.mode or 0) & ANY_EXECUTE_BIT
     ):
-        fault = _peer_difference(inquiry, local_status, POSSIBLE)
+        fault = _peer_difference_fault(inquiry, local_status, POSSIBLE)
         return fault and fault._replace(rc=OcfRc.UNKNOWN_ERROR)
-    denied = _first_denied(inquiry, path)
-    return _peer_difference(inquiry, denied[0], POSSIBLE) if denied and not _first_denied(peer_inquiry, path) else None
+    denied = _first_denied_component(inquiry, path)
+    return (
+        _peer_difference_fault(inquiry, denied[0], POSSIBLE)
+        if denied and not _first_denied_component(peer_inquiry, path)
+        else None
+    )
 
 
 def _path_components(inquiry: Inquiry, path: str) -> list[PathStatus]:
@@ -97,29 +101,30 @@ def _path_components(inquiry: Inquiry, path: str) -> list[PathStatus]:
     return [status for status in statuses if status and status.exists and owner_and_mode_of(status)]
 
 
-def _first_denied(inquiry: Inquiry, path: str) -> tuple[PathStatus, int] | None:
+def _first_denied_component(inquiry: Inquiry, path: str) -> tuple[PathStatus, int] | None:
     """Return the first component of a path that the service cannot access, and the missing permission bits."""
     account = service_account(inquiry)
-    is_new = is_volatile(path) or first_missing_ancestor(inquiry.incident, inquiry.node, path) is not None
+    must_create = is_volatile(path) or first_missing_ancestor(inquiry.incident, inquiry.node, path) is not None
     lacking = (
-        (status, _missing_bits(account, status, path, is_new=is_new)) for status in _path_components(inquiry, path)
+        (status, _missing_bits(account, status, path, must_create=must_create))
+        for status in _path_components(inquiry, path)
     )
     return next(((status, bits) for status, bits in lacking if bits), None)
 
 
-def missing_execute_bit(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
+def execute_bit_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return a fault for a program without execute permission, which agents report as not found."""
     status = status_of(inquiry.incident, inquiry.node, path) if is_program(path) else None
     return (
-        wrong_permissions(inquiry, path, confidence)
+        permission_fault(inquiry, path, confidence)
         if status and status.exists and _missing_bits(None, status, path)
         else None
     )
 
 
-def not_executable(inquiry: Inquiry, path: str) -> Fault | None:
+def not_executable_fault(inquiry: Inquiry, path: str) -> Fault | None:
     """Return a fault for the owner or mode that prevented a file from being executed, in any directory."""
-    status, fault = status_of(inquiry.incident, inquiry.node, path), wrong_permissions(inquiry, path, CERTAIN)
+    status, fault = status_of(inquiry.incident, inquiry.node, path), permission_fault(inquiry, path, CERTAIN)
     return fault or (
         _access_fault(inquiry, None, status, EXECUTE, CERTAIN) if status and _has_no_execute_bit(status) else None
     )
@@ -129,14 +134,14 @@ def _has_no_execute_bit(status: PathStatus) -> bool:
     return status.mode is not None and not status.mode & ANY_EXECUTE_BIT
 
 
-def denied_to_service(inquiry: Inquiry, path: str) -> Fault | None:
+def service_access_fault(inquiry: Inquiry, path: str) -> Fault | None:
     """Report the first part of a path that the account of the service may not use."""
-    denied = _first_denied(inquiry, path)
+    denied = _first_denied_component(inquiry, path)
     confidence = LIKELY if inquiry.reports(Error.DENIED) else POSSIBLE
     return _access_fault(inquiry, service_account(inquiry), *denied, confidence) if denied else None
 
 
-def foreign_entries(inquiry: Inquiry) -> Fault | None:
+def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:
     """Return a fault if a data directory has entries that another account owns and the service cannot write."""
     account = service_account(inquiry) if inquiry.reports(Error.DENIED) else None
     if account is None or account.uid == 0:
@@ -154,7 +159,7 @@ def foreign_entries(inquiry: Inquiry) -> Fault | None:
                 **words,
             )
             part = inquiry.fact(fact, row.source)
-            if uid_fault := _other_uid(inquiry, account, row.folder):
+            if uid_fault := _uid_mismatch_fault(inquiry, account, row.folder):
                 return uid_fault._replace(parts=(part, *uid_fault.parts))
             title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
             step = Phrase("Make {account} the owner of these files on {node}:", **words)
@@ -171,7 +176,7 @@ def service_account(inquiry: Inquiry) -> Account | None:
     names = [value for name, value in settings.items() if value and ACCOUNT_PARAMETER.search(name)]
     if unit := unit_name(inquiry.trouble.agent):
         names += [user.value for user in unit_on(incident, node, unit).all("User")[-1:] if user.value]
-    names += [found[1] for line in service_lines(inquiry) if (found := _RUNS_AS.fullmatch(line.text))]
+    names += [match[1] for line in service_lines(inquiry) if (match := _RUNS_AS.fullmatch(line.text))]
     owners = {status.owner: status for status in statuses_of(incident, node).values()}
     by_name = sorted(inquiry.service_names & owners.keys() - {"root"}) if inquiry.trouble.failure else []
     for name in dict.fromkeys(names or by_name):
@@ -183,10 +188,10 @@ def service_account(inquiry: Inquiry) -> Account | None:
     return None
 
 
-def _missing_bits(account: Account | None, status: PathStatus, path: str, *, is_new: bool = False) -> int:
+def _missing_bits(account: Account | None, status: PathStatus, path: str, *, must_create: bool = False) -> int:
     """Return the permission bits that the service lacks on one component of `path`.
 
-    With `is_new`, it must create the path.
+    With `must_create`, it must create the path.
     """
     if status.kind == "file" and is_program(path):
         is_denied = not (status.mode or 0) & ANY_EXECUTE_BIT or (
@@ -198,12 +203,12 @@ def _missing_bits(account: Account | None, status: PathStatus, path: str, *, is_
     needed = [EXECUTE] if status.kind == "directory" else []
     if status.path == path:
         needed += [READ] if has_fixed_content(path) else [READ, WRITE]
-    elif is_new and status.path == posixpath.dirname(path) and not has_fixed_content(path):
+    elif must_create and status.path == posixpath.dirname(path) and not has_fixed_content(path):
         needed.append(WRITE)
     return sum(bit for bit in needed if has_permission(account, status, bit) is False)
 
 
-def _peer_difference(inquiry: Inquiry, local_status: PathStatus, confidence: Confidence) -> Fault | None:
+def _peer_difference_fault(inquiry: Inquiry, local_status: PathStatus, confidence: Confidence) -> Fault | None:
     statuses = ((peer, status_of(inquiry.incident, peer, local_status.path)) for peer in inquiry.peers)
     peer, peer_status = next(
         ((peer, status) for peer, status in statuses if status and owner_and_mode_of(status)), (None, local_status)
@@ -230,14 +235,14 @@ def _peer_difference(inquiry: Inquiry, local_status: PathStatus, confidence: Con
     )
     step = Phrase("Give {path} on {node} the owner and mode that it has on {peer}:", **words)
     part = inquiry.difference(differs, local_status.source, peer_status.source)
-    return _fault(inquiry, local_status, confidence, title, part, (step, *commands))
+    return _build_permission_fault(inquiry, local_status, confidence, title, part, (step, *commands))
 
 
 def _access_fault(
     inquiry: Inquiry, account: Account | None, local_status: PathStatus, bits: int, confidence: Confidence
 ) -> Fault:
     """Return an access fault when no peer shows the right permissions. Another owner may be intentional."""
-    letters = "".join(letter for bit, letter in _LETTERS.items() if bits & bit)
+    letters = "".join(letter for bit, letter in _PERMISSION_LETTERS.items() if bits & bit)
     words = {"path": local_status.path, "node": inquiry.node, "account": account.name if account else ""}
     fact = Phrase(
         "On {node}, {path} belongs to {owner} and has mode {mode}.",
@@ -259,11 +264,15 @@ def _access_fault(
             step = Phrase("If {path} is meant for this service alone, give it to {account} on {node}:", **words)
         fix = step, *_grant_commands(account, local_status, letters)
         if has_permission(account._replace(groups=(local_status.group or "",)), local_status, bits) and (
-            lost := lost_group(inquiry, account.name, local_status.group or "", local_status.path)
+            group_fault := group_membership_fault(inquiry, account.name, local_status.group or "", local_status.path)
         ):
-            return lost._replace(confidence=confidence, parts=(inquiry.fact(fact, local_status.source), *lost.parts))
-        if local_status.owner != account.name and (uid_fault := _other_uid(inquiry, account, local_status.path)):
-            fault = _fault(
+            return group_fault._replace(
+                confidence=confidence, parts=(inquiry.fact(fact, local_status.source), *group_fault.parts)
+            )
+        if local_status.owner != account.name and (
+            uid_fault := _uid_mismatch_fault(inquiry, account, local_status.path)
+        ):
+            fault = _build_permission_fault(
                 inquiry,
                 local_status,
                 confidence,
@@ -272,10 +281,12 @@ def _access_fault(
                 uid_fault.fix,
             )
             return fault._replace(parts=(*fault.parts, *uid_fault.parts))
-    return _fault(inquiry, local_status, confidence, title, inquiry.fact(fact, local_status.source), fix)
+    return _build_permission_fault(
+        inquiry, local_status, confidence, title, inquiry.fact(fact, local_status.source), fix
+    )
 
 
-def lost_group(inquiry: Inquiry, name: str, group: str, path: str) -> Fault | None:
+def group_membership_fault(inquiry: Inquiry, name: str, group: str, path: str) -> Fault | None:
     """Return a fault if an account lacks the group of a path, but has it on a peer or was removed from it."""
     account = account_of(inquiry.incident, inquiry.node, name)
     if account is None or not account.groups or group in account.groups:
@@ -302,7 +313,7 @@ def _signs_of_membership(inquiry: Inquiry, account: Account, group: str) -> Iter
                 yield inquiry.fact(Phrase("{account} was removed from the group {group} on {node}.", **words), source)
 
 
-def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
+def _uid_mismatch_fault(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
     """Return a fault if a path is on shared storage and the account has a different UID on another node."""
     incident = inquiry.incident
     for node in cluster_nodes(incident) if provider_of(incident, path, inquiry.resource) else ():
@@ -325,7 +336,7 @@ def _other_uid(inquiry: Inquiry, account: Account, path: str) -> Fault | None:
 def _grant_commands(account: Account, local_status: PathStatus, letters: str) -> tuple[str, ...]:
     owned = local_status._replace(owner=account.name)
     is_still_denied = any(
-        has_permission(account, owned, bit) is False for bit, letter in _LETTERS.items() if letter in letters
+        has_permission(account, owned, bit) is False for bit, letter in _PERMISSION_LETTERS.items() if letter in letters
     )
     return (
         *(
@@ -337,7 +348,7 @@ def _grant_commands(account: Account, local_status: PathStatus, letters: str) ->
     )
 
 
-def _fault(
+def _build_permission_fault(
     inquiry: Inquiry, local_status: PathStatus, confidence: Confidence, title: str, part: Part, fix: tuple[str, ...]
 ) -> Fault:
     if _SYSTEM_DIRECTORY.fullmatch(local_status.path):

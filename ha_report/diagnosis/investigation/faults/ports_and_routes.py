@@ -6,7 +6,7 @@ from dataclasses import replace
 from ha_report.diagnosis.advice import constraints_of, networking, repairs, system
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.service_config import service_lines, where_set
+from ha_report.diagnosis.investigation.faults.service_config import config_line_parts, service_lines
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import is_linked
 from ha_report.incident.cluster_config.lookups import configurations, resource_of
@@ -32,36 +32,36 @@ _REJECT_ROUTE_TYPES = ("unreachable", "blackhole", "prohibit")
 
 def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what is wrong with each port, address and host name that a message or a parameter names."""
-    yield from _ports(inquiry)
+    yield from _port_faults(inquiry)
     for confidence, text in inquiry.texts(Error.UNRESOLVED):
-        yield from (unresolved(inquiry, name, confidence) for name in text.names)
+        yield from (unresolved_name_fault(inquiry, name, confidence) for name in text.names)
     network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
     if network is None or not network.is_whole or not network.routes:
         return
     for confidence, text in inquiry.texts(Error.NOT_LOCAL):
-        yield from (_not_local(inquiry, network, ip) for ip in text.addresses if confidence == CERTAIN)
+        yield from (_nonlocal_address_fault(inquiry, network, ip) for ip in text.addresses if confidence == CERTAIN)
     is_unreachable = any(_UNREACHABLE.search(message.words) for message in inquiry.messages)
     for confidence, text in inquiry.texts(Error.NO_ANSWER):
         for ip in _destinations(inquiry, text):
-            yield _no_route(inquiry, network, ip, CERTAIN if is_unreachable else weakest(confidence, LIKELY))
+            yield _no_route_fault(inquiry, network, ip, CERTAIN if is_unreachable else weakest(confidence, LIKELY))
 
 
-def _ports(inquiry: Inquiry) -> Iterator[Fault | None]:
+def _port_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report the processes that hold a port the service wants to listen on.
 
     Ports in client errors are meant to be in use.
     """
-    named = {
+    confidence_by_port = {
         port: confidence
         for confidence, text in reversed([*inquiry.texts(Error.IN_USE)])
         for port in text.ports
         if confidence == CERTAIN or (confidence == LIKELY and not _CLIENT_WORDS.search(text.words))
     }
-    if named:
-        yield from (_port_taken(inquiry, port, confidence) for port, confidence in named.items())
+    if confidence_by_port:
+        yield from (_port_in_use_fault(inquiry, port, confidence) for port, confidence in confidence_by_port.items())
     elif inquiry.reports(Error.IN_USE) or any(map(_is_about_listening, inquiry.messages)):
-        taken = [fault for port in _configured_ports(inquiry) if (fault := _port_taken(inquiry, port, LIKELY))]
-        yield from taken or _listeners_only_here(inquiry)
+        taken = [fault for port in _configured_ports(inquiry) if (fault := _port_in_use_fault(inquiry, port, LIKELY))]
+        yield from taken or _extra_listener_faults(inquiry)
 
 
 def _is_about_listening(message: Message) -> bool:
@@ -77,26 +77,37 @@ def _configured_ports(inquiry: Inquiry) -> list[int]:
     ports = [int(number) for text in texts for number in _NUMBER.findall(text)]
     ports += [port for text in inquiry.context for port in text.ports]
     # If the service has run beside a listener on another node, that listener is a server which it uses.
-    shared = {(row.port, row.process) for peer in inquiry.peers for row in listeners_on(inquiry.incident, peer)}
+    shared = {
+        (listener.port, listener.process) for peer in inquiry.peers for listener in listeners_on(inquiry.incident, peer)
+    }
     holders = filter(None, (listener_on(inquiry.incident, inquiry.node, port) for port in dict.fromkeys(ports)))
-    return [row.port for row in holders if (row.port, row.process) not in shared or _is_same_program(inquiry, row)]
+    return [
+        listener.port
+        for listener in holders
+        if (listener.port, listener.process) not in shared or _is_same_program(inquiry, listener)
+    ]
 
 
 def _is_same_program(inquiry: Inquiry, listener: ListeningPort) -> bool:
     return matches_program_name((listener.process or "").lower(), inquiry.service_names)
 
 
-def _listeners_only_here(inquiry: Inquiry) -> Iterator[Fault]:
+def _extra_listener_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the listeners that the first peer lacks, for a service whose port is in none of the files."""
-    on_peer = {row.process for peer in inquiry.peers[:1] for row in listeners_on(inquiry.incident, peer)}
-    for row in listeners_on(inquiry.incident, inquiry.node) if on_peer and inquiry.reports(Error.IN_USE) else ():
-        if row.process and row.process not in on_peer:
-            words = {"process": row.process, "port": str(row.port), "node": inquiry.node, "peer": inquiry.peers[0]}
+    on_peer = {listener.process for peer in inquiry.peers[:1] for listener in listeners_on(inquiry.incident, peer)}
+    for listener in listeners_on(inquiry.incident, inquiry.node) if on_peer and inquiry.reports(Error.IN_USE) else ():
+        if listener.process and listener.process not in on_peer:
+            words = {
+                "process": listener.process,
+                "port": str(listener.port),
+                "node": inquiry.node,
+                "peer": inquiry.peers[0],
+            }
             sentence = Phrase("{process} listens on port {port} on {node}, but not on {peer}.", **words)
-            yield Fault(POSSIBLE, str(row.port), "", (inquiry.difference(sentence, row.source),), ())
+            yield Fault(POSSIBLE, str(listener.port), "", (inquiry.difference(sentence, listener.source),), ())
 
 
-def _port_taken(inquiry: Inquiry, port: int, confidence: Confidence) -> Fault | None:
+def _port_in_use_fault(inquiry: Inquiry, port: int, confidence: Confidence) -> Fault | None:
     holder = listener_on(inquiry.incident, inquiry.node, port)
     if holder is None or not holder.process:
         return None
@@ -108,12 +119,17 @@ def _port_taken(inquiry: Inquiry, port: int, confidence: Confidence) -> Fault | 
     )
     title = Phrase("its port {port} is already in use by {process}", port=port, process=holder.process)
     return Fault(
-        confidence, str(port), title, (inquiry.fact(fact, holder.source),), free_port(inquiry, holder, process), verify
+        confidence,
+        str(port),
+        title,
+        (inquiry.fact(fact, holder.source),),
+        steps_to_free_port(inquiry, holder, process),
+        verify,
     )
 
 
-def free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -> tuple[str, ...]:
-    """Return the steps to take a port from the process that has it; systemd itself holds those of socket units."""
+def steps_to_free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -> tuple[str, ...]:
+    """Return the steps to take a port from the process that holds it. For a socket unit, that process is systemd."""
     words = {"process": process, "node": inquiry.node, "port": str(holder.port)}
     if holder.pid == 1:
         step = Phrase(
@@ -130,7 +146,7 @@ def free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -> tuple[st
     return inquiry.on_node(step, system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS)
 
 
-def unresolved(inquiry: Inquiry, name: str, confidence: Confidence) -> Fault | None:
+def unresolved_name_fault(inquiry: Inquiry, name: str, confidence: Confidence) -> Fault | None:
     """Return a fault if a host name is missing from this node's /etc/hosts but present on another node."""
     incident, node = inquiry.incident, inquiry.node
     if not system_of(incident, node).hosts or host_entry(incident, node, name):
@@ -152,7 +168,7 @@ def unresolved(inquiry: Inquiry, name: str, confidence: Confidence) -> Fault | N
     return None
 
 
-def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
+def _nonlocal_address_fault(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
     """Report why a service cannot listen on an address."""
     incident, name = inquiry.incident, f"net.ipv{ip.version}.ip_nonlocal_bind"
     if network.find_address(str(ip)) or inquiry.node != inquiry.trouble.node:
@@ -184,7 +200,7 @@ def _not_local(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
         fact = Phrase("No interface of {node} has {address}, and no resource of the cluster adds it.", **words)
         fix = (Phrase("Correct the address in the configuration of {resource} on {node}.", **words),)
         line = next((line for line in service_lines(inquiry) if has_name(line.text, str(ip))), None)
-        parts = inquiry.fact(fact), *(where_set(inquiry, line) if line else ())
+        parts = inquiry.fact(fact), *(config_line_parts(inquiry, line) if line else ())
         return Fault(CERTAIN, str(ip), title, parts, fix)
     begin_us = inquiry.trouble.period.begin_us if inquiry.trouble.period else 0
     runs = (run for run in run_intervals_of(incident, owner.id) if run.node == inquiry.node)
@@ -205,7 +221,7 @@ def _destinations(inquiry: Inquiry, text: Message) -> Iterator[Ip]:
     yield from (ip for entry in entries if (ip := ip_of(entry.address)) and not ip.is_loopback)
 
 
-def _no_route(inquiry: Inquiry, network: NodeNetwork, ip: Ip, confidence: Confidence) -> Fault | None:
+def _no_route_fault(inquiry: Inquiry, network: NodeNetwork, ip: Ip, confidence: Confidence) -> Fault | None:
     if network.find_address(str(ip)):
         return None
     words = {"address": str(ip), "node": inquiry.node}
@@ -247,13 +263,13 @@ def _reject_route(network: NodeNetwork, ip: Ip) -> Route | None:
 
     Such default routes are ignored: old kernels add one for IPv6, as does a VRF, and the routing table is not known.
     """
-    plain = {
+    reject_routes = {
         route._replace(destination=route.destination.partition(" ")[2]): route
         for route in network.routes
         if route.destination.startswith(_REJECT_ROUTE_TYPES) and not route.destination.endswith("default")
     }
-    best = route_to(replace(network, routes=[*network.routes, *plain]), ip)
-    return plain.get(best) if best else None
+    best = route_to(replace(network, routes=[*network.routes, *reject_routes]), ip)
+    return reject_routes.get(best) if best else None
 
 
 def _add_route_steps(inquiry: Inquiry, peer_route: Route) -> tuple[str, ...]:

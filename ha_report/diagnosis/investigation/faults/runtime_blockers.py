@@ -66,7 +66,7 @@ def variable_faults(inquiry: Inquiry) -> Iterator[Fault]:
             yield Fault(LIKELY, path, "", (fact,), (), only_locates=True)
 
 
-def stopped_processes(inquiry: Inquiry) -> Iterator[Fault]:
+def suspended_process_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the service's processes that are suspended by a signal, if an operation timed out."""
     machines = (facts for node, facts in machine_facts(inquiry.incident) if node == inquiry.node)
     for process in (process for facts in machines for process in facts.processes) if inquiry.trouble.timed_out else ():

@@ -62,20 +62,20 @@ def denial_faults(inquiry: Inquiry) -> Iterator[Fault]:
         denial = _parse_denial(line.text, Source(line.file, line.line))
         target = next(filter(None, (_denied_target(denial, message) for message in messages)), None)
         is_service_process = matches_program_name(denial.fields.get("comm", "").lower(), trouble.speakers)
-        is_vague = not any(message.paths for message in messages)
-        if target or (is_service_process and is_vague):
+        names_no_path = not any(message.paths for message in messages)
+        if target or (is_service_process and names_no_path):
             fault = (_apparmor_fault if denial.access is None else _selinux_fault)(inquiry, denial, target)
             check = Phrase("No new denials should be listed on {nodes}:", nodes=inquiry.node), system.DENIED_ACCESS
             yield fault._replace(confidence=CERTAIN if target else LIKELY, verify=inquiry.on_node(*check))
 
 
 def _parse_denial(text: str, source: Source) -> DeniedAccess:
-    fields = {name: quoted or _decoded(name, bare) for name, quoted, bare in _FIELD.findall(text)}
+    fields = {name: quoted or _hex_decoded(name, bare) for name, quoted, bare in _FIELD.findall(text)}
     match = _DENIED.search(text)
     return DeniedAccess(fields, match["access"] if match else None, source)
 
 
-def _decoded(name: str, value: str) -> str:
+def _hex_decoded(name: str, value: str) -> str:
     is_hex = name in ("name", "path", "comm") and _HEX.fullmatch(value)
     return bytes.fromhex(value).decode(errors="replace") if is_hex else value
 
@@ -130,14 +130,14 @@ def _selinux_fault(inquiry: Inquiry, denial: DeniedAccess, target: str | None) -
         title = Phrase("it cannot use {thing} because SELinux denies that", **words)
     fact = Phrase("On {node}, the policy does not allow {domain} this access ({access}) to the type {label}.", **words)
     fix = (
-        *_selinux_repair(denial, target, inquiry.node),
+        *_selinux_repair_steps(denial, target, inquiry.node),
         Phrase("This names the boolean that allows the access, if there is one:"),
         units.WHY_DENIED.given(program=denial.fields.get("comm")),
     )
     return Fault(CERTAIN, target, title, (inquiry.fact(fact, denial.source),), inquiry.on_node(*fix), kind="denied")
 
 
-def _selinux_repair(denial: DeniedAccess, target: str, node: str) -> Iterator[str]:
+def _selinux_repair_steps(denial: DeniedAccess, target: str, node: str) -> Iterator[str]:
     """Yield the step that labels the port or the path, or sets the boolean."""
     domain, label = denial.type_of("scontext"), denial.type_of("tcontext")
     if "src" in denial.fields and domain in _PORT_TYPES:

@@ -27,29 +27,29 @@ from ha_report.translation import Phrase
 
 # An error located in program code is usually caused by the program's input.
 _PROGRAM_DIRECTORIES = ("/usr/lib", "/usr/lib64", "/usr/share", "/etc/init.d")
-_SCRIPTS = (".py", ".sh", ".pl", ".rb", ".js", ".go", ".c", ".php")
+_SOURCE_CODE_SUFFIXES = (".py", ".sh", ".pl", ".rb", ".js", ".go", ".c", ".php")
 SHARED_FOLDERS = {"/etc", "/etc/default", "/etc/sysconfig"}  # hold the files of many services
 _MAX_LINES = 3  # that are quoted
 _WORD = lazy_compile(r"[\w/][\w./-]*\w")
 _DISTINCTIVE = lazy_compile(r".*(?:[a-z][_./-][a-z]|[a-z][A-Z]|\d{4}|\d\.\d+\.\d)")  # not an ordinary word
 _QUOTED = lazy_compile(r"[\"'`]([\w./-]{3,80})[\"'`]")
-_LEFT_OVER = lazy_compile(r"\.(?:bak|orig|old|save|rpmsave|rpmnew|dpkg-\w+)$")
+_BACKUP_SUFFIX = lazy_compile(r"\.(?:bak|orig|old|save|rpmsave|rpmnew|dpkg-\w+)$")
 _LINE_NUMBER = lazy_compile(r"(?i)\bline:? (\d{1,6})\b")
-_UNKNOWN = lazy_compile(
+_UNKNOWN_SETTING = lazy_compile(
     r"(?i)\b(?:unknown|unrecogni[sz]ed) (?:config\w* )?(?:field|option|directive|keyword|parameter|setting)\W{1,3}([\w.-]*\w)[\"'`]"
 )
-_PART = lazy_compile(r"[A-Z]?[a-z]{4,}")  # of a name such as keystorePassword or huge_pages
+_NAME_PART = lazy_compile(r"[A-Z]?[a-z]{4,}")  # of a name such as keystorePassword or huge_pages
 _OLD_VALUE = lazy_compile(r"[\d.]{4,}|[\da-f]*:[\da-f:]+|/.+/.+|[\w-]+(?:\.[\w-]+)+")  # a port, address, path or host
 
 
 def setting_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what is wrong with the lines of the service's configuration."""
     lines = service_lines(inquiry)
-    yield from _differences(inquiry, {line.path for line in lines})
+    yield from _peer_difference_faults(inquiry, {line.path for line in lines})
     for message in inquiry.messages if inquiry.node == inquiry.trouble.node else ():
         if Error.DENIED not in message.errors and not message.programs:
-            yield from (_rejected(inquiry, message, *position) for position in _positions(message, lines))
-    yield _mentioned(inquiry, lines)
+            yield from (_rejected_line_fault(inquiry, message, *position) for position in _positions(message, lines))
+    yield _mentioned_lines_fault(inquiry, lines)
 
 
 @per_inquiry
@@ -82,26 +82,26 @@ def service_lines(inquiry: Inquiry) -> list[ConfigLine]:
     ]
 
 
-def where_set(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
+def config_line_parts(inquiry: Inquiry, line: ConfigLine) -> Iterator[Part]:
     """Yield a part that quotes a line, or shows how it differs on a node where the resource has not failed."""
     for peer in inquiry.peers:
         for difference in differing_lines(inquiry.incident, inquiry.node, peer):
             if difference.local == line:
-                yield line_difference(inquiry, peer, difference)
+                yield line_difference_part(inquiry, peer, difference)
                 return
-    yield inquiry.fact(Phrase('Line {line} of {path} is "{text}".', **_words(line)), line.source)
+    yield inquiry.fact(Phrase('Line {line} of {path} is "{text}".', **_line_placeholders(line)), line.source)
 
 
-def number_of(line: ConfigLine) -> int | Phrase:
+def line_number_text(line: ConfigLine) -> int | Phrase:
     """Return the number of a line, and how it is counted if that is not the usual way."""
     return line.number or Phrase("{number} (not counting comments and empty lines)", number=line.rank)
 
 
-def _words(line: ConfigLine) -> dict[str, object]:
-    return {"line": number_of(line), "path": line.path, "text": shortened(line.text)}
+def _line_placeholders(line: ConfigLine) -> dict[str, object]:
+    return {"line": line_number_text(line), "path": line.path, "text": shortened(line.text)}
 
 
-def old_values(inquiry: Inquiry) -> Iterator[Fault]:
+def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the lines that still contain the old value of a resource parameter that changed since the last good start."""
     incident, failed_us, lines = inquiry.incident, inquiry.trouble.time_us, service_lines(inquiry)
     run = last_good_run(incident, inquiry.resource, None, None) if lines else None
@@ -122,39 +122,41 @@ def old_values(inquiry: Inquiry) -> Iterator[Fault]:
             title = Phrase(
                 "{path} still names {old}, but {name} of {other} was changed to {new}", path=stale[0].path, **words
             )
-            parts = tuple(part for line in stale for part in where_set(inquiry, line))
+            parts = tuple(part for line in stale for part in config_line_parts(inquiry, line))
             fix = (
-                Phrase("Replace {old} with {new} in line {line} of {path} on {node}.", **words, **_words(line))
+                Phrase(
+                    "Replace {old} with {new} in line {line} of {path} on {node}.", **words, **_line_placeholders(line)
+                )
                 for line in stale
             )
             is_named = any(has_name(message.words, old) for message in inquiry.messages)
             yield Fault(CERTAIN if is_named else LIKELY, old, title, parts, tuple(fix))
 
 
-def _differences(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
+def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
     """Report the files with other lines than on a node where the resource has run, first the lines that a message names."""
-    ran = {run.node for run in run_intervals_of(inquiry.incident, inquiry.resource)} if paths else set()
-    peer = next((peer for peer in inquiry.peers if peer in ran), None)
+    past_nodes = {run.node for run in run_intervals_of(inquiry.incident, inquiry.resource)} if paths else set()
+    peer = next((peer for peer in inquiry.peers if peer in past_nodes), None)
     if peer is None:
         return
     differences = grouped(differing_lines(inquiry.incident, inquiry.node, peer), lambda difference: difference.path)
     for path in sorted(paths):
         status = status_of(inquiry.incident, inquiry.node, path)
-        found = differences.get(path, [])
-        if found and not (status and inquiry.is_unchanged(status)):
-            named = [difference for difference in found if _is_named(inquiry, difference)]
-            reported = (named or found)[:_MAX_LINES]
-            parts = tuple(line_difference(inquiry, peer, difference) for difference in reported)
+        file_differences = differences.get(path, [])
+        if file_differences and not (status and inquiry.is_unchanged(status)):
+            named = [difference for difference in file_differences if _is_difference_mentioned(inquiry, difference)]
+            reported = (named or file_differences)[:_MAX_LINES]
+            parts = tuple(line_difference_part(inquiry, peer, difference) for difference in reported)
             title = (
-                _title(reported[0], peer)
-                if named or len(found) == 1
+                _difference_title(reported[0], peer)
+                if named or len(file_differences) == 1
                 else Phrase("{path} differs from that of {peer}", path=path, peer=peer)
             )
             fix = tuple(_match_peer_step(inquiry, peer, difference) for difference in reported)
             yield Fault(LIKELY if named else POSSIBLE, path, title, parts, fix, only_locates=not named)
 
 
-def _is_named(inquiry: Inquiry, difference: LineDifference) -> bool:
+def _is_difference_mentioned(inquiry: Inquiry, difference: LineDifference) -> bool:
     """Say whether a message mentions a differing line: its position, its key, or a word that differs between the nodes."""
     local, other = (set(_WORD.findall(line.text)) if line else set() for line in (difference.local, difference.other))
     line = difference.local or difference.other
@@ -167,7 +169,7 @@ def _is_named(inquiry: Inquiry, difference: LineDifference) -> bool:
 
 def _mentions(message: Message, word: str) -> bool:
     if _DISTINCTIVE.match(word):
-        ending = "" if "/" in word or "." in word else " ".join(_PART.findall(word)[-2:]).lower()
+        ending = "" if "/" in word or "." in word else " ".join(_NAME_PART.findall(word)[-2:]).lower()
         return any(
             has_name(message.words, variant)
             for variant in (word, word.replace("_", " "), ending if " " in ending else word)
@@ -175,7 +177,7 @@ def _mentions(message: Message, word: str) -> bool:
     return word in (*_QUOTED.findall(message.words), *map(str, message.ports))
 
 
-def _title(difference: LineDifference, peer: str) -> Phrase:
+def _difference_title(difference: LineDifference, peer: str) -> Phrase:
     local, other = (line and shortened(line.text) for line in (difference.local, difference.other))
     words = {"path": difference.path, "own": local, "other": other, "peer": peer}
     if local and other:
@@ -185,7 +187,7 @@ def _title(difference: LineDifference, peer: str) -> Phrase:
     )
 
 
-def line_difference(inquiry: Inquiry, peer: str, difference: LineDifference) -> Part:
+def line_difference_part(inquiry: Inquiry, peer: str, difference: LineDifference) -> Part:
     """Return the sentence about a line that two nodes have with other values, or that one of them lacks."""
     path, local, other = difference
     words = {"path": path, "node": inquiry.node, "peer": peer}
@@ -213,7 +215,7 @@ def _match_peer_step(inquiry: Inquiry, peer: str, difference: LineDifference) ->
         "path": path,
         "node": inquiry.node,
         "peer": peer,
-        "line": local and number_of(local),
+        "line": local and line_number_text(local),
         "text": other and shortened(other.text),
     }
     if local and other:
@@ -224,7 +226,10 @@ def _match_peer_step(inquiry: Inquiry, peer: str, difference: LineDifference) ->
 
 
 def _positions(message: Message, lines: Sequence[ConfigLine]) -> list[tuple[str, int]]:
-    """Return the files and lines to which a message points; a file may be named apart from the line, or without its folder."""
+    """Return the (path, line number) pairs that a message points to.
+
+    The message may give the file and the number separately, or only the file's base name.
+    """
     if message.lines or not (number := _LINE_NUMBER.search(message.words)):
         return message.lines
     paths = {line.path for line in lines}
@@ -232,11 +237,11 @@ def _positions(message: Message, lines: Sequence[ConfigLine]) -> list[tuple[str,
     return [(named[0], int(number[1]))] if len(named) == 1 else []
 
 
-def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fault | None:
+def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: int) -> Fault | None:
     """Report the line of a configuration file that a message names."""
-    if not has_fixed_content(path) or is_below(path, *_PROGRAM_DIRECTORIES) or path.endswith(_SCRIPTS):
+    if not has_fixed_content(path) or is_below(path, *_PROGRAM_DIRECTORIES) or path.endswith(_SOURCE_CODE_SUFFIXES):
         return None
-    if _LEFT_OVER.search(path):
+    if _BACKUP_SUFFIX.search(path):
         step = Phrase("Move {path} out of its directory on {node}.", path=path, node=inquiry.node)
         return Fault(LIKELY, path, Phrase("it reads the leftover copy {path}", path=path), (), (step,))
     file = config_files(inquiry.incident, inquiry.node).get(path)
@@ -251,27 +256,29 @@ def _rejected(inquiry: Inquiry, message: Message, path: str, number: int) -> Fau
             title = Phrase("it rejects line {line} of {path}", line=number, path=path)
             return Fault(LIKELY, path, title, (), fix, only_locates=True)
         return Fault(LIKELY, path, "", (), fix)
-    step = Phrase('Correct line {line} of {path} on {node}: "{text}".', node=inquiry.node, **_words(line))
-    title = Phrase('it rejects line {line} of {path}, "{text}"', **_words(line))
-    if unknown := _UNKNOWN.search(message.words):
-        title = Phrase('line {line} of {path} has "{name}", which it does not know', name=unknown[1], **_words(line))
+    step = Phrase('Correct line {line} of {path} on {node}: "{text}".', node=inquiry.node, **_line_placeholders(line))
+    title = Phrase('it rejects line {line} of {path}, "{text}"', **_line_placeholders(line))
+    if unknown := _UNKNOWN_SETTING.search(message.words):
+        title = Phrase(
+            'line {line} of {path} has "{name}", which it does not know', name=unknown[1], **_line_placeholders(line)
+        )
         step = Phrase(
             'Correct the spelling of "{name}" in line {line} of {path} on {node}. If it is right, the installed software'
             " lacks it: remove the setting, or install the version or module that has it.",
             name=unknown[1],
             node=inquiry.node,
-            **_words(line),
+            **_line_placeholders(line),
         )
-    parts = *where_set(inquiry, line), *_new_siblings(inquiry, path)
+    parts = *config_line_parts(inquiry, line), *_new_sibling_parts(inquiry, path)
     return Fault(LIKELY, path, title, parts, (step,), only_locates=True)
 
 
-def _new_siblings(inquiry: Inquiry, path: str) -> Iterator[Part]:
+def _new_sibling_parts(inquiry: Inquiry, path: str) -> Iterator[Part]:
     """Yield the configuration files in the same directory that were written since the last successful start."""
-    for other in config_files(inquiry.incident, inquiry.node) if inquiry.worked_us else ():
+    for other in config_files(inquiry.incident, inquiry.node) if inquiry.last_good_start_us else ():
         status = status_of(inquiry.incident, inquiry.node, other)
         is_sibling = other != path and posixpath.dirname(other) == posixpath.dirname(path) != "/etc"
-        if is_sibling and status and (status.modified_us or 0) > inquiry.worked_us:
+        if is_sibling and status and (status.modified_us or 0) > inquiry.last_good_start_us:
             sentence = Phrase(
                 "{path}, in the same directory, was written at {time}.",
                 path=other,
@@ -280,13 +287,13 @@ def _new_siblings(inquiry: Inquiry, path: str) -> Iterator[Part]:
             yield inquiry.fact(sentence, status.source)
 
 
-def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
+def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
     """Return a fault for the few configuration lines that contain the subject of an error."""
     named = [
         line
         for line in lines
         if any(
-            word != line.path and _is_error_subject(message, word) and not _only_includes(line, word, message)
+            word != line.path and _is_error_subject(message, word) and not _is_only_include_glob(line, word, message)
             for message in inquiry.messages
             for word in _WORD.findall(line.text)
         )
@@ -297,15 +304,15 @@ def _mentioned(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fault | None:
         Phrase(
             'Check line {line} of {path} on {node}, which matches the message: "{text}".',
             node=inquiry.node,
-            **_words(line),
+            **_line_placeholders(line),
         )
         for line in named
     )
-    parts = tuple(part for line in named for part in where_set(inquiry, line))
+    parts = tuple(part for line in named for part in config_line_parts(inquiry, line))
     return Fault(LIKELY, f"{named[0].path}:{named[0].number}", "", parts, tuple(fix), only_locates=True)
 
 
-def _only_includes(line: ConfigLine, folder: str, message: Message) -> bool:
+def _is_only_include_glob(line: ConfigLine, folder: str, message: Message) -> bool:
     """Say whether a line has a pattern for the files of a folder, while a message is about just one of them."""
     pattern = f"{folder}/*"
     return pattern in line.text and pattern not in message.words and f"{folder}/" in message.words
@@ -321,10 +328,10 @@ def _is_error_subject(message: Message, word: str) -> bool:
 
 def _other_instances_files(inquiry: Inquiry, paths: set[str]) -> set[str]:
     """Return the files of the same software that belong to another instance than the resource runs."""
-    given = [value for value in inquiry.parameters.values() if value.startswith("/")]
+    parameter_paths = [value for value in inquiry.parameters.values() if value.startswith("/")]
     instance = (inquiry.trouble.agent_type or "").partition("@")[2].removesuffix(".service")
     instance_files = {
-        path for path in paths if is_below(path, *given) or (instance and instance.replace("-", "/") in path)
+        path for path in paths if is_below(path, *parameter_paths) or (instance and instance.replace("-", "/") in path)
     }
     names = set(map(posixpath.basename, instance_files))
     return {path for path in paths - instance_files if posixpath.basename(path) in names}

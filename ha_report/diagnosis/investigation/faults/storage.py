@@ -44,26 +44,28 @@ class Layer(NamedTuple):
     source: Source
 
 
-def storage_faults(inquiry: Inquiry, reported: list[Event]) -> Iterator[Fault]:
+def storage_faults(inquiry: Inquiry, storage_events: list[Event]) -> Iterator[Fault]:
     """Report the file system of the resource, if the kernel had reported trouble with it or with a device below it."""
     trouble = inquiry.trouble
     if trouble.period is None:
         return
-    begin_us = min(inquiry.worked_us or trouble.period.begin_us - STORAGE_ERROR_NOTICED, trouble.period.begin_us)
-    events = between(reported, begin_us, trouble.period.end_us + SECOND)
+    begin_us = min(
+        inquiry.last_good_start_us or trouble.period.begin_us - STORAGE_ERROR_NOTICED, trouble.period.begin_us
+    )
+    events = between(storage_events, begin_us, trouble.period.end_us + SECOND)
     node_events = [event for event in events if event.writer == inquiry.node]
     errors = [event for event in node_events if event.kind == "disk-error"]
     for resource in _file_systems(inquiry) if node_events else ():
-        stack = _stack(inquiry.incident, inquiry.node, resource.parameters.get("device", ""))
+        stack = _device_stack(inquiry.incident, inquiry.node, resource.parameters.get("device", ""))
         file_system_error = next((event for event in errors if _file_system_of(event) in stack), None)
         disk_error = next((event for event in errors if _disk_of(event, stack)), None)
         if file_system_error or disk_error:
-            yield _fault(inquiry, resource, stack, disk_error, file_system_error)
+            yield _disk_error_fault(inquiry, resource, stack, disk_error, file_system_error)
         if trouble.timed_out:
-            yield from _hanging(inquiry, resource, stack, node_events)
+            yield from _hung_io_faults(inquiry, resource, stack, node_events)
 
 
-def _hanging(
+def _hung_io_faults(
     inquiry: Inquiry, resource: ConfiguredResource, stack: dict[str, Source | None], events: list[Event]
 ) -> Iterator[Fault]:
     """Report that DRBD had suspended the I/O of a file system, or that the kernel's threads for it were blocked."""
@@ -92,7 +94,7 @@ def _hanging(
         title = Phrase("the I/O to {device} was hanging", **words)
         step = Phrase("On {node}, look at the disk and the paths to it:", **words)
         fix = inquiry.on_node(step, system.DISKS, system.DISK_PATHS)
-    parts = [_logged(inquiry, event) for event in (*suspended, *blocked[:1])]
+    parts = [_kernel_message_part(inquiry, event) for event in (*suspended, *blocked[:1])]
     parts.append(
         inquiry.fact(Phrase("A process that waits for I/O cannot be killed, so a longer timeout does not help."))
     )
@@ -106,7 +108,7 @@ def _hanging(
     )
 
 
-def _logged(inquiry: Inquiry, event: Event) -> Part:
+def _kernel_message_part(inquiry: Inquiry, event: Event) -> Part:
     sentence = Phrase(
         "At {time} the kernel logged: {words}.", time=format_time(event.time_us), words=event.text.rstrip(". ")
     )
@@ -117,11 +119,11 @@ def _file_systems(inquiry: Inquiry) -> list[ConfiguredResource]:
     """Return the relevant Filesystem resources: the failed one, those with a mentioned path, and those ordered before it."""
     incident = inquiry.incident
     paths = (path for message in (*inquiry.messages, *inquiry.context) for path in message.paths)
-    found = [resource_of(incident, inquiry.resource), *(provider_of(incident, path, None) for path in paths)]
-    found += [resource_of(incident, name) for name in linked_resources(incident, "order", inquiry.resource)]
+    resources = [resource_of(incident, inquiry.resource), *(provider_of(incident, path, None) for path in paths)]
+    resources += [resource_of(incident, name) for name in linked_resources(incident, "order", inquiry.resource)]
     return list(
         {
-            resource.id: resource for resource in found if resource and agent_type(resource.agent) == "Filesystem"
+            resource.id: resource for resource in resources if resource and agent_type(resource.agent) == "Filesystem"
         }.values()
     )
 
@@ -137,18 +139,18 @@ def _disk_of(event: Event, stack: dict[str, Source | None]) -> str | None:
     return disk if any(re.fullmatch(rf"{re.escape(disk)}(?:(?<=\d)p\d+|(?<!\d)\d+)?", name) for name in stack) else None
 
 
-def _stack(incident: Incident, node: str, device: str) -> dict[str, Source | None]:
+def _device_stack(incident: Incident, node: str, device: str) -> dict[str, Source | None]:
     """Return the names of a device and of all below it, each with the line that shows it there."""
-    found: dict[str, Source | None] = {_kernel_name(device.removeprefix("/dev/").removeprefix("mapper/")): None}
-    pending = [*found]
+    devices: dict[str, Source | None] = {_kernel_name(device.removeprefix("/dev/").removeprefix("mapper/")): None}
+    pending = [*devices]
     while pending:
         name = pending.pop()
         group = re.split(r"(?<!-)-(?!-)", name)[0].replace("--", "-") + "/"
         for layer in _layers(incident, node):
-            if layer.upper in (name, group) and layer.lower not in found:
-                found[layer.lower] = layer.source
+            if layer.upper in (name, group) and layer.lower not in devices:
+                devices[layer.lower] = layer.source
                 pending.append(layer.lower)
-    return found
+    return devices
 
 
 def _kernel_name(name: str) -> str:
@@ -158,32 +160,38 @@ def _kernel_name(name: str) -> str:
 
 @per_incident
 def _layers(incident: Incident, node: str) -> list[Layer]:
-    """Return what lsblk, pvs and drbd.conf show; a volume group is "name/", as lsblk lacks volumes that are not active."""
-    found: list[Layer] = []
-    above: list[tuple[int, str]] = []
+    """Return the storage layers that lsblk, pvs and drbd.conf show.
+
+    lsblk omits inactive volumes, so each volume group is also a layer, named "group/".
+    """
+    layers: list[Layer] = []
+    lsblk_parents: list[tuple[int, str]] = []
     drbd: dict[str, str] = {}
     resource = "drbd"
     files = (entry.path for entry in incident.inputs if entry.node == node)
     for file in (path for path in files if path.endswith(("/disks.txt", "/drbd.conf", "/lsblk"))):
         for line in incident.quotes.around(Source(file, 1), 0, _MAX_LINES):
             source = Source(line.file, line.line)
-            if row := _LSBLK.match(line.text):
-                above = [*(entry for entry in above if entry[0] < len(row[1])), (len(row[1]), row[2])]
-                found += [Layer(row[2], lower, source) for _, lower in above[-2:-1]]
-                found += [Layer(row[2], f"dm-{row[3]}", source)] if row[4] in _DEVICE_MAPPER else []
-            elif row := _PVS.match(line.text):
-                found.append(Layer(f"{row[2]}/", row[1], source))
-            elif row := _RESOURCE.match(line.text):
-                resource = f"drbd {row[1]}"
+            if match := _LSBLK.match(line.text):
+                lsblk_parents = [
+                    *(entry for entry in lsblk_parents if entry[0] < len(match[1])),
+                    (len(match[1]), match[2]),
+                ]
+                layers += [Layer(match[2], lower, source) for _, lower in lsblk_parents[-2:-1]]
+                layers += [Layer(match[2], f"dm-{match[3]}", source)] if match[4] in _DEVICE_MAPPER else []
+            elif match := _PVS.match(line.text):
+                layers.append(Layer(f"{match[2]}/", match[1], source))
+            elif match := _RESOURCE.match(line.text):
+                resource = f"drbd {match[1]}"
             for key, name in _DRBD.findall(line.text.partition("#")[0]):
                 drbd[key] = f"drbd{name}" if name.isdecimal() else _kernel_name(name)
                 if drbd.keys() == {"device", "disk"}:
                     device = drbd.pop("device")
-                    found += [Layer(device, drbd.pop("disk"), source), Layer(device, resource, source)]
-    return found
+                    layers += [Layer(device, drbd.pop("disk"), source), Layer(device, resource, source)]
+    return layers
 
 
-def _fault(
+def _disk_error_fault(
     inquiry: Inquiry,
     resource: ConfiguredResource,
     stack: dict[str, Source | None],
@@ -203,7 +211,7 @@ def _fault(
             if file_system_error
             else Phrase("the disk {disk} below {folder} had I/O errors", **words)
         )
-    parts = [_logged(inquiry, event) for event in (disk_error, file_system_error) if event]
+    parts = [_kernel_message_part(inquiry, event) for event in (disk_error, file_system_error) if event]
     mounts = Phrase("{provider} mounts {device} on {folder}.", **words)
     if disk and disk != device.removeprefix("/dev/"):
         mounts = Phrase("{provider} mounts {device} on {folder}, and {device} lies on {disk}.", **words)

@@ -12,12 +12,12 @@ from ha_report.incident.nodes.unit_setup import unit_name
 _STORAGE_EVENT_KINDS = ("disk-error", "task-blocked", "drbd-suspended")
 
 
-def reported_faults(inquiry: Inquiry) -> Iterator[Fault]:
+def logged_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Yield the faults that the logs show, which also works for a trouble that is over."""
-    if inquiry.node == inquiry.trouble.node and (reported := events_of(inquiry.incident, *_STORAGE_EVENT_KINDS)):
+    if inquiry.node == inquiry.trouble.node and (storage_events := events_of(inquiry.incident, *_STORAGE_EVENT_KINDS)):
         from ha_report.diagnosis.investigation.faults.storage import storage_faults
 
-        yield from storage_faults(inquiry, reported)
+        yield from storage_faults(inquiry, storage_events)
     if inquiry.node == inquiry.trouble.node and inquiry.reports(Error.DENIED):
         from ha_report.diagnosis.investigation.faults.selinux_and_apparmor import denial_faults
 
@@ -28,7 +28,7 @@ def reported_faults(inquiry: Inquiry) -> Iterator[Fault]:
         yield from unit_faults(inquiry)
 
 
-def unusual_settings(inquiry: Inquiry) -> Iterator[Fault]:
+def unusual_setting_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report what differs about a unit on its node, although no message points to it."""
     if unit_name(inquiry.trouble.agent):
         from ha_report.diagnosis.investigation.faults.units.unit_faults import unit_differences

@@ -31,7 +31,7 @@ class NamedTest(NamedTuple):
     names: tuple[str, ...] = ()
 
 
-def _provider_not_first(inquiry: Inquiry) -> TestResult:
+def _verify_provider_not_first(inquiry: Inquiry) -> TestResult:
     """Test whether the resource can start without the resource that mounts or activates its path."""
     name, path = inquiry.resource, inquiry.subject
     if not (name and path and any(configuration.is_whole for configuration in configurations(inquiry.incident))):
@@ -73,18 +73,18 @@ def _missing_constraints(incident: Incident, name: str, provider: str) -> dict[s
     return {"first": first, "then": then, **{kind: kind for kind in kinds}}
 
 
-def not_mounted(inquiry: Inquiry) -> TestResult:
+def verify_not_mounted(inquiry: Inquiry) -> TestResult:
     """Test whether the file system that /etc/fstab has for the path was not mounted when the files were gathered."""
     system = system_of(inquiry.incident, inquiry.node)
     if not (inquiry.subject and system.fstab and system.mounts):
         return TestResult(None)
-    holders = [
+    enclosing_mounts = [
         mount
         for mount in system.fstab
         if PurePosixPath(inquiry.subject).is_relative_to(mount.directory) and "noauto" not in mount.options
     ]
     mounted = {PurePosixPath(mount.directory) for mount in system.mounts}
-    missing = next((mount for mount in holders if PurePosixPath(mount.directory) not in mounted), None)
+    missing = next((mount for mount in enclosing_mounts if PurePosixPath(mount.directory) not in mounted), None)
     if missing is None or provider_of(inquiry.incident, inquiry.subject, inquiry.resource):
         return TestResult(holds=False)
     fact = Phrase(
@@ -93,7 +93,7 @@ def not_mounted(inquiry: Inquiry) -> TestResult:
     return TestResult(holds=True, fact=fact, sources=(missing.source,), names={"mount": missing.directory})
 
 
-def _fails_everywhere(inquiry: Inquiry) -> TestResult:
+def _verify_fails_everywhere(inquiry: Inquiry) -> TestResult:
     """Rule out a cause in the resource's parameters if it runs on another node."""
     location = resource_location(inquiry.incident, inquiry.resource) if inquiry.resource and inquiry.node else None
     if location is None or not location.running or inquiry.node in location.running:
@@ -102,7 +102,7 @@ def _fails_everywhere(inquiry: Inquiry) -> TestResult:
     return TestResult(holds=False, fact=fact, sources=location.sources[:1])
 
 
-def _mounted_at_boot(inquiry: Inquiry) -> TestResult:
+def _verify_mounted_at_boot(inquiry: Inquiry) -> TestResult:
     """Test whether /etc/fstab mounts the device or the directory of a Filesystem resource."""
     fstab = system_of(inquiry.incident, inquiry.node).fstab
     configured = {inquiry.named.get("device"), inquiry.named.get("directory", "").rstrip("/")}
@@ -113,7 +113,7 @@ def _mounted_at_boot(inquiry: Inquiry) -> TestResult:
     return TestResult(holds=False if fstab else None)
 
 
-def _enabled_at_boot(inquiry: Inquiry) -> TestResult:
+def _verify_enabled_at_boot(inquiry: Inquiry) -> TestResult:
     """Test whether a service is enabled whose name begins with one of the words of the subject."""
     units = system_of(inquiry.incident, inquiry.node).unit_files
     if any(unit.name == "postgresql@.service" for unit in units):
@@ -133,7 +133,7 @@ def _is_server(unit: str) -> bool:
     return re.fullmatch(r"[a-z]+(?:-server|-?[\d.]+|@[^.]+)?\.service", unit) is not None
 
 
-def _denied_by_policy(inquiry: Inquiry) -> TestResult:
+def _verify_denied_by_policy(inquiry: Inquiry) -> TestResult:
     """Test whether SELinux or AppArmor logged a denial for the path at that time."""
     name = PurePosixPath(inquiry.subject or "").name
     pattern = re.compile(_DENIAL.format(name=re.escape(name)))
@@ -144,7 +144,7 @@ def _denied_by_policy(inquiry: Inquiry) -> TestResult:
     return TestResult(holds=True, fact=fact, sources=(Source(lines[0].file, lines[0].line),))
 
 
-def _short_token(inquiry: Inquiry) -> TestResult:
+def _verify_short_token(inquiry: Inquiry) -> TestResult:
     """Test whether corosync's token timeout is below the default of every version."""
     timeout = token_timeout(inquiry.incident, inquiry.node or None)
     if timeout is None or not timeout.is_token:
@@ -159,7 +159,7 @@ def _short_token(inquiry: Inquiry) -> TestResult:
     return TestResult(holds, timeout.sentence, (timeout.source,), names, is_sure=False)
 
 
-def _sbd_has_disk(inquiry: Inquiry) -> TestResult:
+def _verify_sbd_has_disk(inquiry: Inquiry) -> TestResult:
     """Test whether sbd uses a disk, whose header then has its timeouts."""
     settings = sbd_settings(inquiry.incident, inquiry.node or None)
     disks = settings.get("SBD_DEVICE")
@@ -171,15 +171,15 @@ def _sbd_has_disk(inquiry: Inquiry) -> TestResult:
 # schema.json lists the same names.
 TESTS = {
     "provider_not_first": NamedTest(
-        _provider_not_first, ("provider", "first", "then", "order", "colocation", "misordered")
+        _verify_provider_not_first, ("provider", "first", "then", "order", "colocation", "misordered")
     ),
-    "not_mounted": NamedTest(not_mounted, ("mount",)),
-    "fails_everywhere": NamedTest(_fails_everywhere),
-    "mounted_at_boot": NamedTest(_mounted_at_boot, ("mount",)),
-    "enabled_at_boot": NamedTest(_enabled_at_boot, ("unit",)),
-    "denied_by_policy": NamedTest(_denied_by_policy),
-    "short_token": NamedTest(_short_token, ("token", "default")),
-    "sbd_has_disk": NamedTest(_sbd_has_disk, ("sbd_device",)),
+    "not_mounted": NamedTest(verify_not_mounted, ("mount",)),
+    "fails_everywhere": NamedTest(_verify_fails_everywhere),
+    "mounted_at_boot": NamedTest(_verify_mounted_at_boot, ("mount",)),
+    "enabled_at_boot": NamedTest(_verify_enabled_at_boot, ("unit",)),
+    "denied_by_policy": NamedTest(_verify_denied_by_policy),
+    "short_token": NamedTest(_verify_short_token, ("token", "default")),
+    "sbd_has_disk": NamedTest(_verify_sbd_has_disk, ("sbd_device",)),
     "path_missing": NamedTest(verify_symptom_titles.path_missing),
     "account_missing": NamedTest(verify_symptom_titles.account_missing),
     "unit_missing": NamedTest(verify_symptom_titles.unit_missing),

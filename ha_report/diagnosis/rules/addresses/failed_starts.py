@@ -11,7 +11,7 @@ from ha_report.diagnosis.advice import agent_log, journal, networking, set_param
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import (
-    FINDIF,
+    FINDIF_FAILED,
     NO_ROUTE,
     ROUTE_FAULT_KINDS,
     Attempt,
@@ -23,9 +23,9 @@ from ha_report.diagnosis.investigation.address_attempts import (
 from ha_report.diagnosis.investigation.faults.can_start import start_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.interfaces import (
-    connected_route,
-    give_interface,
+    connected_route_command,
     rename_or_unset_nic_steps,
+    step_to_add_interface,
 )
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import (
@@ -99,7 +99,7 @@ def _no_route_confidence(attempt: Attempt) -> str | None:
         return CERTAIN if is_shown or depends_on_route else LIKELY
     if attempt.failure.rc in (OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM) or not needs_route(attempt.parameters or {}):
         return None
-    if FINDIF.search(attempt.messages):
+    if FINDIF_FAILED.search(attempt.messages):
         return CERTAIN if is_shown else LIKELY
     return LIKELY if is_shown else None
 
@@ -117,7 +117,7 @@ def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
     segment = segment_of(incident, first.address, first.parameters)
     segment = segment or Phrase("{address}'s network segment", address=first.address or resource)
     faults = [attempt.fault for attempt in attempts if attempt.fault]
-    remedy = (*(_fixes(faults) or [give_interface(nodes, segment)]), *cleanup_steps(incident, failures))
+    remedy = (*(_fixes(faults) or [step_to_add_interface(nodes, segment)]), *cleanup_steps(incident, failures))
     if first.kind == "interface-down":
         down = (
             Phrase("{names} of {node}", names=attempt.fault.culprit, node=attempt.node)
@@ -187,7 +187,7 @@ def _no_route_verify(node: str, address: str | None) -> tuple[str, ...]:
     step = Phrase(
         "Check that {node} has an interface in this network. No output means that the start will fail:", node=node
     )
-    return step, connected_route(address)
+    return step, connected_route_command(address)
 
 
 def _possible_no_route_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
@@ -300,7 +300,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         nodes=listed(attempt.node for attempt in attempts),
         nic=nic,
     )
-    is_sure = any(attempt.missing_nic for attempt in attempts) or FINDIF.search(first.messages)
+    is_sure = any(attempt.missing_nic for attempt in attempts) or FINDIF_FAILED.search(first.messages)
     conclusion = Finding(
         confidence=CERTAIN if is_sure else LIKELY,
         title=failure_title(failures, problem),

@@ -23,7 +23,7 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import attempt_of
-from ha_report.diagnosis.investigation.drbd_devices import failures_by_split
+from ha_report.diagnosis.investigation.drbd_devices import failures_caused_by_disconnection
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import what_may_be_missing
 from ha_report.files.safe_regex import lazy_compile
@@ -77,7 +77,7 @@ def agent_missing(incident: Incident) -> Iterator[Finding]:
     rc 5 (not installed) bans the resource from that node only, and other nodes are tried.  The same holds for an agent
     that exists but cannot be executed.
     """
-    by_split = failures_by_split(incident)
+    by_split = failures_caused_by_disconnection(incident)
     for failures in related_failures(
         incident, lambda failure: _is_missing(failure) and failure not in by_split, whole=True
     ):

@@ -8,7 +8,11 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import storage, turn_on_fencing, watch
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
-from ha_report.diagnosis.investigation.drbd_devices import STANDALONE, drbd_connections, failures_by_split
+from ha_report.diagnosis.investigation.drbd_devices import (
+    STANDALONE,
+    drbd_connections,
+    failures_caused_by_disconnection,
+)
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import agent_type, configurations
 from ha_report.incident.event_lookups import events_of, quotes
@@ -47,7 +51,7 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
     resource = _resource(incident, device)
     # DRBD 9 shows no connections in /proc/drbd.
     show_state = storage.DRBD_STATUS.given(drbd_resource=resource) if resource == device else storage.DRBD_STATE
-    failed = failures_by_split(incident)
+    failed = failures_caused_by_disconnection(incident)
     detected = events_of(incident, "drbd-split-brain")[-1:]
     name = failed[0].resource if failed else None
     current = [side for side in sides if side[1].disk == "UpToDate"]

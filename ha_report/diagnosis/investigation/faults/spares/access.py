@@ -4,8 +4,8 @@ import posixpath
 
 from ha_report.diagnosis.advice import repairs, system
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
-from ha_report.diagnosis.investigation.faults.paths import full_disk
-from ha_report.diagnosis.investigation.faults.permissions import lost_group
+from ha_report.diagnosis.investigation.faults.paths import full_disk_fault
+from ha_report.diagnosis.investigation.faults.permissions import group_membership_fault
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
 from ha_report.files.needed_paths import with_parents
 from ha_report.incident.model.core import OcfRc
@@ -22,23 +22,23 @@ _FORBIDDING_OPTIONS = {"w": "ro", "x": "noexec"}
 _SHARED_DIRECTORIES = "/etc /opt /run /run/lock /srv /tmp /var /var/cache /var/lib /var/log /var/spool /var/tmp".split()
 
 
-def unusable_path(service: SpareComparison, need: Need) -> Fault | None:
+def unusable_path_fault(service: SpareComparison, need: Need) -> Fault | None:
     """Report why the service cannot use a path that exists."""
     path, wanted = need.word(0), _wanted_access(service, need)
     fault = (
-        _denied(service, need, path, wanted)
-        or _stale_or_empty_file(service, need)
-        or _world_readable_key(service, need)
+        _denied_access_fault(service, need, path, wanted)
+        or _stale_or_empty_file_fault(service, need)
+        or _world_readable_key_fault(service, need)
     )
-    return fault or (unwritable_storage(service, need) if "w" in wanted else None)
+    return fault or (unwritable_storage_fault(service, need) if "w" in wanted else None)
 
 
-def denied_creation(service: SpareComparison, need: Need) -> Fault | None:
+def denied_creation_fault(service: SpareComparison, need: Need) -> Fault | None:
     """Report why the service cannot create a file in a directory that exists."""
     path = need.word(0)
     if need.kind != "writes" and has_fixed_content(path):
         return None
-    return _denied(service, need, posixpath.dirname(path), "wx") or unwritable_storage(service, need)
+    return _denied_access_fault(service, need, posixpath.dirname(path), "wx") or unwritable_storage_fault(service, need)
 
 
 def _wanted_access(service: SpareComparison, need: Need) -> str:
@@ -58,7 +58,7 @@ def _wanted_access(service: SpareComparison, need: Need) -> str:
     return ("x" if is_directory else "r") + "w" * is_written
 
 
-def _denied(service: SpareComparison, need: Need, path: str, wanted: str) -> Fault | None:
+def _denied_access_fault(service: SpareComparison, need: Need, path: str, wanted: str) -> Fault | None:
     """Return a fault for the first component of a path that the account can access on the active node, but not on the spare."""
     active_account, account = service.accounts
     if _is_opened_by_root(service, need):
@@ -71,7 +71,7 @@ def _denied(service: SpareComparison, need: Need, path: str, wanted: str) -> Fau
             letter for letter in (wanted if part == path else "x") if letter in on_active and letter not in on_spare
         ]
         if on_spare and lacking and all(part != made.thing for made in service.on_spare("made")):
-            return _mount_option(service, part, lacking[0]) or _access_fault(service, part, account, lacking[0])
+            return _mount_option_fault(service, part, lacking[0]) or _access_fault(service, part, account, lacking[0])
     return None
 
 
@@ -109,8 +109,8 @@ def _access_fault(service: SpareComparison, path: str, account: str, letter: str
     sources = [service.spare.source(path, account), on_spare.source]
     fix = _grant_steps(service, path, account, on_spare)
     fault = service.fault("no-access", path, sentence, sources, *fix, is_certain=not may_be_root)
-    if lost := lost_group(service.inquiry, account, on_spare.group, path):
-        return fault._replace(title=lost.title, fix=lost.fix)
+    if group_fault := group_membership_fault(service.inquiry, account, on_spare.group, path):
+        return fault._replace(title=group_fault.title, fix=group_fault.fix)
     return fault._replace(title=Phrase("the permissions of {path} deny {account} access", **words))
 
 
@@ -137,7 +137,7 @@ def _grant_steps(service: SpareComparison, path: str, account: str, on_spare: Ow
     return fix
 
 
-def _mount_option(service: SpareComparison, path: str, letter: str) -> Fault | None:
+def _mount_option_fault(service: SpareComparison, path: str, letter: str) -> Fault | None:
     mount = mount_of(service.incident, service.inquiry.node, service.spare.real_path(path))
     option = _FORBIDDING_OPTIONS.get(letter)
     if mount is None or option not in mount.options or (letter == "x" and DIRECTORY in service.spare.access(path)):
@@ -148,8 +148,8 @@ def _mount_option(service: SpareComparison, path: str, letter: str) -> Fault | N
     return service.fault("other-mount", mount.directory, sentence, [mount.source], step)
 
 
-def unmounted(service: SpareComparison, path: str) -> Fault | None:
-    """Report the file system of a path if the spare should mount it, too; nodes may partition their disks differently."""
+def missing_mount_fault(service: SpareComparison, path: str) -> Fault | None:
+    """Return a fault if the spare lacks a mount that a path needs. Different partitioning alone is no fault."""
     on_spare, on_active = (mount_of(service.incident, node, path) for node in service.nodes.values())
     if (
         on_spare is None
@@ -158,12 +158,12 @@ def unmounted(service: SpareComparison, path: str) -> Fault | None:
         or service.active.is_provided(path)
     ):
         return None
-    is_listed = any(
+    is_in_fstab = any(
         row.directory == on_active.directory for row in system_of(service.incident, service.inquiry.node).fstab
     )
     is_remote = any(need.word(0) == path for need in service.on_active("remote"))
     if not (
-        is_listed
+        is_in_fstab
         or is_remote
         or (service.spare.first_missing(path) and on_active.directory.count("/") > 1 and not is_log(path))
     ):
@@ -177,15 +177,15 @@ def unmounted(service: SpareComparison, path: str) -> Fault | None:
     return fault
 
 
-def unwritable_storage(service: SpareComparison, need: Need) -> Fault | None:
+def unwritable_storage_fault(service: SpareComparison, need: Need) -> Fault | None:
     """Report a full file system, or a sandbox that only the spare's unit has."""
     path = service.spare.real_path(need.word(0))
-    if fault := full_disk(service.inquiry, path, POSSIBLE):
+    if fault := full_disk_fault(service.inquiry, path, POSSIBLE):
         return fault._replace(rc=OcfRc.UNKNOWN_ERROR)
     name = unit_name(service.inquiry.trouble.agent) or ""
     on_spare, on_active = (unit_on(service.incident, node, name) for node in service.nodes.values())
-    setting = _read_only_by(on_spare, path)
-    if setting is None or _read_only_by(on_active, path) or (shown := on_spare.get_property(setting)) is None:
+    setting = _read_only_setting(on_spare, path)
+    if setting is None or _read_only_setting(on_active, path) or (shown := on_spare.get_property(setting)) is None:
         return None
     words = {"setting": f"{setting}={shown.value}", "path": path, "unit": name, **service.nodes}
     sentence = Phrase("On {node}, {setting} keeps {unit} from writing to {path}.", **words)
@@ -193,7 +193,7 @@ def unwritable_storage(service: SpareComparison, need: Need) -> Fault | None:
     return service.fault("no-access", name, sentence, [shown.source], *fix)
 
 
-def _read_only_by(unit: Unit, path: str) -> str | None:
+def _read_only_setting(unit: Unit, path: str) -> str | None:
     """Return the setting of a unit's sandbox that forbids writing to a path; see systemd.exec(5)."""
 
     def covers(setting: str) -> bool:
@@ -206,7 +206,7 @@ def _read_only_by(unit: Unit, path: str) -> str | None:
     return next(filter(covers, ("ReadOnlyPaths", "InaccessiblePaths")), None)
 
 
-def _stale_or_empty_file(service: SpareComparison, need: Need) -> Fault | None:
+def _stale_or_empty_file_fault(service: SpareComparison, need: Need) -> Fault | None:
     """Report a lock file of an earlier run, or an input that a failed copy left empty."""
     path = need.word(0)
     words, sources = {"path": path, **service.nodes}, [service.spare.source(path)]
@@ -237,7 +237,7 @@ def _stale_or_empty_file(service: SpareComparison, need: Need) -> Fault | None:
     return None
 
 
-def _world_readable_key(service: SpareComparison, need: Need) -> Fault | None:
+def _world_readable_key_fault(service: SpareComparison, need: Need) -> Fault | None:
     """Report a private key that everybody may read, which servers such as PostgreSQL and sshd refuse."""
     path = need.word(0)
     on_spare, on_active = service.spare.ownership(path), service.active.ownership(path)

@@ -21,29 +21,33 @@ from ha_report.incident.nodes.node_paths import is_below
 from ha_report.knowledge.confidence import LIKELY
 from ha_report.translation import Phrase
 
-_DECIDED_BY_TESTS = ("no-path", "no-access", "no-space", "no-package")
+_KINDS_DECIDED_BY_TESTS = ("no-path", "no-access", "no-space", "no-package")
 _FUNDAMENTAL_KINDS = ("no-agent", "unit-masked", "no-account")
 
 
 @per_incident
 def spare_faults(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:
     """Return one fault for each object, beginning with those that make the start certain to fail."""
-    declared, inquiry = start_faults(incident, resource, node), inquiry_into(incident, resource, node)
+    configured_faults, inquiry = start_faults(incident, resource, node), inquiry_into(incident, resource, node)
     if inquiry is None or not runs_elsewhere(inquiry):
-        return declared
+        return configured_faults
     faults: list[Fault | None] = [*network_faults(inquiry), *system_faults(inquiry)]
     if are_needs_tested(incident, resource, inquiry.peers[0], node):
-        declared = tuple(fault for fault in declared if fault.rc or fault.kind not in _DECIDED_BY_TESTS)
-        faults = [*_unmet_needs(inquiry), *faults]
-    absent = uncertain_if_provided(inquiry, [fault for fault in faults if fault and fault.kind == "no-path"])
-    return _distinct((*absent, *(fault for fault in faults if fault and fault.kind != "no-path"), *declared))
+        configured_faults = tuple(
+            fault for fault in configured_faults if fault.rc or fault.kind not in _KINDS_DECIDED_BY_TESTS
+        )
+        faults = [*_unmet_need_faults(inquiry), *faults]
+    missing_paths = uncertain_if_provided(inquiry, [fault for fault in faults if fault and fault.kind == "no-path"])
+    return _without_consequences(
+        (*missing_paths, *(fault for fault in faults if fault and fault.kind != "no-path"), *configured_faults)
+    )
 
 
-def needs_behind_failure(inquiry: Inquiry) -> Iterator[Fault]:
+def need_faults_of_failure(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the unmet needs on the node of a failure, by comparison with a node on which it has not failed."""
     if not are_needs_tested(inquiry.incident, inquiry.resource, inquiry.peers[0], inquiry.node):
         return
-    for fault in _distinct(filter(None, _unmet_needs(inquiry))):
+    for fault in _without_consequences(filter(None, _unmet_need_faults(inquiry))):
         is_named = any(fault.culprit in message.words for message in inquiry.messages)
         yield fault._replace(confidence=LIKELY, title=_title(fault)) if is_named or fault.rc else fault
 
@@ -55,25 +59,27 @@ def _title(fault: Fault) -> str:
     return fault.title
 
 
-def _unmet_needs(inquiry: Inquiry) -> Iterator[Fault | None]:
+def _unmet_need_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     service = SpareComparison(inquiry)
     for find in (file_faults, content_faults, endpoint_faults, unit_need_faults):
         yield from find(service)
 
 
-def _distinct(faults: Iterable[Fault]) -> tuple[Fault, ...]:
+def _without_consequences(faults: Iterable[Fault]) -> tuple[Fault, ...]:
     """Return the faults without those that follow from another: the same thing, the same fix, or a missing directory."""
     ordered = sorted(faults, key=lambda fault: fault.rc is None)
     if basic := [fault for fault in ordered if fault.kind in _FUNDAMENTAL_KINDS and fault.rc]:
         return (basic[0],)
     unavailable = [fault.culprit for fault in ordered if fault.kind in ("no-path", "other-mount") and fault.rc]
-    found: dict[str, Fault] = {}
+    by_culprit: dict[str, Fault] = {}
     for fault in ordered:
         is_repeat = (
-            fault.kind == "no-path" and len(fault.fix) > 1 and any(fault.fix == other.fix for other in found.values())
+            fault.kind == "no-path"
+            and len(fault.fix) > 1
+            and any(fault.fix == other.fix for other in by_culprit.values())
         )
         if not is_repeat and not any(
             is_below(fault.culprit, folder) for folder in unavailable if folder != fault.culprit
         ):
-            found.setdefault(fault.culprit, fault)
-    return tuple(found.values())
+            by_culprit.setdefault(fault.culprit, fault)
+    return tuple(by_culprit.values())

@@ -82,7 +82,7 @@ class SpareComparison:
     @cached_property
     def paths(self) -> list[Need]:
         """The strongest need for each path that the service would use on the spare."""
-        replaced = (*self._configured_otherwise(), *self._other_releases())
+        replaced = (*self._paths_configured_only_on_active(), *self._other_release_directories())
         found_on_spare = {need.word(2) for need in self.on_spare("module", "command")}
         inherited = [
             need
@@ -94,7 +94,7 @@ class SpareComparison:
             strongest.setdefault(need.word(0), need)
         return list(strongest.values())
 
-    def _configured_otherwise(self) -> list[str]:
+    def _paths_configured_only_on_active(self) -> list[str]:
         """Return the paths that only the active node's version of a file names."""
         on_spare = {need.word(0) for need in self.on_spare(*PATH_KINDS)}
         named = self.on_active("names", "mentions", "program", "required")
@@ -110,16 +110,16 @@ class SpareComparison:
         )
         return on_active != on_spare
 
-    def _other_releases(self) -> list[str]:
+    def _other_release_directories(self) -> list[str]:
         """Return the active node's directories for which the same symbolic link has a different target on the spare."""
-        found = []
+        directories = []
         for path in (need.word(0) for need in self.on_spare(*PATH_KINDS)):
             ancestors = (with_parents(tests.real_path(path)) for tests in (self.active, self.spare))
             diverging = [on_active for on_active, on_spare in zip(*ancestors, strict=False) if on_active != on_spare]
-            found += [
+            directories += [
                 directory for directory in diverging[:1] if directory.count("/") > 1 and not is_below(path, directory)
             ]
-        return found
+        return directories
 
     def fault(
         self, kind: str, thing: str, sentence: str, sources: list[Source | None], *fix: str, is_certain: bool = True

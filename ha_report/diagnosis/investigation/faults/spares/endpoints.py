@@ -19,7 +19,7 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 
 _NONLOCAL_BIND = "net.ipv4.ip_nonlocal_bind"
-_FIRST_OPEN_PORT = "net.ipv4.ip_unprivileged_port_start"
+_FIRST_UNPRIVILEGED_PORT = "net.ipv4.ip_unprivileged_port_start"
 _NO_IPV6 = "net.ipv6.conf.all.disable_ipv6"
 
 
@@ -28,17 +28,17 @@ def endpoint_faults(service: SpareComparison) -> Iterator[Fault | None]:
     ports = ports_of(service.incident, service.inquiry.peers[0], service.inquiry.resource)
     bound = {port.address for port in ports}
     for need in _hosts_for_spare(service):
-        address = next(iter(_resolved(service, need)), "")
+        address = next(iter(_addresses_on_spare(service, need)), "")
         is_bound = need.kind == "binds" or any(
             port.address == address and _port(need) in (None, port.port) for port in ports
         )
-        yield _other_resolution(service, need) or (
-            _foreign_address(service, need, address, bound) if is_bound else None
+        yield _name_resolution_fault(service, need) or (
+            _foreign_address_fault(service, need, address, bound) if is_bound else None
         )
     for port in ports:
-        yield _forbidden_by_kernel(service, port) or _port_not_configured(service, port)
-    yield from _other_servers(service)
-    yield from _local_servers(service)
+        yield _kernel_restriction_fault(service, port) or _unconfigured_port_fault(service, port)
+    yield from _different_server_faults(service)
+    yield from _missing_local_server_faults(service)
 
 
 def _host(need: Need) -> str:
@@ -50,7 +50,7 @@ def _port(need: Need) -> int | None:
     return int(port) if port.isdecimal() else None
 
 
-def _file(need: Need) -> str:
+def _origin_name(need: Need) -> str:
     return need.word(1) if need.word(1).startswith("/") else need.resource
 
 
@@ -65,7 +65,7 @@ def _hosts_for_spare(service: SpareComparison) -> list[Need]:
     return [*service.on_spare("host", "binds"), *inherited]
 
 
-def _resolved(service: SpareComparison, need: Need) -> list[str]:
+def _addresses_on_spare(service: SpareComparison, need: Need) -> list[str]:
     row = service.spare.row("address", _host(need))
     return [word for word in (row.thing.split() if row else [_host(need)]) if ip_of(word)]
 
@@ -86,7 +86,7 @@ def _is_node(service: SpareComparison, host: str) -> bool:
     )
 
 
-def _other_resolution(service: SpareComparison, need: Need) -> Fault | None:
+def _name_resolution_fault(service: SpareComparison, need: Need) -> Fault | None:
     name = _host(need)
     on_spare, on_active = service.spare.row("address", name), service.active.row("address", name)
     if (
@@ -115,7 +115,7 @@ def _other_resolution(service: SpareComparison, need: Need) -> Fault | None:
     return service.fault("no-name", name, sentence, [on_spare.source, on_active.source], step, is_certain=is_certain)
 
 
-def _foreign_address(service: SpareComparison, need: Need, address: str, bound: set[str]) -> Fault | None:
+def _foreign_address_fault(service: SpareComparison, need: Need, address: str, bound: set[str]) -> Fault | None:
     """Report an address to listen on that the spare will not have."""
     ip, node = ip_of(address), service.inquiry.node
     if (
@@ -130,13 +130,11 @@ def _foreign_address(service: SpareComparison, need: Need, address: str, bound: 
     is_ordered = any(is_linked(service.incident, "order", service.inquiry.resource, name) for name in providers)
     if is_ordered or network_at(service.incident, node, None) is None:
         return None
-    words = {"file": _file(need), "address": address, **service.nodes}
+    words = {"file": _origin_name(need), "address": address, **service.nodes}
     if _has_static_address(service, service.nodes["peer"], address):
         sentence = Phrase("On {node}, {file} makes the service listen on {address}, which only {peer} has.", **words)
     elif providers or address in bound:
-        return (
-            _kernel_setting(service, _NONLOCAL_BIND, address) if _sysctls(service, _NONLOCAL_BIND) == (0, 1) else None
-        )
+        return _sysctl_fault(service, _NONLOCAL_BIND, address) if _sysctls(service, _NONLOCAL_BIND) == (0, 1) else None
     elif all(_host(need) != _host(other) for other in service.on_active("binds")):
         sentence = Phrase(
             "On {node}, {file} makes the service listen on {address}, which {node} does not have.", **words
@@ -153,18 +151,18 @@ def _sysctls(service: SpareComparison, name: str) -> tuple[int, ...]:
     return tuple(int(row.value[:20]) if row and row.value.isdecimal() else -1 for row in rows)
 
 
-def _forbidden_by_kernel(service: SpareComparison, port: ListeningPort) -> Fault | None:
-    on_spare, on_active = _sysctls(service, _FIRST_OPEN_PORT)
+def _kernel_restriction_fault(service: SpareComparison, port: ListeningPort) -> Fault | None:
+    on_spare, on_active = _sysctls(service, _FIRST_UNPRIVILEGED_PORT)
     unit = unit_on(service.incident, service.inquiry.node, unit_name(service.inquiry.trouble.agent) or "")
     is_privileged = service.starts_as_root or "cap_net_bind_service" in unit.words("AmbientCapabilities")
     if 0 <= on_active <= port.port < on_spare and not is_privileged:
-        return _kernel_setting(service, _FIRST_OPEN_PORT, f"{port.address}:{port.port}")
+        return _sysctl_fault(service, _FIRST_UNPRIVILEGED_PORT, f"{port.address}:{port.port}")
     if port.address == "[::1]" and _sysctls(service, _NO_IPV6) == (1, 0):  # many servers go on with IPv4 alone
-        return _kernel_setting(service, _NO_IPV6, port.address)._replace(rc=None)
+        return _sysctl_fault(service, _NO_IPV6, port.address)._replace(rc=None)
     return None
 
 
-def _kernel_setting(service: SpareComparison, name: str, endpoint: str) -> Fault:
+def _sysctl_fault(service: SpareComparison, name: str, endpoint: str) -> Fault:
     on_spare, on_active = _sysctls(service, name)
     words = {"name": name, "own": str(on_spare), "good": str(on_active), "endpoint": endpoint, **service.nodes}
     sentence = Phrase(
@@ -175,7 +173,7 @@ def _kernel_setting(service: SpareComparison, name: str, endpoint: str) -> Fault
     return service.fault("kernel-setting", name, sentence, [row.source if row else None], *fix)
 
 
-def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault | None:
+def _unconfigured_port_fault(service: SpareComparison, port: ListeningPort) -> Fault | None:
     need = next((need for need in service.on_active("port") if need.number(0) == port.port), None)
     if (
         need is None
@@ -183,7 +181,7 @@ def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault
         or any(row.number(0) == port.port for row in service.on_spare("port"))
     ):
         return None
-    words = {"file": _file(need), "port": str(port.port), **service.nodes}
+    words = {"file": _origin_name(need), "port": str(port.port), **service.nodes}
     sentence = Phrase(
         "The service listens on port {port}, which {file} sets on {peer}. Nothing sets it on {node}.", **words
     )
@@ -191,7 +189,7 @@ def _port_not_configured(service: SpareComparison, port: ListeningPort) -> Fault
     return service.fault("other-setting", words["file"], sentence, [need.source], step, is_certain=False)
 
 
-def _other_servers(service: SpareComparison) -> Iterator[Fault]:
+def _different_server_faults(service: SpareComparison) -> Iterator[Fault]:
     """Report the files that name other servers on the spare.  Nodes may name themselves, or each other."""
     on_active, on_spare = (
         {
@@ -207,25 +205,27 @@ def _other_servers(service: SpareComparison) -> Iterator[Fault]:
         others = [
             row.word(0) for text, row in on_spare.items() if text not in on_active and row.word(1) == need.word(1)
         ]
-        if _resolved(service, need) and any(row.thing == need.word(1) for row in service.on_spare("unresolved")):
+        if _addresses_on_spare(service, need) and any(
+            row.thing == need.word(1) for row in service.on_spare("unresolved")
+        ):
             others = others or [Phrase("a host that does not resolve")]
         if others:
-            words = {"file": _file(need), "good": need.word(0), "own": listed(others), **service.nodes}
+            words = {"file": _origin_name(need), "good": need.word(0), "own": listed(others), **service.nodes}
             sentence = Phrase("{file} names {good} on {peer}, but {own} on {node}.", **words)
             step = Phrase("Correct it on {node}, unless both are valid.", **words)
             yield service.fault("other-setting", words["file"], sentence, [need.source], step, is_certain=False)
 
 
-def _local_servers(service: SpareComparison) -> Iterator[Fault]:
+def _missing_local_server_faults(service: SpareComparison) -> Iterator[Fault]:
     """Report the local servers that the service uses on the active node, and that neither the cluster nor the spare runs."""
     incident, active_node, node = service.incident, service.inquiry.peers[0], service.inquiry.node
-    managed = {need.number(0) for need in system_of(incident, active_node).needs if need.kind == "process"}
+    managed_pids = {need.number(0) for need in system_of(incident, active_node).needs if need.kind == "process"}
     for need in service.on_active("peer", "host"):
         port = _port(need) if _host(need).startswith(("127.", "localhost")) else None
         server = next(iter(listeners_on(incident, active_node, port)), None) if port else None
         if (
             server
-            and server.pid not in managed
+            and server.pid not in managed_pids
             and listeners_on(incident, node)
             and not listeners_on(incident, node, port)
         ):

@@ -26,23 +26,23 @@ _SYNTAX_RULES = {
 
 
 def content_faults(service: SpareComparison) -> Iterator[Fault]:
-    """Yield the faults; no step shows the content of a file."""
+    """Yield the faults in the content of the spare's files, without revealing that content."""
     for find in (
-        _rejected_configurations,
-        _broken_syntax,
-        _missing_settings,
-        _other_spellings,
-        _other_secrets,
-        _mismatched_keys,
-        _expired,
-        _carriage_returns,
-        _modules_not_loaded,
-        _older_releases,
+        _config_test_faults,
+        _syntax_faults,
+        _missing_setting_faults,
+        _misspelt_setting_faults,
+        _different_secret_faults,
+        _mismatched_key_faults,
+        _expired_certificate_faults,
+        _crlf_faults,
+        _unloaded_module_faults,
+        _older_package_faults,
     ):
         yield from find(service)
 
 
-def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
+def _config_test_faults(service: SpareComparison) -> Iterator[Fault]:
     """Report the differing files that pass the service's configuration test only on the active node."""
     for path in filter(service.has_other_settings, service.digests):
         on_spare, on_active = service.spare.row("config-test", path), service.active.row("config-test", path)
@@ -54,7 +54,7 @@ def _rejected_configurations(service: SpareComparison) -> Iterator[Fault]:
             yield service.fault("other-content", path, sentence, [on_spare.source], step, is_certain=not needs_storage)
 
 
-def _broken_syntax(service: SpareComparison) -> Iterator[Fault]:
+def _syntax_faults(service: SpareComparison) -> Iterator[Fault]:
     """Report the files that have a syntax error on the spare, but not on the active node."""
     active_flaws = {need.word(0): need.thing.split() for need in service.on_active("syntax")}
     for need in service.on_spare("syntax"):
@@ -71,7 +71,7 @@ def _broken_syntax(service: SpareComparison) -> Iterator[Fault]:
             yield service.fault("other-content", path, sentence, [need.source], step, is_certain=False)
 
 
-def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
+def _missing_setting_faults(service: SpareComparison) -> Iterator[Fault]:
     """Report the settings that the service's script looks up, if the spare has the same script and does not set them."""
     settings = {need.word(0) for need in service.on_active("syntax")}
     scripts = [need.word(0) for need in service.on_active("program", "module", "names") if need.word(0) not in settings]
@@ -91,7 +91,7 @@ def _missing_settings(service: SpareComparison) -> Iterator[Fault]:
             )
 
 
-def _other_spellings(service: SpareComparison) -> Iterator[Fault]:
+def _misspelt_setting_faults(service: SpareComparison) -> Iterator[Fault]:
     """Report the files that have the same values under other names, as after an edit that was mistyped on one node."""
     for path, (on_active, on_spare) in service.digests.items():
         has_same_values = on_active.word(VALUES_CHECKSUM) == on_spare.word(VALUES_CHECKSUM)
@@ -107,7 +107,7 @@ def _other_spellings(service: SpareComparison) -> Iterator[Fault]:
             )
 
 
-def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
+def _different_secret_faults(service: SpareComparison) -> Iterator[Fault]:
     for path, (on_active, on_spare) in service.digests.items():
         if on_active.word(SECRETS_CHECKSUM) != on_spare.word(SECRETS_CHECKSUM):
             words = {"path": path, **service.nodes}
@@ -120,7 +120,7 @@ def _other_secrets(service: SpareComparison) -> Iterator[Fault]:
             )
 
 
-def _mismatched_keys(service: SpareComparison) -> Iterator[Fault]:
+def _mismatched_key_faults(service: SpareComparison) -> Iterator[Fault]:
     """Report the certificates that match their key on the active node, but not on the spare."""
     on_spare = {need.word(1): need for need in service.on_spare("key", "certified")}
     for pair in product(service.on_active("certified"), service.on_active("key")):
@@ -132,7 +132,7 @@ def _mismatched_keys(service: SpareComparison) -> Iterator[Fault]:
             yield service.fault("other-content", key.word(1), sentence, [certificate.source, key.source], step)
 
 
-def _expired(service: SpareComparison) -> Iterator[Fault]:
+def _expired_certificate_faults(service: SpareComparison) -> Iterator[Fault]:
     for path, end_us, source in certificates_of(service.incident, service.inquiry.node, service.inquiry.resource):
         if end_us < (service.incident.window_us[1] or 0):
             words = {"path": path, "time": format_date_time(end_us), **service.nodes}
@@ -141,7 +141,7 @@ def _expired(service: SpareComparison) -> Iterator[Fault]:
             yield service.fault("expired", path, sentence, [source], step, is_certain=False)
 
 
-def _carriage_returns(service: SpareComparison) -> Iterator[Fault]:
+def _crlf_faults(service: SpareComparison) -> Iterator[Fault]:
     programs = {need.word(0) for need in service.on_spare("program")} - {
         need.thing for need in service.on_active("crlf")
     }
@@ -157,7 +157,7 @@ def _carriage_returns(service: SpareComparison) -> Iterator[Fault]:
             )
 
 
-def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
+def _unloaded_module_faults(service: SpareComparison) -> Iterator[Fault]:
     loaded = {need.word(0) for need in service.on_active("code")} - {need.word(0) for need in service.on_spare("names")}
     for need in service.on_active("names"):
         if need.word(0) in loaded and need.word(0).endswith(".so") and service.differs_on_spare(need.word(1)):
@@ -169,27 +169,29 @@ def _modules_not_loaded(service: SpareComparison) -> Iterator[Fault]:
             yield service.fault("no-library", need.word(0), sentence, [need.source], step, is_certain=False)
 
 
-def other_releases(service: SpareComparison) -> Iterator[tuple[str, str, str, Source]]:
+def differing_package_versions(service: SpareComparison) -> Iterator[tuple[str, str, str, Source]]:
     """Yield (name, spare's version, active node's version, source) for the service's packages whose versions differ."""
     on_spare, on_active = (packages_of(service.incident, node) for node in service.nodes.values())
     paths = (need.word(0) for need in service.on_active("program", "module", "code"))
     for name in dict.fromkeys(row.word(1) for path in paths if (row := service.active.row("package", path))):
         if name in on_spare and name in on_active and on_spare[name].value != on_active[name].value:
             yield name, on_spare[name].value, on_active[name].value, on_spare[name].source
-    versions = dict(_distribution(need.word(0)) for need in service.on_active("distribution"))
+    versions = dict(_python_package_and_version(need.word(0)) for need in service.on_active("distribution"))
     for need in service.on_spare("distribution"):
-        name, version = _distribution(need.word(0))
+        name, version = _python_package_and_version(need.word(0))
         if versions.get(name, version) != version and name not in ("pip", "setuptools", "wheel"):
             yield name, version, versions[name], need.source
 
 
-def _distribution(directory: str) -> tuple[str, str]:
+def _python_package_and_version(directory: str) -> tuple[str, str]:
     name, _, version = directory.removesuffix(".dist-info").partition("-")
     return name, version
 
 
-def _older_releases(service: SpareComparison) -> Iterator[Fault]:
-    by_versions = {row[1:3]: row for row in reversed([*other_releases(service)])}  # one package per source package
+def _older_package_faults(service: SpareComparison) -> Iterator[Fault]:
+    by_versions = {
+        row[1:3]: row for row in reversed([*differing_package_versions(service)])
+    }  # one package per source package
     for name, on_spare, on_active, source in by_versions.values():
         if feature_release(on_spare) < feature_release(on_active):
             words = {"package": name, "own": on_spare, "good": on_active, **service.nodes}

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import install_package, repairs
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.diagnosis.investigation.faults.spares.access import (
-    denied_creation,
-    unmounted,
-    unusable_path,
-    unwritable_storage,
+    denied_creation_fault,
+    missing_mount_fault,
+    unusable_path_fault,
+    unwritable_storage_fault,
 )
 from ha_report.diagnosis.investigation.faults.spares.comparison import OBSERVED, SECRETS_CHECKSUM, SpareComparison
 from ha_report.files.needed_paths import is_system_library
@@ -21,8 +21,8 @@ from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_
 from ha_report.incident.tolerances import AGENT_PREPARES_S
 from ha_report.translation import Phrase
 
-_INPUT = ("program", "required", "code", "module")
-_OPTIONAL = ("mentions", "command", "usual")
+_INPUT_KINDS = ("program", "required", "code", "module")
+_OPTIONAL_KINDS = ("mentions", "command", "usual")
 _SYSTEM_RUN_DIRECTORIES = (
     "/run/lock",
     "/run/user",
@@ -40,19 +40,19 @@ def file_faults(service: SpareComparison) -> Iterator[Fault | None]:
         if service.spare.is_provided(path):
             continue
         missing = service.spare.first_missing(path)
-        if fault := _outside_shared_storage(service, need) or unmounted(service, path):
+        if fault := _unshared_path_fault(service, need) or missing_mount_fault(service, path):
             yield fault
         elif missing:
-            yield _missing(service, need, missing)
+            yield _fault_if_path_is_needed(service, need, missing)
         else:
-            yield unusable_path(service, need) or _unknown_to_loader(service, need)
-        yield _lost_at_boot(service, need)
-    yield from (unmounted(service, need.word(0)) for need in service.on_active("remote"))
+            yield unusable_path_fault(service, need) or _loader_cache_fault(service, need)
+        yield _lost_at_boot_fault(service, need)
+    yield from (missing_mount_fault(service, need.word(0)) for need in service.on_active("remote"))
     made = (need for need in service.on_spare("made") if is_below(need.thing, "/var", "/srv"))
-    yield from (unwritable_storage(service, need) for need in made if not service.spare.is_provided(need.thing))
+    yield from (unwritable_storage_fault(service, need) for need in made if not service.spare.is_provided(need.thing))
 
 
-def _outside_shared_storage(service: SpareComparison, need: Need) -> Fault | None:
+def _unshared_path_fault(service: SpareComparison, need: Need) -> Fault | None:
     """Return a fault if a path leads to shared storage only on the active node."""
     path = need.word(0)
     if not service.active.is_provided(path) or not service.spare.access(path):
@@ -63,23 +63,23 @@ def _outside_shared_storage(service: SpareComparison, need: Need) -> Fault | Non
     return service.fault("other-mount", path, sentence, [service.spare.source(path)], step)
 
 
-def _missing(service: SpareComparison, need: Need, missing: str) -> Fault | None:
+def _fault_if_path_is_needed(service: SpareComparison, need: Need, missing: str) -> Fault | None:
     """Return a fault for a path whose component `missing` does not exist, unless the service creates it or does not need it."""
     path, active_access = need.word(0), service.active.access(missing)
     if _is_created_by_service(service, missing) or _has_substitute(service, need):
         return None
     if EXISTS not in active_access:
-        return _named_only_on_spare(service, need, missing)
+        return _spare_only_path_fault(service, need, missing)
     if need.kind == "config":  # one of the files in a directory; what it sets is compared
         is_main = posixpath.basename(path).partition(".")[0] == posixpath.basename(posixpath.dirname(path))
         return _missing_path_fault(service, need, missing) if is_main else None
     if _is_dispensable(service, need, missing):
         return None
     if _is_input(service, need, missing):
-        return _missing_path_fault(service, need, missing, is_certain=need.kind not in _OPTIONAL)
+        return _missing_path_fault(service, need, missing, is_certain=need.kind not in _OPTIONAL_KINDS)
     if DIRECTORY in active_access:
-        return _missing_directory(service, need, missing)
-    if fault := denied_creation(service, need):
+        return _missing_directory_fault(service, need, missing)
+    if fault := denied_creation_fault(service, need):
         return fault
     is_data = need.kind in ("reads", "names") and not (is_log(path) or is_volatile(path) or SOCKET in active_access)
     return (
@@ -95,7 +95,7 @@ def _is_dispensable(service: SpareComparison, need: Need, missing: str) -> bool:
     digest = next((row for row in service.on_active("digest") if row.word(0) == path), None)
     if digest is None:
         return need.kind == "usual" and DIRECTORY not in service.active.access(missing)
-    is_optional = need.kind in _OPTIONAL and any(row.thing == path for row in service.on_spare("optional"))
+    is_optional = need.kind in _OPTIONAL_KINDS and any(row.thing == path for row in service.on_spare("optional"))
     holds_need = any(row.word(1) == path for row in service.on_active("names", "host", "binds", "port", "setting"))
     return is_optional and not holds_need and digest.word(SECRETS_CHECKSUM) == "-"
 
@@ -107,8 +107,8 @@ def _is_created_by_service(service: SpareComparison, path: str) -> bool:
 def _has_substitute(service: SpareComparison, need: Need) -> bool:
     """Say whether the spare has a library elsewhere on the loader's path, or in another patch release."""
     path = need.word(0)
-    found = service.spare.row("release", path) or service.spare.row("library", posixpath.basename(path))
-    return need.word(1) == OBSERVED and found is not None
+    substitute = service.spare.row("release", path) or service.spare.row("library", posixpath.basename(path))
+    return need.word(1) == OBSERVED and substitute is not None
 
 
 def _is_input(service: SpareComparison, need: Need, missing: str) -> bool:
@@ -118,7 +118,7 @@ def _is_input(service: SpareComparison, need: Need, missing: str) -> bool:
         return True
     if need.kind == "writes" or is_volatile(path) or is_log(path):
         return False
-    if need.kind in _INPUT or is_below(path, "/etc"):
+    if need.kind in _INPUT_KINDS or is_below(path, "/etc"):
         return True
     if account == "root":
         return has_fixed_content(path) and _predates_start(service, missing)
@@ -136,32 +136,32 @@ def _predates_start(service: SpareComparison, path: str) -> bool:
     return made_s < started_s - (AGENT_PREPARES_S if service.on_spare("makes") else 0)
 
 
-def _missing_directory(service: SpareComparison, need: Need, missing: str) -> Fault | None:
+def _missing_directory_fault(service: SpareComparison, need: Need, missing: str) -> Fault | None:
     """Report a directory for the service's output."""
     parent_access = service.spare.access(posixpath.dirname(missing), service.accounts[1])
     if not service.starts_as_root and "w" not in parent_access:
-        return _missing_path_fault(service, need, missing, is_certain=need.kind not in _OPTIONAL)
+        return _missing_path_fault(service, need, missing, is_certain=need.kind not in _OPTIONAL_KINDS)
     if service.active.row("at-boot", missing) and not service.on_spare("makes"):
         return _missing_path_fault(service, need, missing, is_certain=False)
-    is_stock = (service.inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
+    is_stock_agent = (service.inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
     may_be_made = bool(service.on_spare("makes")) or not service.starts_as_root
     is_named = any(is_below(row.word(0), missing) for row in service.on_spare("names", "mentions"))
     if (
         not _predates_start(service, missing)
         or not (is_named or is_log(missing))
-        or (is_volatile(missing) and (may_be_made or is_stock))
+        or (is_volatile(missing) and (may_be_made or is_stock_agent))
     ):
         return None
     return _missing_path_fault(service, need, missing, is_certain=need.kind in ("writes", "cwd") and not may_be_made)
 
 
-def _named_only_on_spare(service: SpareComparison, need: Need, missing: str) -> Fault | None:
+def _spare_only_path_fault(service: SpareComparison, need: Need, missing: str) -> Fault | None:
     """Return a fault for a missing path that only the spare's configuration names, unless the service can create it."""
     path = need.word(0)
-    if path in service.paths_on_active or need.kind in _OPTIONAL:
-        return denied_creation(service, need) if missing == path else None
-    if missing == path and need.kind not in _INPUT and not has_fixed_content(path):
-        return denied_creation(service, need)
+    if path in service.paths_on_active or need.kind in _OPTIONAL_KINDS:
+        return denied_creation_fault(service, need) if missing == path else None
+    if missing == path and need.kind not in _INPUT_KINDS and not has_fixed_content(path):
+        return denied_creation_fault(service, need)
     file = need.word(1) if need.word(1).startswith("/") else Phrase("the unit")
     sentence = Phrase("On {node}, {file} names {path}, which does not exist.", file=file, path=path, **service.nodes)
     step = Phrase("Restore {path} on {node}, or correct the setting that names it.", path=missing, **service.nodes)
@@ -194,7 +194,7 @@ def _provision_steps(service: SpareComparison, need: Need, missing: str) -> tupl
         step = Phrase("Install {package} on {node}:", package=package, **service.nodes)
         return step, *install_package(service.incident, package, again=is_installed)
     if status and is_below(missing, "/run"):
-        return (_create_at_boot(service, missing),)
+        return (_step_to_create_at_boot(service, missing),)
     if status and DIRECTORY in service.active.access(missing) and not has_fixed_content(path):
         create = repairs.CREATE_DIRECTORY.given(path=missing, owner=status.owner, group=status.group, mode=status.mode)
         return Phrase("Create it:") if is_log(missing) else Phrase(
@@ -206,7 +206,7 @@ def _provision_steps(service: SpareComparison, need: Need, missing: str) -> tupl
     return Phrase("Copy it from {peer}:", **service.nodes), copy
 
 
-def _create_at_boot(service: SpareComparison, path: str) -> str:
+def _step_to_create_at_boot(service: SpareComparison, path: str) -> str:
     return Phrase(
         "Have {node} create {path} at each boot, with RuntimeDirectory= or in /etc/tmpfiles.d.",
         path=path,
@@ -214,30 +214,41 @@ def _create_at_boot(service: SpareComparison, path: str) -> str:
     )
 
 
-def _lost_at_boot(service: SpareComparison, need: Need) -> Fault | None:
+def _lost_at_boot_fault(service: SpareComparison, need: Need) -> Fault | None:
     """Return a fault if the service's directory in /run was created by hand, and will be gone after a boot."""
-    top = "/".join(need.word(0).split("/")[:3])
+    run_directory = "/".join(need.word(0).split("/")[:3])
     if (
-        not top.startswith("/run/")
-        or top in _SYSTEM_RUN_DIRECTORIES
+        not run_directory.startswith("/run/")
+        or run_directory in _SYSTEM_RUN_DIRECTORIES
         or service.starts_as_root
-        or need.kind in _OPTIONAL
+        or need.kind in _OPTIONAL_KINDS
     ):
         return None
-    status = service.spare.ownership(top)
-    if status is None or status.owner != service.accounts[1] or DIRECTORY not in service.spare.access(top):
+    status = service.spare.ownership(run_directory)
+    if status is None or status.owner != service.accounts[1] or DIRECTORY not in service.spare.access(run_directory):
         return None
-    if service.spare.row("at-boot", top) or _is_created_by_service(service, top) or service.on_spare("makes"):
+    if (
+        service.spare.row("at-boot", run_directory)
+        or _is_created_by_service(service, run_directory)
+        or service.on_spare("makes")
+    ):
         return None
     sentence = Phrase(
-        "After the next boot of {node}, neither the unit nor tmpfiles.d creates {path}.", path=top, **service.nodes
+        "After the next boot of {node}, neither the unit nor tmpfiles.d creates {path}.",
+        path=run_directory,
+        **service.nodes,
     )
     return service.fault(
-        "lost-at-boot", top, sentence, [status.source], _create_at_boot(service, top), is_certain=False
+        "lost-at-boot",
+        run_directory,
+        sentence,
+        [status.source],
+        _step_to_create_at_boot(service, run_directory),
+        is_certain=False,
     )
 
 
-def _unknown_to_loader(service: SpareComparison, need: Need) -> Fault | None:
+def _loader_cache_fault(service: SpareComparison, need: Need) -> Fault | None:
     path = need.word(0)
     name = posixpath.basename(path)
     cached = service.active.row("library", name) if need.kind == "code" and not is_system_library(path) else None

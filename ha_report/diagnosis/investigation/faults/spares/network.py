@@ -7,7 +7,7 @@ from itertools import islice
 from ha_report.diagnosis.advice import networking
 from ha_report.diagnosis.investigation.faults.connections import is_on_all_addresses
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.ports_and_routes import address_faults, free_port
+from ha_report.diagnosis.investigation.faults.ports_and_routes import address_faults, steps_to_free_port
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_type, configurations, machine_facts
 from ha_report.incident.lines.named_things import Message
@@ -27,25 +27,25 @@ from ha_report.translation import Phrase
 def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what would keep the service from listening, from being reached by clients, or from reaching its servers."""
     if inquiry.trouble.agent_type in ADDRESS_AGENTS:
-        yield _link(inquiry)
-        yield _firewall(inquiry, inquiry.trouble.named.get("ip", "").partition("/")[0])
+        yield _link_fault(inquiry)
+        yield _firewall_fault(inquiry, inquiry.trouble.named.get("ip", "").partition("/")[0])
         return
     for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
-        yield _port_taken(inquiry, port)
-        yield _firewall(inquiry, str(port.port))
+        yield _port_in_use_fault(inquiry, port)
+        yield _firewall_fault(inquiry, str(port.port))
     hosts = [host for host, _, _ in possible_hosts(inquiry.incident, inquiry.peers[0], inquiry.resource)]
     hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
     results = need_tests_on(inquiry.incident, inquiry.node)
     hosts = [row.word(1) if (row := results.row("address", host)) else host for host in hosts]
-    named = address_faults(inquiry._replace(context=tuple(map(Message, hosts))))
+    host_faults = address_faults(inquiry._replace(context=tuple(map(Message, hosts))))
     yield from (
         fault._replace(kind=fault.kind or "no-route")
-        for fault in named
-        if fault and not _is_routed(inquiry, fault.culprit)
+        for fault in host_faults
+        if fault and not _has_route_resource(inquiry, fault.culprit)
     )
 
 
-def _is_routed(inquiry: Inquiry, address: str) -> bool:
+def _has_route_resource(inquiry: Inquiry, address: str) -> bool:
     """Say whether a resource of the cluster sets the route to an address."""
     resources = (resource for latest in islice(configurations(inquiry.incident), 1) for resource in latest.resources)
     routes = (
@@ -65,11 +65,11 @@ def _interface(inquiry: Inquiry, node: str) -> Interface | None:
         if parameters.get("nic")
         else [name for name, _ in network.in_segment(parameters.get("ip", ""))]
     )
-    found = [row for row in network.interfaces if base_interface_name(row.name) in map(base_interface_name, names)]
-    return max(found, key=lambda row: bool(row.carrier), default=None)
+    interfaces = [row for row in network.interfaces if base_interface_name(row.name) in map(base_interface_name, names)]
+    return max(interfaces, key=lambda row: bool(row.carrier), default=None)
 
 
-def _link(inquiry: Inquiry) -> Fault | None:
+def _link_fault(inquiry: Inquiry) -> Fault | None:
     on_spare, on_active = _interface(inquiry, inquiry.node), _interface(inquiry, inquiry.peers[0])
     if on_spare is None:
         return None
@@ -94,7 +94,7 @@ def _link(inquiry: Inquiry) -> Fault | None:
     return None
 
 
-def _port_taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
+def _port_in_use_fault(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     """Return a fault if another process on the spare holds a port that the service listens on."""
     configured = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "binds")
     usable = {wanted.address, *(need.word(0).partition(":")[0] for need in configured)}
@@ -109,20 +109,22 @@ def _port_taken(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     process = f"{holder.process} (pid {holder.pid})" if holder.process and holder.pid else Phrase("another process")
     words = {"process": process, "node": inquiry.node, "port": str(wanted.port), "resource": inquiry.resource}
     fact = Phrase("On {node}, {process} is using port {port}, on which {resource} listens.", **words)
-    fix = free_port(inquiry, holder, process if holder.pid else Phrase("that process"))
+    fix = steps_to_free_port(inquiry, holder, process if holder.pid else Phrase("that process"))
     # The cluster may stop a resource of its own first.
     processes = (
         need.thing.split()[0] for need in system_of(inquiry.incident, inquiry.node).needs if need.kind == "process"
     )
-    is_known = any(need.kind == "process" for need in system_of(inquiry.incident, inquiry.peers[0]).needs)
-    is_foreign = (
-        is_known
+    are_processes_recorded = any(need.kind == "process" for need in system_of(inquiry.incident, inquiry.peers[0]).needs)
+    is_unmanaged_process = (
+        are_processes_recorded
         and holder.process is not None
         and not _is_activation_socket(inquiry, holder)
         and str(holder.pid) not in processes
     )
     rc = (
-        OcfRc.UNKNOWN_ERROR if is_foreign and holder.address.startswith("[") == wanted.address.startswith("[") else None
+        OcfRc.UNKNOWN_ERROR
+        if is_unmanaged_process and holder.address.startswith("[") == wanted.address.startswith("[")
+        else None
     )
     part = inquiry.fact(fact, holder.source, wanted.source)
     return Fault(POSSIBLE, f"port {wanted.port}", "", (part,), fix, kind="port-taken", rc=rc)
@@ -134,14 +136,14 @@ def _is_activation_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:
     return holder.pid == 1 and bool(unit.words("TriggeredBy"))
 
 
-def _rules(inquiry: Inquiry, node: str) -> dict[str, Setting]:
+def _firewall_rules(inquiry: Inquiry, node: str) -> dict[str, Setting]:
     files = (facts for owner, facts in machine_facts(inquiry.incident) if owner == node)
     return {rule.name: rule for facts in files for rule in facts.firewall_rules}
 
 
-def _firewall(inquiry: Inquiry, target: str) -> Fault | None:
+def _firewall_fault(inquiry: Inquiry, target: str) -> Fault | None:
     """Return a fault if only this node's firewall blocks a port or address, by a rule or by its policy."""
-    on_spare, on_active = _rules(inquiry, inquiry.node), _rules(inquiry, inquiry.peers[0])
+    on_spare, on_active = _firewall_rules(inquiry, inquiry.node), _firewall_rules(inquiry, inquiry.peers[0])
     mentions = re.compile(rf"(?<![\w.]){re.escape(target)}(?![\w.])").search if target else lambda _: None
     words = {"node": inquiry.node, "peer": inquiry.peers[0]}
     blocks = [rule for rule in on_spare.values() if rule.value != "accept"]

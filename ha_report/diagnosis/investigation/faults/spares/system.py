@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.diagnosis.investigation.faults.packages_and_accounts import create_group, missing_account
+from ha_report.diagnosis.investigation.faults.packages_and_accounts import missing_account_fault, steps_to_create_group
 from ha_report.diagnosis.investigation.faults.parameters import defaults_of
 from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
 from ha_report.files.needed_paths import PATH_KINDS
@@ -23,32 +23,42 @@ from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.knowledge.confidence import POSSIBLE
 from ha_report.translation import Phrase
 
-_SHARED_DATA = {"Filesystem", "drbd", "ZFS", "LVM", "LVM-activate"}
-_WITHOUT_PROGRAM = {*_SHARED_DATA, "Dummy", "Stateful", "symlink", "Route", "IPsrcaddr", "ping", "attribute", "Delay"}
+_STORAGE_AGENTS = {"Filesystem", "drbd", "ZFS", "LVM", "LVM-activate"}
+_AGENTS_WITHOUT_PROGRAM = {
+    *_STORAGE_AGENTS,
+    "Dummy",
+    "Stateful",
+    "symlink",
+    "Route",
+    "IPsrcaddr",
+    "ping",
+    "attribute",
+    "Delay",
+}
 
 
 def system_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what is wrong with the service's accounts, the units that it requires, and its confinement."""
-    if inquiry.trouble.agent_type not in (*_WITHOUT_PROGRAM, *ADDRESS_AGENTS):
-        yield from _accounts(inquiry)
-        yield from _dependencies(inquiry)
-        yield from _security(inquiry)
+    if inquiry.trouble.agent_type not in (*_AGENTS_WITHOUT_PROGRAM, *ADDRESS_AGENTS):
+        yield from _account_faults(inquiry)
+        yield from _dependency_faults(inquiry)
+        yield from _security_mode_faults(inquiry)
 
 
 def unit_need_faults(service: SpareComparison) -> Iterator[Fault | None]:
     """Report the groups that the spare lacks, and its limits that are below what the service uses."""
-    yield from _missing_groups(service)
+    yield from _missing_group_faults(service)
     configured = max((need.number(0) for need in service.on_spare("files")), default=0)
     files = max(service.measured("descriptors"), configured)
-    if hard := _lower_limit(service, "LimitNOFILE", files):
+    if hard := _low_limit_fault(service, "LimitNOFILE", files):
         yield hard
-    elif soft := _lower_limit(service, "LimitNOFILESoft", files):
+    elif soft := _low_limit_fault(service, "LimitNOFILESoft", files):
         yield soft._replace(rc=None)  # the service may raise it
-    yield _lower_limit(service, "MemoryMax", service.measured("memory") * 1024)
-    yield _lower_limit(service, "TasksMax", service.measured("threads"))
+    yield _low_limit_fault(service, "MemoryMax", service.measured("memory") * 1024)
+    yield _low_limit_fault(service, "TasksMax", service.measured("threads"))
 
 
-def _lower_limit(service: SpareComparison, name: str, needed: int) -> Fault | None:
+def _low_limit_fault(service: SpareComparison, name: str, needed: int) -> Fault | None:
     unit = unit_name(service.inquiry.trouble.agent) or ""
     on_spare, on_active = (unit_on(service.incident, node, unit).get_property(name) for node in service.nodes.values())
     if on_spare is None or on_active is None or not _limit(on_spare) < needed <= _limit(on_active):
@@ -63,7 +73,7 @@ def _limit(setting: Setting) -> float:
     return float(setting.value) if setting.value.isdecimal() else math.inf
 
 
-def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
+def _account_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     incident, active_node = inquiry.incident, inquiry.peers[0]
     if needs_of(incident, active_node, inquiry.resource, "dynamic"):
         return
@@ -74,13 +84,13 @@ def _accounts(inquiry: Inquiry) -> Iterator[Fault | None]:
     }
     for name in account_names(incident, inquiry.trouble, active_node, defaults_of(incident, inquiry.trouble)):
         on_spare, on_active = account_of(incident, inquiry.node, name), account_of(incident, active_node, name)
-        if fault := missing_account(inquiry, name, POSSIBLE, needs_peer=True):
+        if fault := missing_account_fault(inquiry, name, POSSIBLE, needs_peer=True):
             yield fault._replace(rc=OcfRc.UNKNOWN_ERROR) if name in in_use else fault
         elif on_spare and on_active and on_spare.exists and on_active.exists:
-            yield _other_ids(inquiry, on_spare, on_active) or _lacks_shared_group(inquiry, on_spare, on_active)
+            yield _id_mismatch_fault(inquiry, on_spare, on_active) or _shared_group_fault(inquiry, on_spare, on_active)
 
 
-def _shared_data(inquiry: Inquiry) -> list[Ownership]:
+def _shared_path_owners(inquiry: Inquiry) -> list[Ownership]:
     """Return who owns the paths that the service uses on storage that moves with it."""
     active_tests = need_tests_on(inquiry.incident, inquiry.peers[0])
     paths = (need.word(0) for need in needs_of(inquiry.incident, inquiry.peers[0], inquiry.resource, *PATH_KINDS))
@@ -94,18 +104,22 @@ def _shares_files(inquiry: Inquiry, account: Account) -> bool:
     """
     incident, resource, active_node = inquiry.incident, inquiry.resource, inquiry.peers[0]
     if are_needs_tested(incident, resource, active_node, inquiry.node):
-        is_owner = any(row.owner == account.name or row.group in account.groups[:1] for row in _shared_data(inquiry))
+        is_owner = any(
+            row.owner == account.name or row.group in account.groups[:1] for row in _shared_path_owners(inquiry)
+        )
         return is_owner or bool(needs_of(incident, active_node, resource, "remote"))
-    tied = (name for kind in ("order", "colocation") for name in linked_resources(incident, kind, resource))
+    linked_names = (name for kind in ("order", "colocation") for name in linked_resources(incident, kind, resource))
     has_nfs = any(row.type.startswith("nfs") and ":" in row.device for row in system_of(incident, inquiry.node).mounts)
-    return has_nfs or not _SHARED_DATA.isdisjoint(agent_type(agent_of(incident, name)) for name in tied)
+    return has_nfs or not _STORAGE_AGENTS.isdisjoint(agent_type(agent_of(incident, name)) for name in linked_names)
 
 
-def _other_ids(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault | None:
+def _id_mismatch_fault(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault | None:
     """Return a fault if an account with shared files has a different UID or GID."""
     if not _shares_files(inquiry, on_active):
         return None
-    owned = [row.owner == on_active.name for row in _shared_data(inquiry) if on_active.name in (row.owner, row.group)]
+    owned = [
+        row.owner == on_active.name for row in _shared_path_owners(inquiry) if on_active.name in (row.owner, row.group)
+    ]
     words = {"account": on_spare.name, "node": inquiry.node, "peer": inquiry.peers[0]}
     if None not in (on_spare.uid, on_active.uid) and on_spare.uid != on_active.uid:
         numbers = {"own": str(on_spare.uid), "other": str(on_active.uid)}
@@ -125,11 +139,11 @@ def _other_ids(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault
     return fault._replace(rc=OcfRc.UNKNOWN_ERROR) if any(owned) and on_spare.uid != on_active.uid else fault
 
 
-def _lacks_shared_group(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault | None:
+def _shared_group_fault(inquiry: Inquiry, on_spare: Account, on_active: Account) -> Fault | None:
     """Report a group through which the account uses shared data, which cannot be tested on the spare."""
-    groups = {row.group for row in _shared_data(inquiry) if row.owner != on_active.name} & {*on_active.groups} - {
-        *on_spare.groups
-    }
+    groups = {row.group for row in _shared_path_owners(inquiry) if row.owner != on_active.name} & {
+        *on_active.groups
+    } - {*on_spare.groups}
     if not groups:
         return None
     words = {"account": on_spare.name, "node": inquiry.node, "peer": inquiry.peers[0], "group": min(groups)}
@@ -138,17 +152,17 @@ def _lacks_shared_group(inquiry: Inquiry, on_spare: Account, on_active: Account)
     return inquiry.risk("no-group", on_spare.name, inquiry.difference(differs, on_spare.source, on_active.source), step)
 
 
-def _missing_groups(service: SpareComparison) -> Iterator[Fault]:
+def _missing_group_faults(service: SpareComparison) -> Iterator[Fault]:
     for need in () if service.on_active("dynamic") else service.on_spare("group"):
         if result := service.spare.row("no-group", need.thing):
             sentence = Phrase(
                 "The unit runs in the group {group}, which {node} lacks.", group=need.thing, **service.nodes
             )
-            fix = create_group(service.inquiry, need.thing)
+            fix = steps_to_create_group(service.inquiry, need.thing)
             yield service.fault("no-account", need.thing, sentence, [result.source], *fix)
 
 
-def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
+def _dependency_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the units that the service's unit requires, and that have failed, or must be active and are not."""
     unit = unit_on(inquiry.incident, inquiry.node, unit_name(inquiry.trouble.agent) or "")
     for name in unit.words("Requires", "Requisite", "BindsTo"):
@@ -160,13 +174,13 @@ def _dependencies(inquiry: Inquiry) -> Iterator[Fault]:
             yield inquiry.risk("no-dependency", name, fact, step, system.UNIT.given(unit=name))
 
 
-def _other_setting(inquiry: Inquiry, on_spare: Setting, on_active: Setting) -> str:
+def _difference_sentence(inquiry: Inquiry, on_spare: Setting, on_active: Setting) -> str:
     values = {"own": on_spare.value, "good": on_active.value}
     words = {"path": on_spare.name, "node": inquiry.node, "peer": inquiry.peers[0]}
     return Phrase("{path} is {own} on {node}, and {good} on {peer}.", **words, **values)
 
 
-def _security(inquiry: Inquiry) -> Iterator[Fault]:
+def _security_mode_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report SELinux, or a profile of AppArmor for the service, if it is enforced on this node alone."""
     on_active = {row.name: row for row in system_of(inquiry.incident, inquiry.peers[0]).security_modes}
     names = service_names(inquiry.incident, inquiry.resource, inquiry.trouble.agent)
@@ -176,7 +190,7 @@ def _security(inquiry: Inquiry) -> Iterator[Fault]:
         )
         other = on_active.get(on_spare.name)
         if applies and other and on_spare.value.startswith("enforc") and not other.value.startswith("enforc"):
-            differs = inquiry.difference(_other_setting(inquiry, on_spare, other), on_spare.source, other.source)
+            differs = inquiry.difference(_difference_sentence(inquiry, on_spare, other), on_spare.source, other.source)
             words = {"resource": inquiry.resource, "node": inquiry.node, "peer": inquiry.peers[0]}
             fix: tuple[str, ...] = (Phrase("Test whether {resource} works on {node} with it enforced.", **words),)
             if other.value == "permissive":  # only this mode logs denials without enforcing them

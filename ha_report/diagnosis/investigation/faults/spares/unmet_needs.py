@@ -11,12 +11,12 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.node_system import system_of
 
 
-def unmet_needs(inquiry: Inquiry) -> Iterator[Fault]:
+def unmet_need_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the needs that the node of a failure does not meet, also if no message points to them."""
     if inquiry.peers and system_of(inquiry.incident, inquiry.node).needs:
-        from ha_report.diagnosis.investigation.faults.spares.all_faults import needs_behind_failure  # noqa: PLC0415
+        from ha_report.diagnosis.investigation.faults.spares.all_faults import need_faults_of_failure  # noqa: PLC0415
 
-        yield from needs_behind_failure(inquiry)
+        yield from need_faults_of_failure(inquiry)
 
 
 def start_obstacles(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:

@@ -7,14 +7,14 @@ import re
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
-from ha_report.diagnosis.investigation.error_classes import classified
+from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.faults.inquiry import UNIT_RUN_FAULT, Fault, best_faults
-from ha_report.diagnosis.investigation.faults.paths import correction, path_faults
+from ha_report.diagnosis.investigation.faults.paths import generic_fix_steps, path_faults
 from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     JournalLine,
     UnitInquiry,
     first_match,
-    is_on,
+    is_restrictive,
     journal_of,
 )
 from ha_report.incident.lines.message_form import clause_of, is_complaint
@@ -32,58 +32,64 @@ from ha_report.translation import Phrase
 _DEPENDENCY_SETTINGS = ("Requires", "Requisite", "BindsTo", "PartOf", "RequiresMountsFor")
 _UNIT = r"[\w@.:\\-]+\.(?:service|mount|socket|device|swap|path|target)"
 _FAILED = rf"({_UNIT}): Failed with result|Unit ({_UNIT}) entered failed|Job ({_UNIT})/start (?:timed out|failed with result '(?!dependency))"
-_BEGUN = r"^(?:Starting|Mounting) (?!user|User|session)(.+?)\.\.\.$"
-_DONE = ("Started", "Mounted", "Finished", "Failed to start", "Failed to mount")
-_NOT_COMPARED = ("Description", "Documentation", "Environment", "WantedBy")
+_JOB_STARTED = r"^(?:Starting|Mounting) (?!user|User|session)(.+?)\.\.\.$"
+_JOB_END_VERBS = ("Started", "Mounted", "Finished", "Failed to start", "Failed to mount")
+_IGNORED_SETTINGS = ("Description", "Documentation", "Environment", "WantedBy")
 _MAX_DIFFERENCES = 3
 
 
-def _dependency_setting(case: UnitInquiry, unit: str, *names: str) -> UnitSetting | None:
-    return next((setting for setting in case.unit.all(*names) if unit in setting.value.split()), None)
+def _dependency_setting(service: UnitInquiry, unit: str, *names: str) -> UnitSetting | None:
+    return next((setting for setting in service.unit.all(*names) if unit in setting.value.split()), None)
 
 
-def failed_dependency(case: UnitInquiry) -> Fault | None:
+def failed_dependency_fault(service: UnitInquiry) -> Fault | None:
     """Return a fault for a dependency that failed to start, including its cause."""
-    logged = case.search_log(r"^Dependency failed for|/start failed with result 'dependency'")
-    if logged is None:
+    log_match = service.search_log(r"^Dependency failed for|/start failed with result 'dependency'")
+    if log_match is None:
         return None
-    before = [line for line in case.journal if line.source < logged[1].source and line not in case.systemd_lines]
+    before = [
+        line for line in service.journal if line.source < log_match[1].source and line not in service.systemd_lines
+    ]
     failed = [
         (next(filter(None, match.groups())), line) for line in before if (match := re.search(_FAILED, line.words))
     ]
-    required = [failure for failure in failed if failure[0] in case.unit.words(*_DEPENDENCY_SETTINGS)]
-    inactive = None if required else _inactive_requisite(case, logged[1])
+    required = [failure for failure in failed if failure[0] in service.unit.words(*_DEPENDENCY_SETTINGS)]
+    inactive = None if required else _inactive_requisite_fault(service, log_match[1])
     if inactive or not failed:
         return inactive
     unit, end = (required or failed)[-1]  # it may be required through another unit
     setting, reason = (
-        _dependency_setting(case, unit, *_DEPENDENCY_SETTINGS),
-        _reason(unit, [line for line in before if line.source < end.source]),
+        _dependency_setting(service, unit, *_DEPENDENCY_SETTINGS),
+        _last_error_of_unit(unit, [line for line in before if line.source < end.source]),
     )
-    words = {"unit": unit, "node": case.node}
+    words = {"unit": unit, "node": service.node}
     title = Phrase("it depends on {unit}, which could not start", **words)
     parts = [
-        case.inquiry.fact(
+        service.inquiry.fact(
             Phrase("systemd did not try to start it, as {unit} had failed.", **words),
             end.source,
-            logged[1].source,
+            log_match[1].source,
             reason.source if reason else None,
         )
     ]
-    fix = case.read_log(unit)
+    fix = service.read_log_steps(unit)
     if reason:
         text = clause_of(reason.words)
         title = Phrase("{title}: {why}", title=title, why=text)
-        fix = correction(case.node, text)
-        deeper = best_faults(path_faults(case.inquiry._replace(messages=(classified(text),), context=())))
-        if deeper and deeper[0].confidence == CERTAIN and case.inquiry.trouble.lasts is not False:
-            parts, fix = [*parts, *deeper[0].parts], deeper[0].fix or fix
-    if setting and case.differs(setting.name):
-        fix = *fix, Phrase("If the service does not need {unit}, do this instead.", **words), *case.undo(setting)
-    return case.fault(CERTAIN, title, setting, fix, parts, UNIT_RUN_FAULT)._replace(culprit=unit)
+        fix = generic_fix_steps(service.node, text)
+        root_faults = best_faults(path_faults(service.inquiry._replace(messages=(classify_message(text),), context=())))
+        if root_faults and root_faults[0].confidence == CERTAIN and service.inquiry.trouble.lasts is not False:
+            parts, fix = [*parts, *root_faults[0].parts], root_faults[0].fix or fix
+    if setting and service.differs_on_peer(setting.name):
+        fix = (
+            *fix,
+            Phrase("If the service does not need {unit}, do this instead.", **words),
+            *service.undo_steps(setting),
+        )
+    return service.fault(CERTAIN, title, setting, fix, parts, UNIT_RUN_FAULT)._replace(culprit=unit)
 
 
-def _reason(unit: str, lines: list[JournalLine]) -> JournalLine | None:
+def _last_error_of_unit(unit: str, lines: list[JournalLine]) -> JournalLine | None:
     """Return the last error between a unit's start and its failure at the end of `lines`."""
     begun = first_match(rf"^(?:Starting|Started|Mounting) {re.escape(unit)}", lines[::-1])
     recent = [
@@ -96,52 +102,53 @@ def _reason(unit: str, lines: list[JournalLine]) -> JournalLine | None:
         for line in reversed(recent)
         if not line.is_from_systemd or (unit in line.words and "Failed at step" in line.words)
     )
-    return next((line for line in candidates if is_complaint(line.words) or classified(line.words).errors), None)
+    return next((line for line in candidates if is_complaint(line.words) or classify_message(line.words).errors), None)
 
 
-def _inactive_requisite(case: UnitInquiry, line: JournalLine) -> Fault | None:
-    for unit in case.unit.words("Requisite"):
-        state = unit_on(case.inquiry.incident, case.node, unit).get_property("ActiveState")
-        if state and state.value != "active" and (setting := _dependency_setting(case, unit, "Requisite")):
-            words = {"unit": unit, "resource": case.inquiry.resource}
-            why = case.inquiry.fact(Phrase("Requisite= does not start {unit}.", **words), line.source, state.source)
+def _inactive_requisite_fault(service: UnitInquiry, line: JournalLine) -> Fault | None:
+    for unit in service.unit.words("Requisite"):
+        state = unit_on(service.inquiry.incident, service.node, unit).get_property("ActiveState")
+        if state and state.value != "active" and (setting := _dependency_setting(service, unit, "Requisite")):
+            words = {"unit": unit, "resource": service.inquiry.resource}
+            why = service.inquiry.fact(Phrase("Requisite= does not start {unit}.", **words), line.source, state.source)
             step = Phrase("Use Requires= instead, or make {unit} a resource that starts before {resource}.", **words)
             title = Phrase("it needs {unit} to be running, which it was not", **words)
-            return case.fault(CERTAIN, title, setting, (step,), [why], UNIT_RUN_FAULT)
+            return service.fault(CERTAIN, title, setting, (step,), [why], UNIT_RUN_FAULT)
     return None
 
 
-def still_queued(case: UnitInquiry) -> Fault | None:
+def queued_start_fault(service: UnitInquiry) -> Fault | None:
     """Return a fault if the start was still queued behind other units when Pacemaker found the unit inactive."""
-    inquiry, trouble = case.inquiry, case.inquiry.trouble
+    inquiry, trouble = service.inquiry, service.inquiry.trouble
     if (
         trouble.operation != "start"
         or trouble.period is None
         or not ("inactive" in trouble.reasons or trouble.timed_out)
     ):
         return None
-    if case.search_log(r"^Start|^Dependency failed|skipped|[Ff]ailed"):
+    if service.search_log(r"^Start|^Dependency failed|skipped|[Ff]ailed"):
         return None
     end_us = trouble.period.end_us
-    lines = [line for line in case.journal if line.is_from_systemd]
-    begun = {match[1]: line for line in lines if (match := re.match(_BEGUN, line.words))}
+    lines = [line for line in service.journal if line.is_from_systemd]
+    begun = {match[1]: line for line in lines if (match := re.match(_JOB_STARTED, line.words))}
     done = {line.words.rstrip(".") for line in lines if line.time_us < end_us - SECOND}
     pending = {
         text.partition(" - ")[0].rstrip("."): line
         for text, line in begun.items()
-        if not {f"{verb} {text.rstrip('.')}" for verb in _DONE} & done
+        if not {f"{verb} {text.rstrip('.')}" for verb in _JOB_END_VERBS} & done
     }
-    after = case.unit.words("After")
-    waited = {name: line for name, line in pending.items() if name in after} or (
+    after = service.unit.words("After")
+    awaited_units = {name: line for name, line in pending.items() if name in after} or (
         {} if after and all("." in name for name in pending) else pending
     )
-    later = journal_of(inquiry.incident, case.node, TimeRange(end_us, end_us + UNIT_AFTERMATH))
+    later = journal_of(inquiry.incident, service.node, TimeRange(end_us, end_us + UNIT_AFTERMATH))
     late_start = first_match(
-        rf"^Starting (?:{re.escape(case.unit.name)}|Cluster Controlled {re.escape(trouble.agent_type or '')}\.)", later
+        rf"^Starting (?:{re.escape(service.unit.name)}|Cluster Controlled {re.escape(trouble.agent_type or '')}\.)",
+        later,
     )
-    if not waited:
+    if not awaited_units:
         return None
-    words = {"units": abbreviated_list(sorted(waited)), "resource": inquiry.resource}
+    words = {"units": abbreviated_list(sorted(awaited_units)), "resource": inquiry.resource}
     why = Phrase(
         "A unit is inactive while its start waits for other units. Pacemaker before 2.1.10 and 3.0.1 takes that for a failure."
     )
@@ -156,9 +163,9 @@ def still_queued(case: UnitInquiry) -> Fault | None:
     step = Phrase(
         "Have {units} running before {resource} starts: as resources that are ordered before it, or from boot.", **words
     )
-    setting = next(filter(None, (_dependency_setting(case, name, "After") for name in waited)), None)
-    confidence = CERTAIN if late_start or any(name in after for name in waited) else LIKELY
-    fault = case.fault(
+    setting = next(filter(None, (_dependency_setting(service, name, "After") for name in awaited_units)), None)
+    confidence = CERTAIN if late_start or any(name in after for name in awaited_units) else LIKELY
+    fault = service.fault(
         confidence,
         Phrase("systemd was still waiting for the units that it depends on"),
         setting,
@@ -167,112 +174,125 @@ def still_queued(case: UnitInquiry) -> Fault | None:
         UNIT_RUN_FAULT,
     )
     waiting = inquiry.fact(
-        Phrase("These were still starting on {node}: {units}.", node=case.node, **words),
-        *(line.source for line in waited.values()),
+        Phrase("These were still starting on {node}: {units}.", node=service.node, **words),
+        *(line.source for line in awaited_units.values()),
     )
-    return fault._replace(culprit=case.unit.name, parts=(waiting, *fault.parts))
+    return fault._replace(culprit=service.unit.name, parts=(waiting, *fault.parts))
 
 
-def cancelled(case: UnitInquiry) -> Fault | None:
+def cancelled_start_fault(service: UnitInquiry) -> Fault | None:
     """Return a fault if another systemd job replaced the cluster's start, naming what requested it."""
-    trouble = case.inquiry.trouble
-    logged = case.search_log(r"/start (?:failed with result '|finished, result=)canceled")
-    if trouble.operation != "start" or not (logged or any("result 'canceled'" in reason for reason in trouble.reasons)):
+    trouble = service.inquiry.trouble
+    log_match = service.search_log(r"/start (?:failed with result '|finished, result=)canceled")
+    if trouble.operation != "start" or not (
+        log_match or any("result 'canceled'" in reason for reason in trouble.reasons)
+    ):
         return None
-    name = re.escape(case.unit.name.removesuffix(".service"))
+    name = re.escape(service.unit.name.removesuffix(".service"))
     request = first_match(
-        rf"COMMAND=\S*(systemctl .*\b(?:stop|restart|isolate)\b.*\b{name}\b.*)|^(System is \w.*)", case.journal
+        rf"COMMAND=\S*(systemctl .*\b(?:stop|restart|isolate)\b.*\b{name}\b.*)|^(System is \w.*)", service.journal
     )
     title = Phrase("another job of systemd canceled the start")
     why = Phrase("A stop replaces a start that has not finished. The service itself did not fail.")
     parts = [
-        case.inquiry.fact(why, logged[1].source if logged else None),
-        *([_logged(case, request[1])] if request else []),
+        service.inquiry.fact(why, log_match[1].source if log_match else None),
+        *([_log_quote_part(service, request[1])] if request else []),
     ]
     step = Phrase(
         "Stop and start {resource} only through the cluster, or put it into maintenance first.",
-        resource=case.inquiry.resource,
+        resource=service.inquiry.resource,
     )
-    return case.fault(CERTAIN if request else LIKELY, title, None, (step,) if request else case.read_log(), parts)
+    return service.fault(
+        CERTAIN if request else LIKELY, title, None, (step,) if request else service.read_log_steps(), parts
+    )
 
 
-def _logged(case: UnitInquiry, line: JournalLine, *more: JournalLine) -> Part:
+def _log_quote_part(service: UnitInquiry, line: JournalLine, *more: JournalLine) -> Part:
     sentence = Phrase("At that time the log says: {line}.", line=line.words.rstrip("."))
-    return case.inquiry.fact(sentence, *(entry.source for entry in (line, *more)))
+    return service.inquiry.fact(sentence, *(entry.source for entry in (line, *more)))
 
 
-def stopped_by_systemd(case: UnitInquiry) -> Fault | None:
+def systemd_stop_fault(service: UnitInquiry) -> Fault | None:
     """Report why systemd stopped a unit that the cluster had not stopped: with another unit, or for an upgrade."""
-    inquiry, trouble = case.inquiry, case.inquiry.trouble
-    logged = case.search_log(r"^Stopp(?:ing|ed) ") if trouble.operation == "monitor" and trouble.time_us else None
-    if logged is None or logged[1].time_us + SECOND > (trouble.time_us or 0) + SECOND // 2:
+    inquiry, trouble = service.inquiry, service.inquiry.trouble
+    log_match = service.search_log(r"^Stopp(?:ing|ed) ") if trouble.operation == "monitor" and trouble.time_us else None
+    if log_match is None or log_match[1].time_us + SECOND > (trouble.time_us or 0) + SECOND // 2:
         return None
-    stop = logged[1]
+    stop = log_match[1]
     if any(
-        re.search(r"process exited|Failed to ", line.words) and line.source > stop.source for line in case.systemd_lines
+        re.search(r"process exited|Failed to ", line.words) and line.source > stop.source
+        for line in service.systemd_lines
     ):
         return None  # it was restarted, and could not start
     nearby = [
         line
-        for line in case.journal
-        if abs(line.time_us - stop.time_us) <= UNITS_STOP_TOGETHER and line not in case.systemd_lines
+        for line in service.journal
+        if abs(line.time_us - stop.time_us) <= UNITS_STOP_TOGETHER and line not in service.systemd_lines
     ]
     for names, pattern in (
         (_DEPENDENCY_SETTINGS, r"^(?:Stopp\w+|Unmount\w+) {0}|{0}: (?:Main process exited|Deactivated|Succeeded)"),
         (("Conflicts",), "^Start\\w+ {0}"),
     ):
-        for unit in case.unit.words(*names):
+        for unit in service.unit.words(*names):
             other = first_match(pattern.format(re.escape(unit)), nearby)
-            if other and (setting := _dependency_setting(case, unit, *names)):
+            if other and (setting := _dependency_setting(service, unit, *names)):
                 words = {"unit": unit, "setting": setting.text, "resource": inquiry.resource}
                 title = Phrase("systemd stopped it because of {setting}", **words)
                 step = Phrase(
                     "Put {resource} into maintenance before you start or stop {unit}, or remove that dependency.",
                     **words,
                 )
-                return case.fault(CERTAIN, title, setting, (step,), [_logged(case, other[1], stop)], UNIT_RUN_FAULT)
-    for change in system_of(inquiry.incident, case.node).package_changes:
+                return service.fault(
+                    CERTAIN, title, setting, (step,), [_log_quote_part(service, other[1], stop)], UNIT_RUN_FAULT
+                )
+    for change in system_of(inquiry.incident, service.node).package_changes:
         if abs((change.time_us or 0) - stop.time_us) <= UPGRADE_STOPS_UNIT and trouble.speakers & {
             *re.split(r"[-\d.]+", change.package)
         }:
-            words = {"package": change.package, "resource": inquiry.resource, "node": case.node}
+            words = {"package": change.package, "resource": inquiry.resource, "node": service.node}
             why = inquiry.fact(
                 Phrase("The scripts of a package stop and start its service."), change.source, stop.source
             )
             step = Phrase("Before you change the package {package} again, put {node} in standby.", **words)
             title = Phrase("it was stopped while the package {package} was changed", **words)
-            return case.fault(LIKELY, title, None, (step,), [why])._replace(culprit=change.package)
+            return service.fault(LIKELY, title, None, (step,), [why])._replace(culprit=change.package)
     return None
 
 
-def restarted_by_systemd(case: UnitInquiry) -> Fault | None:
+def automatic_restart_fault(service: UnitInquiry) -> Fault | None:
     """Report a Restart= that overrides the Restart=no of the drop-in that Pacemaker adds."""
-    logged, setting = case.search_log(r"Scheduled restart job|scheduling restart"), case.unit.get("Restart")
-    if logged is None or setting is None or not is_on(setting):
+    log_match, setting = service.search_log(r"Scheduled restart job|scheduling restart"), service.unit.get("Restart")
+    if log_match is None or setting is None or not is_restrictive(setting):
         return None
     why = Phrase(
         "systemd restarts it behind the cluster's back: a drop-in whose name sorts after 50-pacemaker.conf overrides the cluster's Restart=no."
     )
-    return case.fault(POSSIBLE, "", setting, case.undo(setting), [case.inquiry.fact(why, logged[1].source)])
+    return service.fault(
+        POSSIBLE, "", setting, service.undo_steps(setting), [service.inquiry.fact(why, log_match[1].source)]
+    )
 
 
-def peer_differences(case: UnitInquiry) -> Iterator[Fault]:
+def peer_difference_faults(service: UnitInquiry) -> Iterator[Fault]:
     """Yield the settings that only this node or only the other one has, as one fault."""
-    peer = case.on_peer()
-    if peer is None or not (case.unit.is_whole and peer[1].is_whole):
+    peer = service.on_peer()
+    if peer is None or not (service.unit.is_whole and peer[1].is_whole):
         return
-    lines = (line for line in (*case.unit.lines, *peer[1].lines) if not (line.path or "").endswith(PACEMAKER_DROP_IN))
+    lines = (
+        line for line in (*service.unit.lines, *peer[1].lines) if not (line.path or "").endswith(PACEMAKER_DROP_IN)
+    )
     names = [
-        name for name in dict.fromkeys(line.name for line in lines) if name not in _NOT_COMPARED and case.differs(name)
+        name
+        for name in dict.fromkeys(line.name for line in lines)
+        if name not in _IGNORED_SETTINGS and service.differs_on_peer(name)
     ]
-    settings = {name: case.unit.get(name) for name in names}
-    untried = [name for name, setting in settings.items() if setting is None or case.suspect(name)]
+    settings = {name: service.unit.get(name) for name in names}
+    untried = [name for name, setting in settings.items() if setting is None or service.untried_setting(name)]
     parts = [
         part
         for name in untried[:_MAX_DIFFERENCES]
-        for part in (tuple(case.origin(settings[name])) or (case.difference(name),))
+        for part in (tuple(service.origin(settings[name])) or (service.difference(name),))
     ]
     if parts:
-        step = Phrase("Compare the unit on {node} with the one on {peer}:", node=case.node, peer=peer[0])
-        fix = case.inquiry.on_node(step, system.UNIT_FILE.given(unit=case.unit.name))
-        yield Fault(LIKELY, f"{case.unit.name}.d", "", tuple(parts), fix, kind=UNIT_RUN_FAULT)
+        step = Phrase("Compare the unit on {node} with the one on {peer}:", node=service.node, peer=peer[0])
+        fix = service.inquiry.on_node(step, system.UNIT_FILE.given(unit=service.unit.name))
+        yield Fault(LIKELY, f"{service.unit.name}.d", "", tuple(parts), fix, kind=UNIT_RUN_FAULT)

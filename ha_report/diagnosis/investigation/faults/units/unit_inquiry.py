@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.investigation.deciding_line import leads_of
-from ha_report.diagnosis.investigation.error_classes import classified
+from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.faults.inquiry import UNIT_RUN_FAULT, UNIT_SETTING_FAULT, Fault, Inquiry
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin
 from ha_report.incident.history.run_intervals import run_intervals_of
@@ -26,7 +26,7 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
-_NEUTRAL = (
+_UNRESTRICTED_VALUES = (
     (r"Limit[A-Z]+|TasksMax|RuntimeMaxSec", "infinity"),
     (r"WatchdogSec", "0"),
     (r"(?:Protect|Private)\w+|NoNewPrivileges|MemoryDenyWriteExecute|Restrict(?:Realtime|SUIDSGID|Namespaces)", "no"),
@@ -52,16 +52,16 @@ class JournalLine(NamedTuple):
 @per_incident
 def journal_of(incident: Incident, node: str, period: TimeRange) -> tuple[JournalLine, ...]:
     """Return the lines of a period in order, each once."""
-    found: dict[tuple[int, str, str], JournalLine] = {}
+    unique_lines: dict[tuple[int, str, str], JournalLine] = {}
     hosts = hosts_near(incident, node, period)
     for time_us, line in lines_between(incident, node, *period):
         fields = incident.fields_of(line.text)
         if fields.program not in CLUSTER_DAEMONS and fields.node in hosts and not fields.resource:
-            row = JournalLine(time_us, fields.program or "", fields.message.strip(), Source(line.file, line.line))
-            if row.is_from_systemd:
-                row = row._replace(words=with_unit_name(incident, node, row.words))
-            found.setdefault(row[:3], row)
-    return tuple(sorted(found.values(), key=lambda row: row.time_us))
+            entry = JournalLine(time_us, fields.program or "", fields.message.strip(), Source(line.file, line.line))
+            if entry.is_from_systemd:
+                entry = entry._replace(words=with_unit_name(incident, node, entry.words))
+            unique_lines.setdefault(entry[:3], entry)
+    return tuple(sorted(unique_lines.values(), key=lambda entry: entry.time_us))
 
 
 class UnitInquiry(NamedTuple):
@@ -81,10 +81,10 @@ class UnitInquiry(NamedTuple):
     def messages(self) -> tuple[Message, ...]:
         """The service's own error messages."""
         leads = leads_of(self.inquiry.incident, self.inquiry.trouble)
-        service_errors = (classified(line.words) for line in leads if line.origin is MessageOrigin.SERVICE)
-        found = dict.fromkeys((*self.inquiry.messages, *service_errors))
+        service_errors = (classify_message(line.words) for line in leads if line.origin is MessageOrigin.SERVICE)
+        all_messages = dict.fromkeys((*self.inquiry.messages, *service_errors))
         return tuple(
-            message for message in found if not message.words.startswith(self.unit.name) and " " in message.words
+            message for message in all_messages if not message.words.startswith(self.unit.name) and " " in message.words
         )
 
     def search_log(self, pattern: str) -> tuple[re.Match[str], JournalLine] | None:
@@ -96,12 +96,12 @@ class UnitInquiry(NamedTuple):
         others = ((peer, unit_on(self.inquiry.incident, peer, self.unit.name)) for peer in self.inquiry.peers)
         return next(((peer, unit) for peer, unit in others if unit.words("LoadState") == ["loaded"]), None)
 
-    def differs(self, name: str) -> bool:
+    def differs_on_peer(self, name: str) -> bool:
         """Say whether a setting has other values on the other node."""
         peer = self.on_peer()
-        return peer is not None and _values(self.unit, name) != _values(peer[1], name)
+        return peer is not None and _effective_values(self.unit, name) != _effective_values(peer[1], name)
 
-    def suspect(self, *names: str) -> UnitSetting | None:
+    def untried_setting(self, *names: str) -> UnitSetting | None:
         """Return the first of the named settings that the unit has never run with: it is new, or only this node has it."""
         settings = (self.unit.get(name) for name in names)
         return next((setting for setting in settings if setting and self._is_untried(setting)), None)
@@ -109,20 +109,20 @@ class UnitInquiry(NamedTuple):
     def _is_untried(self, setting: UnitSetting) -> bool:
         if self.has_run_with(setting.path):
             return False
-        written_us, ran_us = self.written_us(setting.path), self._ran_us(None)
+        written_us, ran_us = self.written_us(setting.path), self._last_stable_start_us(None)
         is_new = written_us > ran_us if ran_us and written_us else is_drop_in(setting.path)
-        return is_new or self.differs(setting.name)
+        return is_new or self.differs_on_peer(setting.name)
 
     def has_run_with(self, path: str | None) -> bool:
         """Say whether the unit has run on this node since one of its files was last written."""
-        return 0 < self.written_us(path) < self._ran_us(self.node) - SECOND
+        return 0 < self.written_us(path) < self._last_stable_start_us(self.node) - SECOND
 
     def written_us(self, path: str | None) -> int:
         """Return when a file was last written; 0 if that is not known."""
         status = status_of(self.inquiry.incident, self.node, path) if path else None
         return (status.changed_us or status.modified_us or 0) if status else 0
 
-    def _ran_us(self, node: str | None) -> int:
+    def _last_stable_start_us(self, node: str | None) -> int:
         """Return when the last stable run before the trouble began, on `node` or, if that is None, on any node."""
         until_us = self.inquiry.trouble.time_us or 0
         runs = run_intervals_of(self.inquiry.incident, self.inquiry.resource)
@@ -141,12 +141,12 @@ class UnitInquiry(NamedTuple):
         else:
             sentence = Phrase("On {node}, {unit} has {setting}.", **words)
         yield self.inquiry.fact(sentence, setting.source)
-        yield from (self.difference(name) for name in (setting.name, *compared) if self.differs(name))
+        yield from (self.difference(name) for name in (setting.name, *compared) if self.differs_on_peer(name))
 
     def difference(self, name: str) -> Part:
         """Return what the other node has for a setting that differs."""
         peer, unit = self.on_peer() or (self.node, self.unit)
-        local_values, peer_settings = _values(self.unit, name), unit.all(name)
+        local_values, peer_settings = _effective_values(self.unit, name), unit.all(name)
         if other := next((setting for setting in reversed(peer_settings) if setting.value not in local_values), None):
             sentence = Phrase("{peer} has {setting}.", peer=peer, setting=other.text)
             return self.inquiry.difference(sentence, other.source)
@@ -164,19 +164,25 @@ class UnitInquiry(NamedTuple):
         kind: str = UNIT_SETTING_FAULT,
     ) -> Fault:
         """Return the fault for a setting. The faulty object is the file that contains it."""
-        thing = (setting.path or setting.name) if setting else self.unit.name
+        culprit = (setting.path or setting.name) if setting else self.unit.name
         verify = Phrase("It should be active on one node:"), system.UNIT.given(unit=self.unit.name)
         all_parts = tuple(dict.fromkeys((*parts, *self.origin(setting))))
         return Fault(
-            confidence, thing, title, all_parts, self.inquiry.on_node(*fix), verify, kind if setting else UNIT_RUN_FAULT
+            confidence,
+            culprit,
+            title,
+            all_parts,
+            self.inquiry.on_node(*fix),
+            verify,
+            kind if setting else UNIT_RUN_FAULT,
         )
 
-    def override(self, text: str) -> tuple[str, ...]:
+    def override_steps(self, text: str) -> tuple[str, ...]:
         """Return the step that adds a setting to the section [Service]."""
         step = Phrase("Set {setting} for {unit} on {node}:", setting=text, unit=self.unit.name, node=self.node)
         return step, units.ADD_SETTING.given(folder=f"/etc/systemd/system/{self.unit.name}.d", setting=text)
 
-    def undo(self, setting: UnitSetting) -> tuple[str, ...]:
+    def undo_steps(self, setting: UnitSetting) -> tuple[str, ...]:
         """Return the steps that revert a setting, without editing a packaged file or one shared with other units."""
         words = {"setting": setting.text, "path": setting.path or self.unit.name, "node": self.node}
         if f"/{self.unit.name}.d/" in (setting.path or "") and (setting.path or "").startswith(("/etc/", "/run/")):
@@ -184,18 +190,20 @@ class UnitInquiry(NamedTuple):
             if not is_one_of_many or setting.name == "ExecStart":
                 step = Phrase("Remove {setting} from {path} on {node}:", **words)
                 return step, units.EDIT_FILE.given(script=f"/^ *{setting.name} *=/d", path=setting.path)
-        elif (value := self._other_value(setting)) is not None and not setting.name.startswith(_CUMULATIVE_PREFIXES):
-            return self.override(f"{setting.name}={value}")
+        elif (value := self._replacement_value(setting)) is not None and not setting.name.startswith(
+            _CUMULATIVE_PREFIXES
+        ):
+            return self.override_steps(f"{setting.name}={value}")
         return Phrase("Correct {setting} in {path} on {node}. Then have systemd read it:", **words), units.RELOAD
 
-    def _other_value(self, setting: UnitSetting) -> str | None:
+    def _replacement_value(self, setting: UnitSetting) -> str | None:
         """Return the value of the other node, else the one that restricts nothing."""
-        peer = self.on_peer() if self.differs(setting.name) else None
-        neutral = next((value for names, value in _NEUTRAL if re.fullmatch(names, setting.name)), None)
+        peer = self.on_peer() if self.differs_on_peer(setting.name) else None
+        neutral = next((value for names, value in _UNRESTRICTED_VALUES if re.fullmatch(names, setting.name)), None)
         other = (peer[1].get(setting.name) or peer[1].get_property(setting.name)) if peer and neutral != "" else None
         return other.value if other else neutral
 
-    def read_log(self, unit: str | None = None) -> tuple[str, ...]:
+    def read_log_steps(self, unit: str | None = None) -> tuple[str, ...]:
         """Return the step that shows the journal of a unit, unless the files have it."""
         if has_log(self.inquiry.incident, self.node, self.inquiry.trouble.time_us, *SYSTEM_LOGS):
             return ()
@@ -219,12 +227,12 @@ def is_set_by_command(setting: UnitSetting) -> bool:
     return "/system.control/" in (setting.path or "")
 
 
-def is_on(setting: UnitSetting | None) -> bool:
+def is_restrictive(setting: UnitSetting | None) -> bool:
     """Say whether a setting is there and restricts something."""
     return setting is not None and setting.value.lower() not in ("no", "false", "off", "0", "infinity")
 
 
-def _values(unit: Unit, name: str) -> set[str]:
+def _effective_values(unit: Unit, name: str) -> set[str]:
     """Return the values that are in force; of most settings only the last one counts."""
     settings = unit.all(name)
     is_cumulative = name.startswith(_CUMULATIVE_PREFIXES) or name.endswith(
