@@ -4,7 +4,7 @@ import re
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.named_things import Error, Message
-from ha_report.incident.nodes.node_paths import is_program
+from ha_report.incident.nodes.node_paths import is_program_path
 from ha_report.knowledge.base import active_site, built_in_symptoms, cached_by_site
 from ha_report.knowledge.model import Symptom
 
@@ -56,7 +56,7 @@ def subjects_of(message: Message) -> list[str]:
     others = [
         path
         for path in message.paths
-        if path not in referring_files and not is_program(path) and not path.startswith("/usr/lib/python")
+        if path not in referring_files and not is_program_path(path) and not path.startswith("/usr/lib/python")
     ]
     return [*message.libraries, *others, *message.accounts] or message.paths
 
@@ -70,6 +70,6 @@ def placeholder_values_in(text: str) -> dict[str, str]:
         "name": message.hosts,
         "account": message.accounts,
         "endpoint": [*message.hosts, *map(":".join, _ENDPOINT.findall(message.words))],
-        "path": [path for path in subjects_of(message) if path.startswith("/") and not is_program(path)],
+        "path": [path for path in subjects_of(message) if path.startswith("/") and not is_program_path(path)],
     }
     return {name: values[0] for name, values in candidates.items() if len(set(values)) == 1}

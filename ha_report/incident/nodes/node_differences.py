@@ -8,7 +8,13 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Interface, VersionFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_network import base_interface_name, ip_of, network_at, routes_to_others
-from ha_report.incident.nodes.node_paths import has_fixed_content, is_log, is_volatile, owner_and_mode_of, statuses_of
+from ha_report.incident.nodes.node_paths import (
+    has_fixed_content,
+    is_log_path,
+    is_volatile,
+    owner_and_mode_of,
+    statuses_of,
+)
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.results.finding import Finding
 from ha_report.translation import Phrase
@@ -104,7 +110,7 @@ def _compare_tables(
 
 def _paths(incident: Incident, node: str) -> _Rows:
     for path, status in statuses_of(incident, node).items():
-        is_made_by_service = is_volatile(path) or (is_log(path) and status.kind == "file")
+        is_made_by_service = is_volatile(path) or (is_log_path(path) and status.kind == "file")
         if not is_made_by_service:
             yield path, (owner_and_mode_of(status) or _PRESENT) if status.exists else MISSING, status.source
 

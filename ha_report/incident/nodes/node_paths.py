@@ -88,19 +88,19 @@ def is_volatile(path: str) -> bool:
     return path.endswith(_VOLATILE_SUFFIXES) or is_below(path, *_VOLATILE_FOLDERS)
 
 
-def is_log(path: str) -> bool:
+def is_log_path(path: str) -> bool:
     """Say whether a path is a log or a folder of logs, by its name."""
     return is_below(path, "/var/log") or path.endswith((".log", ".err", ".out", "_log"))
 
 
-def is_program(path: str) -> bool:
+def is_program_path(path: str) -> bool:
     """Say whether a path is a program, by its folder."""
     return path.startswith("/") and PurePosixPath(path).parent.name in ("bin", "sbin", "libexec")
 
 
 def has_fixed_content(path: str) -> bool:
     """Say whether a file should be the same on all nodes, as no service writes to it."""
-    return not (is_volatile(path) or is_log(path) or is_below(path, *_DATA_FOLDERS))
+    return not (is_volatile(path) or is_log_path(path) or is_below(path, *_DATA_FOLDERS))
 
 
 def owner_and_mode_of(status: PathStatus) -> str | None:

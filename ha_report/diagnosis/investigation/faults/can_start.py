@@ -22,7 +22,14 @@ from ha_report.incident.history.last_state import cluster_nodes, resource_locati
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import OcfRc, Source
-from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, is_below, is_log, is_volatile, status_of
+from ha_report.incident.nodes.node_paths import (
+    cluster_links,
+    cluster_mounts,
+    is_below,
+    is_log_path,
+    is_volatile,
+    status_of,
+)
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.placement.cib.resources import parameters_on
@@ -135,7 +142,7 @@ def _parameter_faults(inquiry: Inquiry, *, is_running: bool) -> Iterator[Fault |
             is_needed = (
                 name in configured
                 and bool(_INPUT_PARAMETER.search(name) or _PROGRAM_PARAMETER.search(name))
-                and not is_log(value)
+                and not is_log_path(value)
             )
             if is_running or (is_needed and is_stock_agent):
                 faults += _path_faults(inquiry, name, value, is_needed=is_needed, is_running=is_running)
@@ -170,7 +177,7 @@ def _path_faults(
         yield local_denial_fault(
             inquiry, path, must_execute=bool(_PROGRAM_PARAMETER.search(name)) and not _INPUT_PARAMETER.search(name)
         )
-    if is_log(path) or (peer_status and peer_status.kind == "directory"):
+    if is_log_path(path) or (peer_status and peer_status.kind == "directory"):
         yield full_disk_fault(inquiry, path, POSSIBLE)
 
 

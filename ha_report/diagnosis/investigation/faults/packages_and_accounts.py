@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.faults.permissions import ACCOUNT_PARAMET
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.core import OcfRc, Source
 from ha_report.incident.nodes.node_lookups import account_of, agent_on, packages_of, unit_of
-from ha_report.incident.nodes.node_paths import is_program
+from ha_report.incident.nodes.node_paths import is_program_path
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.results.finding import Part
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of, weakest
@@ -208,7 +208,7 @@ def _confidence(inquiry: Inquiry, package: str) -> Confidence | None:
     service_words = {word for word in words if word.removeprefix("lib") in inquiry.service_names}
     for message in inquiry.messages:
         is_library = any(_provides_library(package, library) for library in message.libraries)
-        provides_program = package in _programs(message) or (service_words and all(map(is_program, message.paths)))
+        provides_program = package in _programs(message) or (service_words and all(map(is_program_path, message.paths)))
         if is_library or (Error.MISSING in message.errors and provides_program):
             return CERTAIN
     message_words = {

@@ -27,8 +27,8 @@ from ha_report.incident.nodes.node_lookups import first_missing_ancestor, full_f
 from ha_report.incident.nodes.node_paths import (
     has_fixed_content,
     is_below,
-    is_log,
-    is_program,
+    is_log_path,
+    is_program_path,
     is_volatile,
     provider_of,
     status_of,
@@ -102,7 +102,7 @@ def _paths_in(inquiry: Inquiry, message: Message) -> list[str]:
     names, words = set(message.file_names), set(message.names)
     known = (path for path in statuses_of(inquiry.incident, inquiry.node) if posixpath.basename(path) in names)
     programs = (
-        value for value in inquiry.parameters.values() if is_program(value) and posixpath.basename(value) in words
+        value for value in inquiry.parameters.values() if is_program_path(value) and posixpath.basename(value) in words
     )
     return [*message.paths, *known, *programs]
 
@@ -128,7 +128,7 @@ def _is_executed(inquiry: Inquiry, path: str, message: Message) -> bool:
     status = status_of(inquiry.incident, inquiry.node, path)
     if status is None:
         # A shell says the same of a file into which it cannot redirect output.
-        return is_program(path) or (_EXECUTION_WORDS.search(message.words) is not None and not is_log(path))
+        return is_program_path(path) or (_EXECUTION_WORDS.search(message.words) is not None and not is_log_path(path))
     return status.kind == "file" and bool((status.mode or 0) & _OWNER_EXECUTE)
 
 
@@ -179,7 +179,7 @@ def missing_path_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> F
     if unmounted := _unmounted_fault(inquiry, missing.path, confidence):
         return unmounted
     peer_and_status = path_on_peer(inquiry, missing.path)
-    is_folder, is_output = missing.path != path, is_log(path) or (is_volatile(path) and not is_below(path, "/dev"))
+    is_folder, is_output = missing.path != path, is_log_path(path) or (is_volatile(path) and not is_below(path, "/dev"))
     if is_output and not (is_folder and (confidence == CERTAIN or not is_volatile(path))):
         return None  # the service would make it
     words = {"path": missing.path, "node": inquiry.node}
@@ -328,7 +328,9 @@ def generic_fix_steps(node: str, error: str, files: Sequence[str] = ()) -> tuple
     message = classify_message(error)
     words = {"node": node}
     paths = [
-        path for path in message.paths if not is_log(path) and not is_program(path) and "/usr/lib/python" not in path
+        path
+        for path in message.paths
+        if not is_log_path(path) and not is_program_path(path) and "/usr/lib/python" not in path
     ]
     if len(paths) == 1 and message.errors == {Error.MISSING}:
         return (Phrase("Restore {path} on {node}, or correct the setting that names it.", path=paths[0], node=node),)

@@ -24,7 +24,7 @@ from ha_report.incident.nodes.node_lookups import (
 from ha_report.incident.nodes.node_paths import (
     has_fixed_content,
     is_below,
-    is_program,
+    is_program_path,
     is_volatile,
     owner_and_mode_of,
     path_ancestors,
@@ -114,7 +114,7 @@ def _first_denied_component(inquiry: Inquiry, path: str) -> tuple[PathStatus, in
 
 def execute_bit_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> Fault | None:
     """Return a fault for a program without execute permission, which agents report as not found."""
-    status = status_of(inquiry.incident, inquiry.node, path) if is_program(path) else None
+    status = status_of(inquiry.incident, inquiry.node, path) if is_program_path(path) else None
     return (
         permission_fault(inquiry, path, confidence)
         if status and status.exists and _missing_bits(None, status, path)
@@ -193,7 +193,7 @@ def _missing_bits(account: Account | None, status: PathStatus, path: str, *, mus
 
     With `must_create`, it must create the path.
     """
-    if status.kind == "file" and is_program(path):
+    if status.kind == "file" and is_program_path(path):
         is_denied = not (status.mode or 0) & ANY_EXECUTE_BIT or (
             account and not has_permission(account, status, EXECUTE)
         )

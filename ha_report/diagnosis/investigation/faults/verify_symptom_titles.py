@@ -22,7 +22,7 @@ from ha_report.incident.nodes.node_lookups import (
     sysctl_of,
     unit_of,
 )
-from ha_report.incident.nodes.node_paths import is_program, path_ancestors, provider_of, status_of, statuses_of
+from ha_report.incident.nodes.node_paths import is_program_path, path_ancestors, provider_of, status_of, statuses_of
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 
@@ -105,7 +105,7 @@ def program_missing(inquiry: Inquiry) -> TestResult:
         (
             status
             for status in statuses
-            if status.exists and is_program(status.path) and posixpath.basename(status.path) == name
+            if status.exists and is_program_path(status.path) and posixpath.basename(status.path) == name
         ),
         None,
     )

@@ -12,7 +12,7 @@ from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import Need
 from ha_report.incident.nodes.access_results import DIRECTORY, NOT_EMPTY, Ownership
 from ha_report.incident.nodes.node_lookups import mount_of
-from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile
+from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log_path, is_volatile
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import Unit, unit_name, unit_on
 from ha_report.knowledge.confidence import POSSIBLE
@@ -87,7 +87,7 @@ def _is_opened_by_root(service: SpareComparison, need: Need) -> bool:
         and service.spare.access(path) == "-"
     ):
         return True  # root creates it, as an agent does a PID file
-    return service.keeps_root and (is_log(path) or is_below(path, "/etc")) and not service.on_spare("account")
+    return service.keeps_root and (is_log_path(path) or is_below(path, "/etc")) and not service.on_spare("account")
 
 
 def _access_fault(service: SpareComparison, path: str, account: str, letter: str) -> Fault | None:
@@ -165,7 +165,7 @@ def missing_mount_fault(service: SpareComparison, path: str) -> Fault | None:
     if not (
         is_in_fstab
         or is_remote
-        or (service.spare.first_missing(path) and on_active.directory.count("/") > 1 and not is_log(path))
+        or (service.spare.first_missing(path) and on_active.directory.count("/") > 1 and not is_log_path(path))
     ):
         return None
     words = {"mount": on_active.directory, **service.nodes}

@@ -17,7 +17,7 @@ from ha_report.files.needed_paths import is_system_library
 from ha_report.incident.model.node_system import Need
 from ha_report.incident.nodes.access_results import DIRECTORY, EXISTS, SOCKET
 from ha_report.incident.nodes.node_lookups import packages_of
-from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log, is_volatile
+from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log_path, is_volatile
 from ha_report.incident.tolerances import AGENT_PREPARES_S
 from ha_report.translation import Phrase
 
@@ -81,7 +81,9 @@ def _fault_if_path_is_needed(service: SpareComparison, need: Need, missing: str)
         return _missing_directory_fault(service, need, missing)
     if fault := denied_creation_fault(service, need):
         return fault
-    is_data = need.kind in ("reads", "names") and not (is_log(path) or is_volatile(path) or SOCKET in active_access)
+    is_data = need.kind in ("reads", "names") and not (
+        is_log_path(path) or is_volatile(path) or SOCKET in active_access
+    )
     return (
         _missing_path_fault(service, need, missing, is_certain=False)
         if is_data and _predates_start(service, missing)
@@ -116,7 +118,7 @@ def _is_input(service: SpareComparison, need: Need, missing: str) -> bool:
     path, account = need.word(0), service.accounts[0]
     if need.kind == "required" and DIRECTORY in service.active.access(path):
         return True
-    if need.kind == "writes" or is_volatile(path) or is_log(path):
+    if need.kind == "writes" or is_volatile(path) or is_log_path(path):
         return False
     if need.kind in _INPUT_KINDS or is_below(path, "/etc"):
         return True
@@ -148,7 +150,7 @@ def _missing_directory_fault(service: SpareComparison, need: Need, missing: str)
     is_named = any(is_below(row.word(0), missing) for row in service.on_spare("names", "mentions"))
     if (
         not _predates_start(service, missing)
-        or not (is_named or is_log(missing))
+        or not (is_named or is_log_path(missing))
         or (is_volatile(missing) and (may_be_made or is_stock_agent))
     ):
         return None
@@ -197,7 +199,7 @@ def _provision_steps(service: SpareComparison, need: Need, missing: str) -> tupl
         return (_step_to_create_at_boot(service, missing),)
     if status and DIRECTORY in service.active.access(missing) and not has_fixed_content(path):
         create = repairs.CREATE_DIRECTORY.given(path=missing, owner=status.owner, group=status.group, mode=status.mode)
-        return Phrase("Create it:") if is_log(missing) else Phrase(
+        return Phrase("Create it:") if is_log_path(missing) else Phrase(
             "Create it, then add any data that belongs there:"
         ), create
     copy = repairs.COPY_FROM.given(peer=service.nodes["peer"], remote=shlex.quote(f".{missing}"))
