@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -39,6 +40,7 @@ _AGENT_LOG_TAGS = (
     "LVM-activate",
     "VirtualDomain",
 )
+_RUN_BY_HAND = lazy_compile(r"Operation \S+ for (\S+) \((ocf:\S+)\)")  # printed by crm_resource --force-start
 
 CLONES = ("clone", "master", "bundle")  # kinds of resources whose members run on several nodes
 
@@ -272,13 +274,15 @@ def agent_of(incident: Incident, name: str, reported: str | None = None) -> str 
 
 @per_incident
 def _agents_in_logs(incident: Incident) -> dict[str, str]:
-    """Return the agents that log lines name with a resource, without their class: "IPaddr2(r_ip)[158]: ERROR: ..."."""
+    """Return the agents that log lines name with a resource.  A tag such as "IPaddr2(r_ip)[158]" lacks the class."""
     lines = events_of(incident, "agent-error", "agent-warning")
-    return {
+    tagged = {
         base_name(event.resource): event.program
         for event in lines
         if event.resource and event.program in _AGENT_LOG_TAGS
     }
+    by_hand = (event.text for event in events_of(incident, "operation-result") if event.text.startswith("Operation "))
+    return tagged | {base_name(match[1]): match[2] for text in by_hand if (match := _RUN_BY_HAND.match(text))}
 
 
 def agent_type(agent: str | None) -> str | None:

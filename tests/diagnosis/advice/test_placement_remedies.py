@@ -82,4 +82,4 @@ def test_the_ban_that_drbd_set_to_protect_data_is_not_to_be_removed():
 
 def test_a_loop_of_orders_is_looked_up_in_the_whole_configuration():
     """The list of a resource's constraints leaves out its orders."""
-    assert last_step(incident_with("2.1.5", "crm"), "order-loop") == "$ crm configure show"
+    assert last_step(incident_with("2.1.5", "pcs"), "order-loop") == "$ pcs config"

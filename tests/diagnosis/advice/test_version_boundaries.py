@@ -20,7 +20,7 @@ def test_exports_are_listed_only_for_a_device_that_names_a_server(device, comman
 
 
 @pytest.mark.parametrize(
-    ("resource", "expected"), [("web", ["$ crm_resource --resource web --validate"]), ("ipmi_red", [])]
+    ("resource", "expected"), [("web", ["$ crm_resource --resource web --validate"]), ("stonith_red", [])]
 )
 def test_an_unknown_resource_that_is_named_like_a_fence_device_is_not_run_by_hand(resource, expected):
     assert commands(advice.validate(incident_with("2.1.5", "pcs"), resource)) == expected

@@ -47,7 +47,12 @@ def test_any_part_of_a_result_is_an_answer(known, text):
 
 @pytest.mark.parametrize(
     ("agent", "resource", "is_device"),
-    [("stonith:fence_apc", "power", True), ("ocf:heartbeat:IPaddr2", "ipmi_ip", False), (None, "ipmi_red", True)],
+    [
+        ("stonith:fence_apc", "power", True),
+        ("ocf:heartbeat:IPaddr2", "fence_ip", False),
+        (None, "fence_red", True),
+        (None, "ipmi_red", False),
+    ],
 )
 def test_the_name_makes_a_fence_device_only_if_the_agent_is_not_known(agent, resource, is_device):
     assert failure(agent, resource=resource).is_fence_device is is_device
@@ -130,10 +135,9 @@ def test_printed_messages_lose_their_level_and_mere_progress_is_left_out(read):
     assert messages(read(output(99, "INFO: starting httpd"), output(99, "ERROR: no httpd"), FAILED)) == ["no httpd"]
 
 
-@pytest.mark.parametrize(("resource", "found"), [("health-azure-events", ["no metadata"]), ("web", [])])
-def test_an_agent_that_no_file_names_is_known_by_the_name_of_the_resource(read, resource, found):
+def test_an_agent_is_not_guessed_from_the_name_of_a_resource(read):
     error = "azure-events[158]:\t2026/05/04_10:01:39 ERROR: no metadata\n"
-    assert messages(read(error, result(100, "start", 1, resource))) == found
+    assert messages(read(error, result(100, "start", 1, "health-azure-events"))) == []
 
 
 def test_an_error_of_another_agent_on_the_same_path_counts_only_if_the_agent_is_not_known(read):

@@ -166,7 +166,7 @@ def _generic_finding(incident: Incident, failed: FailedScript, node: str) -> Fin
     reason = words or Phrase("its script returned code {code}", code=code)
     if not words and code is None:
         reason = Phrase("the reason is not known")
-    if failed.operation in ("start", "stop"):
+    elif failed.operation in ("start", "stop"):
         reason = Phrase("{reason} during its {operation}", reason=reason, operation=failed.operation)
     named = {"what": _describe_resource(failed), "node": node, "reason": reason}
     read_log = Phrase("Read the errors in the log on {node}, and fix what they report:", node=node)
