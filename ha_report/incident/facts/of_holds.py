@@ -28,6 +28,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.time_bounds import Bounds, at, within
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.tolerances import CHANGE_TO_DECISION
 
 _BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
 
@@ -90,6 +91,10 @@ def _disabled_or_removed_holds(incident: Incident) -> Iterator[Fact]:
         for span in (candidate for candidate in spans if _is_real_hold(candidate, status_files)):
             begin_us, end_us = (time_us if time_us < END_OF_TIME - 1 else None for time_us in span[:2])
             begin = at(begin_us) if span.is_exact else Bounds(None, begin_us)
+            if (
+                begin.earliest_us and span.source and span.source.file in status_files
+            ):  # the scheduler ran after the change
+                begin = Bounds(begin.earliest_us - CHANGE_TO_DECISION, begin_us)
             yield Fact(
                 FactKind.HELD,
                 begin,

@@ -16,7 +16,7 @@ from ha_report.incident.event_lookups import (
 )
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.absences import absence_at, absences
+from ha_report.incident.history.absences import Absence, absence_at, absences
 from ha_report.incident.history.downtime import Downtime
 from ha_report.incident.history.mode_switches import cluster_maintenance
 from ha_report.incident.history.model import INACTIVE_STATES, RUNNING_STATES, PeriodCause, ResourcePeriod, State
@@ -143,9 +143,7 @@ def _end_bounds(
         return None
     earliest_us = _last_known_us(incident, last, following[0])
     for period in following:
-        if period.cause == PeriodCause.LOST_NODE and (
-            absence := absence_at(incident, period.node, period.begin_us or 0)
-        ):
+        if absence := _absence_that_began(incident, period):
             is_first = period is following[0]
             halt = absence.halt
             return within(
@@ -157,6 +155,14 @@ def _end_bounds(
         if period.state in RUNNING_STATES:
             break
     return Bounds(earliest_us, None)
+
+
+def _absence_that_began(incident: Incident, period: ResourcePeriod) -> Absence | None:
+    """Return the absence of its node with which a period began.  After a failed stop, its cause is still the failure."""
+    if period.cause == PeriodCause.LOST_NODE:
+        return absence_at(incident, period.node, period.begin_us or 0)
+    absence = None if period.operation else absence_at(incident, period.node, period.begin_us or 0)
+    return absence if absence and any(end.boot.source == period.source for end in absence.boots) else None
 
 
 def _lacks_demotion(kind: FactKind, ended_by: ResourcePeriod) -> bool:

@@ -301,7 +301,8 @@ def _begin_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bou
     if absence.node in remote_nodes(incident) and first.state in (Membership.LOST, Membership.FENCED):
         is_noticed = departure is not None and has_lost_connection(departure.reports)
         checked_us = last_good_monitor_us(incident, absence.node, first.begin_us or 0) if is_noticed else None
-        return within(last_of(checked_us, run.before and run.before.begin_us), first.begin_us)
+        joined_us = run.before.begin_us if run.before and run.before.state != Membership.UNCLEAN else None
+        return within(last_of(checked_us, joined_us), first.begin_us)
     if departure is not None and first.state in (Membership.LOST, Membership.CUT_OFF):
         silent_us = silent_since(incident, departure)
         if absence.onset in _CRASH_ONSETS:

@@ -26,7 +26,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, SCHEDULER_INPUT, Event, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.incident.nodes.daemon_deaths import corosync_deaths
-from ha_report.incident.nodes.fencing import fencings, fencings_while_away
+from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.incident.nodes.membership_changes import LOST_STATES
 from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_of_absent, partitions
@@ -36,6 +36,7 @@ from ha_report.incident.tolerances import (
     LOGGING_AFTER_STOP,
     LONGEST_TOKEN,
     LOSS_REPORTED,
+    NEW_MEMBERSHIP,
     ROUNDING,
     STATUS_AGE,
 )
@@ -285,7 +286,7 @@ def _from_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
         is_back = fencing.is_from_status_only and logged_by(
             incident, fencing.node, since_us, fencing.end_us, "stack-started"
         )
-        if fencing.succeeded and not is_back:
+        if fencing.succeeded and not (is_back or _is_result_after_restart(incident, fencing)):
             yield _sighting_from(fencing.results[0], fencing.node, Membership.FENCED, _LOGGED, fencing.end_us)
 
 
@@ -298,6 +299,13 @@ def _has_not_seen_peer(incident: Incident, event: Event) -> bool:
     )
     last = next((logged for logged in earlier if logged.kind == "stack-started" or logged.node == event.node), None)
     return last is not None and last.kind == "stack-started"
+
+
+def _is_result_after_restart(incident: Incident, fencing: Fencing) -> bool:
+    """Say whether a node had already started again, and itself logged the result of its fencing."""
+    node, end_us = fencing.node, fencing.end_us
+    is_logged = any(result.writer == node and result.time_us == end_us for result in fencing.results)
+    return is_logged and bool(logged_by(incident, node, end_us - NEW_MEMBERSHIP, end_us, "stack-started"))
 
 
 def _from_statuses(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:

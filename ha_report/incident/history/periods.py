@@ -266,6 +266,8 @@ class _PeriodRecorder:
 
     def _add_status_observation(self, status: ClusterStatus, observation: Observation) -> None:
         membership = self._membership.get(observation.node)
+        if observation.cause == PeriodCause.LOST_NODE and membership == Membership.BOOTED:
+            return  # the cluster does not know that the machine has rebooted
         if observation.cause == PeriodCause.LOST_NODE and membership == Membership.CUT_OFF:
             return  # the other side of a partition takes the node for lost, but its own log goes on
         before = self._last_period(observation.resource, observation.node)

@@ -4,7 +4,18 @@ from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.episodes import episodes, quorum_lost_in
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.wording.statements import describe_recurrence
-from tests.incident.excerpts import controller, corosync, fenced, line, lost, seconds, stack_started, stack_stopped
+from tests.incident.excerpts import (
+    controller,
+    corosync,
+    fenced,
+    line,
+    lost,
+    rejoined,
+    seconds,
+    split,
+    stack_started,
+    stack_stopped,
+)
 
 
 def paused(second, length_ms):
@@ -41,6 +52,11 @@ def test_a_clean_stop_before_the_last_start_does_not_hide_a_death(read):
 def test_a_ping_target_is_lost_while_the_attribute_is_zero_but_not_by_its_initial_value(read):
     incident = read(ping(0, "(unset)", 0), ping(10, 0, 1), ping(20, 1, 0), ping(30, 0, 1), ping(40, 1, 0))
     assert periods(incident, FactKind.PING_LOST) == [(20, 30), (40, None)]
+
+
+def test_a_second_split_within_a_minute_is_a_fact_of_its_own(read):
+    incident = read(split(10), rejoined(25), split(40), rejoined(55))
+    assert periods(incident, FactKind.SPLIT) == [(10, 25), (40, 55)]
 
 
 def test_the_loss_of_quorum_belongs_to_the_last_node_that_left(read):
