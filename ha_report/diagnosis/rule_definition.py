@@ -21,7 +21,7 @@ class Rule(NamedTuple):
     topic: Topic = Topic.FAULT  # the topic of all its claims
     depth: Depth = Depth.CAUSE  # the deepest explanation that its claims can give
     repeats: bool = False  # repeated findings on a node or resource are merged into one with a count
-    general: bool = False  # only names the failed operation, so it loses a tie against any other rule
+    general: bool = False  # describes the failure more than its cause, so it loses a tie against other rules
     last_resort: bool = False  # is dropped if any other rule explains the same failure
     until_node_returns: bool = False  # is about a node that is down, so it is over when the node is back
     follows_fencing: bool = False  # is about the aftermath of a fencing, so a linked cause explains only that fencing
