@@ -101,5 +101,5 @@ from ha_report.diagnosis.advice.resources import (
     start,
     stop,
 )
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version, shells
+from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_pacemaker_1_0, pacemaker_version, shells
 from ha_report.knowledge.model import Effect

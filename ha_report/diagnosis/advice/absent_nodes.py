@@ -76,7 +76,7 @@ def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterato
         yield cluster_daemons.START_AT_BOOT.on(node)
 
 
-def second_link(incident: Incident) -> Iterator[str]:
+def second_link_advice(incident: Incident) -> Iterator[str]:
     """Yield the advice to add a link, unless corosync.conf or the logs show that the cluster has several."""
     numbers = {fact.detail for fact in facts_of(incident, FactKind.LINK_DOWN)}
     has_several = (

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from itertools import groupby, pairwise
 
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.diagnosis.advice.logs_and_checks import KERNEL, system_log
+from ha_report.diagnosis.advice.logs_and_checks import JOURNAL_KERNEL_FILTER, system_log
 from ha_report.diagnosis.advice.nodes import LINKS, QUORUM, show_links
 from ha_report.diagnosis.advice.tools_and_versions import has_systemd, is_debian, is_heartbeat, runs_pacemaker
 from ha_report.files.safe_regex import lazy_compile
@@ -73,7 +73,7 @@ def _without_systemd(incident: Incident, words: list[str]) -> str | None:
     program, verb, *units = words
     if program == "journalctl":
         searched = [word for option, word in pairwise(words) if option in _FILTER_OPTIONS]
-        searched = searched or (["kernel:"] if KERNEL in words else [])
+        searched = searched or (["kernel:"] if JOURNAL_KERNEL_FILTER in words else [])
         if not any(word.startswith("systemd") for word in searched):
             patterns = "".join(f" -e {shlex.quote(word)}" for word in searched)
             return f"grep -i{patterns} {system_log(incident)} | less" if searched else f"less {system_log(incident)}"

@@ -14,7 +14,7 @@ from ha_report.incident.cluster_config.lookups import clone_of, is_promotable
 from ha_report.incident.incident import Incident
 from ha_report.translation import Phrase
 
-_PROMOTED = (0, 11)  # the pcs version that renamed the role "master" to "Promoted"
+_PCS_WITH_PROMOTED_ROLE = (0, 11)  # the pcs version that renamed the role "master" to "Promoted"
 
 
 def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Command, ...]:
@@ -22,9 +22,9 @@ def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Com
     resource, primary = clone_of(incident, resource), clone_of(incident, primary)
     crm_role, pcs_role = "", ""
     if is_promotable(incident, primary):
-        is_new, version = has_pacemaker(incident, 2, 1), package_version(incident, "pcs")
-        crm_role = ":Promoted" if is_new else ":Master"
-        pcs_role = "Promoted " if (version >= _PROMOTED if version else is_new) else "master "
+        has_new_role_names, version = has_pacemaker(incident, 2, 1), package_version(incident, "pcs")
+        crm_role = ":Promoted" if has_new_role_names else ":Master"
+        pcs_role = "Promoted " if (version >= _PCS_WITH_PROMOTED_ROLE if version else has_new_role_names) else "master "
     name = quote(f"{resource}-with-{primary}")
     return for_each_shell(
         incident,

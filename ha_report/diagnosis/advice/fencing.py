@@ -10,7 +10,7 @@ from shlex import quote
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import show_resource
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_1_0, pacemaker_version
+from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_pacemaker_1_0, pacemaker_version
 from ha_report.incident.cluster_config.lookups import agent_of, parameters_of, properties_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
@@ -25,7 +25,7 @@ _FLAGS = ("lanplus", "ssl", "ssl_insecure", "ssh", "msi")
 _NEW_NAMES = {"ipaddr": "ip", "login": "username", "secure": "ssh"}
 _PASSWORDS = ("passwd", "password", "passwd_script", "password_script")
 _TRUE = ("1", "true", "yes", "on")
-_WITH_SHORT_OPTIONS = ("fence_xvm", "fence_virt")  # fence-virt's agents have no long options
+_AGENTS_WITH_SHORT_OPTIONS = ("fence_xvm", "fence_virt")  # fence-virt's agents have no long options
 # Agents whose device controls a single machine. They have no --plug, or use it only for the device's address.
 SINGLE_MACHINE_AGENTS = (
     "fence_alom",
@@ -98,18 +98,18 @@ def add_fence_devices(incident: Incident) -> Iterator[str]:
 
 def try_fence_device(incident: Incident, device: str, target: str | None = None) -> Iterator[str]:
     """Yield the steps to ask a fence device for the power state of a node, as the cluster does; this switches nothing."""
-    return _ask_device(incident, device, "status", target)
+    return _steps_to_query_device(incident, device, "status", target)
 
 
 def list_fence_plugs(incident: Incident, device: str) -> Iterator[str]:
     """Yield the steps to list the machines that a fence device knows."""
-    return _ask_device(incident, device, "list", None)
+    return _steps_to_query_device(incident, device, "list", None)
 
 
-def _ask_device(incident: Incident, device: str, action: str, target: str | None) -> Iterator[str]:
+def _steps_to_query_device(incident: Incident, device: str, action: str, target: str | None) -> Iterator[str]:
     program = (agent_of(incident, device) or "").partition(":")[2]
     parameters = parameters_of(incident, device) or {}
-    if program in _WITH_SHORT_OPTIONS:
+    if program in _AGENTS_WITH_SHORT_OPTIONS:
         yield Phrase("Ask the device which machines it knows. This powers nothing off:")
         yield Command(f"{program} -o list")
     elif program.startswith("fence_") and parameters:
@@ -131,8 +131,8 @@ def _ask_device(incident: Incident, device: str, action: str, target: str | None
 
 def _arguments(program: str, parameters: Mapping[str, str], target: str | None) -> Iterator[str]:
     """Yield the command-line options that correspond to the parameters."""
-    for written, value in parameters.items():
-        name = _NEW_NAMES.get(written, written)
+    for configured_name, value in parameters.items():
+        name = _NEW_NAMES.get(configured_name, configured_name)
         if name in _OPTIONS:
             yield f"--{name.replace('_', '-')}={quote(value)}"
         elif name in _FLAGS and value.lower() in _TRUE:
@@ -184,12 +184,17 @@ def confirm_off(incident: Incident, node: str) -> Iterator[str]:
         " elsewhere:",
         node=node,
     )
-    text = f"crm node clearstate {quote(node)}" if is_1_0(incident) else f"stonith_admin --confirm {quote(node)}"
+    text = (
+        f"crm node clearstate {quote(node)}" if is_pacemaker_1_0(incident) else f"stonith_admin --confirm {quote(node)}"
+    )
     yield Command(text, "destroys")
 
 
 def is_online(incident: Incident, name: str) -> bool:
-    """Say whether a node is in the cluster in the last known state; crm_mon lists a failed fencing until a clean-up."""
+    """Say whether a node is online in the last known state.
+
+    Callers check this because crm_mon keeps listing a failed fencing after the node has returned.
+    """
     states = (node.state or "" for node in incident.nodes if node.name == name)
     return any(state and not re.search("offline|UNCLEAN|pending", state, re.IGNORECASE) for state in states)
 

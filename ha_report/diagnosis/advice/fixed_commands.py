@@ -11,9 +11,9 @@ class CommandFile:
         self._stem = stem
 
     def __getattr__(self, name: str) -> Command:
-        if not name.isupper() or (found := commands().get(f"{self._stem}.{name.lower()}")) is None:
+        if not name.isupper() or (entry := commands().get(f"{self._stem}.{name.lower()}")) is None:
             raise AttributeError(name)
-        return Command(found.command, found.effect)
+        return Command(entry.command, entry.effect)
 
 
 cluster = CommandFile("cluster")

@@ -8,7 +8,13 @@ from collections.abc import Iterator
 from shlex import quote
 
 from ha_report.diagnosis.advice.command_type import Command
-from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, has_systemd, is_1_0, is_debian, is_heartbeat
+from ha_report.diagnosis.advice.tools_and_versions import (
+    has_pacemaker,
+    has_systemd,
+    is_debian,
+    is_heartbeat,
+    is_pacemaker_1_0,
+)
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.incident import Incident
@@ -26,7 +32,7 @@ DETAIL_LOG = "/var/log/pacemaker/pacemaker.log"
 # Pacemaker 1.1 writes to corosync's log if corosync.conf names one, as Red Hat's and Debian's do.
 _LOGS_OF_1_1 = ("/var/log/pacemaker.log", "/var/log/cluster/corosync.log", "/var/log/corosync/corosync.log")
 SYSTEM_LOGS = ("/journal.log", "/syslog", "/messages")
-KERNEL = "_TRANSPORT=kernel"  # for journalctl; its --dmesg shows nothing from before the last boot
+JOURNAL_KERNEL_FILTER = "_TRANSPORT=kernel"  # for journalctl; its --dmesg shows nothing from before the last boot
 # Agents whose monitor has no side effects, according to heartbeat/* of resource-agents. Many others do: controld
 # reboots the node, Raid1 re-adds disks, mysql and pgsql set promotion scores, and VirtualDomain writes to the CIB.
 _READ_ONLY_MONITORS = frozenset(
@@ -123,13 +129,13 @@ def agent_log(incident: Incident, resource: str) -> Command:
 def _log_files(incident: Incident) -> tuple[str, ...]:
     """Return the path of the cluster's detail log; if that is not known, the usual ones."""
     configured = (file.facts.logfile for file in incident.facts if isinstance(file.facts, StackFacts))
-    named = next((name for name in configured if name), None)
-    if is_1_0(incident) or is_heartbeat(incident):
-        return (named or "/var/log/ha-log",)
+    configured_log = next((name for name in configured if name), None)
+    if is_pacemaker_1_0(incident) or is_heartbeat(incident):
+        return (configured_log or "/var/log/ha-log",)
     if has_pacemaker(incident, 2):
         return (DETAIL_LOG,)
-    if named:
-        return (named,)
+    if configured_log:
+        return (configured_log,)
     return _LOGS_OF_1_1 if has_pacemaker(incident, 1, 1, 12) else (*_LOGS_OF_1_1, system_log(incident))
 
 
@@ -163,7 +169,7 @@ def kernel_log(incident: Incident, _resource: str, time_us: str | int | None = N
     """Return the command that shows a node's kernel messages near the time of a failure."""
     if not has_systemd(incident):
         return journal(incident, None, words=("kernel:",))
-    return journal(incident, int(time_us) if time_us else None, KERNEL)
+    return journal(incident, int(time_us) if time_us else None, JOURNAL_KERNEL_FILTER)
 
 
 def boot_history(_incident: Incident) -> Command:

@@ -12,8 +12,8 @@ from ha_report.diagnosis.advice.shell_syntax import for_each_shell
 from ha_report.diagnosis.advice.tools_and_versions import (
     has_pacemaker,
     has_systemd,
-    is_1_0,
     is_heartbeat,
+    is_pacemaker_1_0,
     package_manager,
     package_version,
     shells,
@@ -37,7 +37,7 @@ CHECK_CONFIGURATION = cluster.CHECK_CONFIGURATION
 
 def watch(incident: Incident) -> Command:
     """Return the command that shows the state of the cluster, with inactive resources and fail counts."""
-    return Command("crm_mon -1 -r -f" if is_1_0(incident) else "crm_mon -1rf")
+    return Command("crm_mon -1 -r -f" if is_pacemaker_1_0(incident) else "crm_mon -1rf")
 
 
 def watch_operations(_incident: Incident) -> Command:
@@ -59,12 +59,12 @@ def show_configuration(incident: Incident) -> tuple[Command, ...]:
 def show_scores(incident: Incident) -> Command:
     """Return the command that shows the score of each resource on each node."""
     # Before 1.1, crm_simulate was called ptest.
-    return Command("ptest -Ls" if is_1_0(incident) else "crm_simulate --live-check --show-scores")
+    return Command("ptest -Ls" if is_pacemaker_1_0(incident) else "crm_simulate --live-check --show-scores")
 
 
 def show_utilization(incident: Incident) -> Command:
     """Return the command that shows what resources need, and how much of it each node has left."""
-    return Command("ptest -LU" if is_1_0(incident) else "crm_simulate --live-check --show-utilization")
+    return Command("ptest -LU" if is_pacemaker_1_0(incident) else "crm_simulate --live-check --show-utilization")
 
 
 def copy_corosync_files(_incident: Incident, source: str, target: str, *, only_key: bool = False) -> Iterator[str]:
@@ -94,8 +94,10 @@ def grant_ticket(_incident: Incident, ticket: str) -> Iterator[str]:
 
 def delete_attribute(incident: Incident, node: str, name: str) -> Command:
     """Return the command that deletes a transient attribute of a node; before 1.1.13 it must run there."""
-    on = f" --node {quote(node)}" if has_pacemaker(incident, 1, 1, 13) else ""
-    return Command(f"attrd_updater --delete --name {quote(name)}{on}", "changes", None if on else node)
+    node_option = f" --node {quote(node)}" if has_pacemaker(incident, 1, 1, 13) else ""
+    return Command(
+        f"attrd_updater --delete --name {quote(name)}{node_option}", "changes", None if node_option else node
+    )
 
 
 def remove_node_entry(_incident: Incident, node_id: str | None = None) -> tuple[Command, ...]:
@@ -114,16 +116,18 @@ def show_links(incident: Incident) -> Command:
 
 def start_cluster(incident: Incident) -> Command:
     """Return the command that starts the cluster on a node."""
-    old = is_1_0(incident) or is_heartbeat(incident)
+    uses_heartbeat = is_pacemaker_1_0(incident) or is_heartbeat(incident)
     # Pacemaker's unit starts corosync, and its init script starts cman, but not corosync.
     services = "pacemaker" if has_systemd(incident) or incident.cluster.stack == "cman" else "corosync pacemaker"
-    return Command("service heartbeat start" if old else f"systemctl start {services}", "changes")
+    return Command("service heartbeat start" if uses_heartbeat else f"systemctl start {services}", "changes")
 
 
 def stop_cluster(incident: Incident, node: str) -> Command:
     """Return the command that stops the cluster on a node, with all resources there."""
-    old = is_1_0(incident) or is_heartbeat(incident)
-    return Command("service heartbeat stop" if old else "systemctl stop pacemaker corosync", "interrupts", node)
+    uses_heartbeat = is_pacemaker_1_0(incident) or is_heartbeat(incident)
+    return Command(
+        "service heartbeat stop" if uses_heartbeat else "systemctl stop pacemaker corosync", "interrupts", node
+    )
 
 
 def lost_node_steps(incident: Incident, node: str, reporter: str | None, *, fenced: bool = False) -> Iterator[str]:
@@ -136,20 +140,20 @@ def lost_node_steps(incident: Incident, node: str, reporter: str | None, *, fenc
         yield Phrase("Check whether {node} responds:", node=name)
         other = reporter if reporter and reporter != name else Phrase("another node")
         yield networking.REACHABLE.given(ip=name).on(other)
-        yield from _join_again(incident, name) if fenced else _stop_duplicate_resources(incident, name)
+        yield from _steps_to_rejoin(incident, name) if fenced else _steps_to_stop_duplicates(incident, name)
     yield Phrase(
         "If it does not respond, check its power and console (BMC or hypervisor), and start it. Its logs will be"
         " available once it is back up."
     )
 
 
-def _join_again(incident: Incident, node: str) -> Iterator[str]:
+def _steps_to_rejoin(incident: Incident, node: str) -> Iterator[str]:
     """Yield what to do with a fenced node that answers."""
     yield Phrase("If it responds, it has rebooted. Start the cluster there once you know the cause:")
     yield start_cluster(incident).on(node)
 
 
-def _stop_duplicate_resources(incident: Incident, node: str) -> Iterator[str]:
+def _steps_to_stop_duplicates(incident: Incident, node: str) -> Iterator[str]:
     """Yield the steps for a node that responds and may never have been down, so that resources may be running twice."""
     yield Phrase("If it responds, it was cut off or has rebooted. Check which resources it runs:")
     yield watch(incident).on(node)
@@ -198,8 +202,8 @@ def require_quorum(incident: Incident) -> Iterator[str]:
 def _has_votequorum(incident: Incident) -> bool:
     """Say whether corosync counts votes itself, as it does from version 2 on."""
     version = package_version(incident, "corosync")
-    old = is_1_0(incident) or is_heartbeat(incident) or not has_pacemaker(incident, 1, 1, 8)
-    return not old and (not version or version >= (2,))
+    is_legacy_stack = is_pacemaker_1_0(incident) or is_heartbeat(incident) or not has_pacemaker(incident, 1, 1, 8)
+    return not is_legacy_stack and (not version or version >= (2,))
 
 
 def install_package(incident: Incident, package: str, *, again: bool = False) -> tuple[Command, ...]:

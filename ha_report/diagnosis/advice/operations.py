@@ -8,14 +8,14 @@ from shlex import quote
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.resources import show_resource
-from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, settings
+from ha_report.diagnosis.advice.shell_syntax import for_each_shell, format_options, pcs_command_prefix
 from ha_report.diagnosis.advice.tools_and_versions import package_version, shells
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import ConfiguredOperation
 from ha_report.translation import Phrase
 
-_SET_OPERATION = (4, 2, 1)  # the first crmsh version whose "configure set" supports operations
+_CRMSH_WITH_SET_OPERATION = (4, 2, 1)  # the first crmsh version whose "configure set" supports operations
 
 
 def add_monitor(incident: Incident, resource: str) -> tuple[Command, ...]:
@@ -24,7 +24,7 @@ def add_monitor(incident: Incident, resource: str) -> tuple[Command, ...]:
     return for_each_shell(
         incident,
         f"crm configure monitor {quoted} 10s:30s",
-        f"{pcs_for(incident, 'op add', resource)} monitor interval=10s timeout=30s",
+        f"{pcs_command_prefix(incident, 'op add', resource)} monitor interval=10s timeout=30s",
     )
 
 
@@ -33,7 +33,9 @@ def set_timeout(
 ) -> Iterator[str]:
     """Yield the steps to set a longer timeout for an operation; `interval_s` is None if it is not known."""
     configured = _operation(incident, resource, operation, interval_s)
-    pcs = _pcs_timeout(incident, resource, operation, interval_s, seconds) if "pcs" in shells(incident) else None
+    pcs = (
+        _pcs_timeout_command(incident, resource, operation, interval_s, seconds) if "pcs" in shells(incident) else None
+    )
     if pcs and configured is None:
         yield Phrase("pcs replaces the whole operation, so check which other options it has, and specify them again:")
         yield show_resource(incident, resource)
@@ -44,7 +46,7 @@ def set_timeout(
         seconds=seconds,
     )
     if "crm" in shells(incident):
-        yield Command(_crm_timeout(incident, resource, configured, seconds), "changes")
+        yield Command(_crm_timeout_command(incident, resource, configured, seconds), "changes")
     if pcs:
         yield Command(pcs, "changes")
     elif "pcs" in shells(incident):
@@ -52,7 +54,9 @@ def set_timeout(
         yield show_resource(incident, resource)
 
 
-def _pcs_timeout(incident: Incident, resource: str, operation: str, interval_s: int | None, seconds: int) -> str | None:
+def _pcs_timeout_command(
+    incident: Incident, resource: str, operation: str, interval_s: int | None, seconds: int
+) -> str | None:
     """Return the command of pcs that sets a timeout; None if it would change or add another operation.
 
     `pcs resource update` replaces the first operation with the same name and role, and resets options that are not given:
@@ -69,8 +73,8 @@ def _pcs_timeout(incident: Incident, resource: str, operation: str, interval_s: 
         options = {"interval": f"{interval_s}s"}
     else:
         options = {}
-    words = settings(options | {"timeout": f"{seconds}s"})
-    return f"{pcs_for(incident, 'update', resource)} op {quote(operation)} {words}"
+    words = format_options(options | {"timeout": f"{seconds}s"})
+    return f"{pcs_command_prefix(incident, 'update', resource)} op {quote(operation)} {words}"
 
 
 def _first_of_role(incident: Incident, resource: str, operation: ConfiguredOperation) -> ConfiguredOperation:
@@ -78,11 +82,15 @@ def _first_of_role(incident: Incident, resource: str, operation: ConfiguredOpera
     return matching[0]
 
 
-def _crm_timeout(incident: Incident, resource: str, operation: ConfiguredOperation | None, seconds: int) -> str:
+def _crm_timeout_command(incident: Incident, resource: str, operation: ConfiguredOperation | None, seconds: int) -> str:
     """Return the crmsh command that sets a timeout, or that opens the editor if the operation cannot be addressed."""
     configured = resource_of(incident, resource)
     named = [operation.name for operation in configured.operations] if configured else []
-    if operation and named.count(operation.name) == 1 and package_version(incident, "crmsh") >= _SET_OPERATION:
+    if (
+        operation
+        and named.count(operation.name) == 1
+        and package_version(incident, "crmsh") >= _CRMSH_WITH_SET_OPERATION
+    ):
         return f"crm configure set {quote(f'{resource}.{operation.name}.timeout')} {seconds}s"
     return f"crm configure edit {quote(resource)}"
 
@@ -98,9 +106,11 @@ def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation
         yield Phrase("Look up the id of that monitor:")
         yield show_resource(incident, resource)
         yield Phrase("Replace it with one that has a different interval:")
-        yield Command(pcs_for(incident, "op remove", resource, "ID"), "changes")
-        later = _options(monitor) | {"interval": f"{(monitor.interval_ms or 0) // 1000 + 1}s"}
-        yield Command(f"{pcs_for(incident, 'op add', resource)} monitor {settings(later)}", "changes")
+        yield Command(pcs_command_prefix(incident, "op remove", resource, "ID"), "changes")
+        new_options = _options(monitor) | {"interval": f"{(monitor.interval_ms or 0) // 1000 + 1}s"}
+        yield Command(
+            f"{pcs_command_prefix(incident, 'op add', resource)} monitor {format_options(new_options)}", "changes"
+        )
 
 
 def _operation(incident: Incident, resource: str, name: str, interval_s: int | None) -> ConfiguredOperation | None:

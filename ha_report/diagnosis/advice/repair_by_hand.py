@@ -1,6 +1,6 @@
 """Commands that repair or promote something by hand, which is safe only while the cluster has it stopped on all nodes.
 
-During a running instance, such a command can mount a file system twice, start a service twice or make a second primary.
+While an instance is running, such a command can mount a file system twice, start a service twice or make a second primary.
 That destroys data.
 Sources: PostgreSQL's documentation on failover (26.3) and pg_rewind; `pgsql_notify_pre_demote()` of PAF; the lock file of
 `pgsql_promote()` in heartbeat/pgsql of resource-agents.
@@ -27,14 +27,14 @@ _POSTGRESQL = ("pgsql", "pgsqlms")
 
 
 class ManualRepair(NamedTuple):
-    """A sentence, and commands that need the resource stopped everywhere; only `_while_stopped` prints them."""
+    """A sentence, and commands that need the resource stopped everywhere; only `_steps_while_stopped` prints them."""
 
     sentence: str
     texts: tuple[str, ...]
     effect: Effect = "destroys"
 
 
-def _while_stopped(
+def _steps_while_stopped(
     incident: Incident, resource: str, node: str | None, introduction: str, *steps: ManualRepair
 ) -> Iterator[str]:
     """Wrap `steps` in stopping the resource, verifying the stop, and starting it again.
@@ -43,7 +43,7 @@ def _while_stopped(
     """
     top_resource = clone_of(incident, resource)
     yield introduction
-    yield from _stop_everywhere(incident, resource)
+    yield from _steps_to_stop_everywhere(incident, resource)
     yield Phrase(
         "Continue only when this shows that {resource} is NOT running, and every other node is online or known to be off:",
         resource=resource,
@@ -57,7 +57,7 @@ def _while_stopped(
     yield from start(incident, top_resource)
 
 
-def _stop_everywhere(incident: Incident, resource: str) -> Iterator[str]:
+def _steps_to_stop_everywhere(incident: Incident, resource: str) -> Iterator[str]:
     yield Phrase(
         "This interrupts {resource} and everything that depends on it. Have the cluster stop it on all nodes:",
         resource=resource,
@@ -67,7 +67,7 @@ def _stop_everywhere(incident: Incident, resource: str) -> Iterator[str]:
 
 def repair_file_system(incident: Incident, resource: str, node: str, device: str) -> Iterator[str]:
     """Yield the steps to repair a file system, which must not be mounted on any node."""
-    yield from _while_stopped(
+    yield from _steps_while_stopped(
         incident,
         resource,
         node,
@@ -81,7 +81,7 @@ def repair_file_system(incident: Incident, resource: str, node: str, device: str
 def force_drbd_primary(incident: Incident, resource: str, node: str, drbd_resource: str) -> Iterator[str]:
     """Yield the steps to make a node primary after the data of the other node is lost."""
     name = quote(drbd_resource)
-    yield from _while_stopped(
+    yield from _steps_while_stopped(
         incident,
         resource,
         node,
@@ -107,7 +107,7 @@ def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Ite
     yield Phrase(
         "Only if no other node was promoted since the crash, let PostgreSQL recover once on {node}.", node=node
     )
-    yield from _stop_everywhere(incident, resource)
+    yield from _steps_to_stop_everywhere(incident, resource)
     yield Phrase(
         "The status may still show it, because its stop fails. Continue only when this lists no server on each node:",
     )

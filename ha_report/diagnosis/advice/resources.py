@@ -7,7 +7,7 @@ from shlex import quote
 
 from ha_report.diagnosis.advice.command_type import Command
 from ha_report.diagnosis.advice.restarts import is_fence_device, restart_warning
-from ha_report.diagnosis.advice.shell_syntax import for_each_shell, pcs_for, settings
+from ha_report.diagnosis.advice.shell_syntax import for_each_shell, format_options, pcs_command_prefix
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package_version, shells
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import configurations, parameters_of, parents_of, resource_of, states_of
@@ -32,8 +32,12 @@ CLONE_ATTRIBUTES = (
 )
 _CLONES = ("clone", "master")
 _PROMOTABLE_ATTRIBUTES = ("notify", "promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max")
-_CLONE_META = (0, 11, 6)  # pcs: attributes of a clone follow "meta"; without that word they are deprecated
-_DEFAULTS_UPDATE = (0, 10, 7)  # pcs: "resource defaults update"; in older versions the attribute follows "defaults"
+_PCS_WITH_CLONE_META = (0, 11, 6)  # pcs: attributes of a clone follow "meta"; without that word they are deprecated
+_PCS_WITH_DEFAULTS_UPDATE = (
+    0,
+    10,
+    7,
+)  # pcs: "resource defaults update"; in older versions the attribute follows "defaults"
 _SECONDS = lazy_compile(r"(\d{1,9}) ?(ms|msec|s|sec|m|min|h|hr)?")
 _UNITS_S = {"ms": 0.001, "msec": 0.001, "m": 60, "min": 60, "h": 3600, "hr": 3600}
 _HOUR_S = 3600
@@ -96,7 +100,7 @@ def set_parameter(incident: Incident, resource: str, name: str, value: str) -> t
     if (parameters_of(incident, resource) or {}).get(name) == value:
         return ()
     crm = f"crm resource param {quote(resource)} set {quote(name)} {quote(value)}"
-    pcs = f"{pcs_for(incident, 'update', resource)} {settings({name: value})}"
+    pcs = f"{pcs_command_prefix(incident, 'update', resource)} {format_options({name: value})}"
     return for_each_shell(incident, crm, pcs, restart_warning(incident, resource))
 
 
@@ -109,14 +113,14 @@ def allow_more_time(incident: Incident, resource: str, name: str, minimum: str, 
 
 def _seconds(text: str) -> int:
     """Convert a duration such as "90" or "2min" to seconds; 0 if it is invalid."""
-    found = _SECONDS.fullmatch(text.strip())
-    return round(int(found[1]) * _UNITS_S.get(found[2], 1)) if found else 0
+    match = _SECONDS.fullmatch(text.strip())
+    return round(int(match[1]) * _UNITS_S.get(match[2], 1)) if match else 0
 
 
 def delete_parameter(incident: Incident, resource: str, name: str) -> tuple[Command, ...]:
     """Return the commands that remove a parameter of a resource, so that the agent's default applies."""
     crm = f"crm resource param {quote(resource)} delete {quote(name)}"
-    pcs = f"{pcs_for(incident, 'update', resource)} {quote(name)}="
+    pcs = f"{pcs_command_prefix(incident, 'update', resource)} {quote(name)}="
     return for_each_shell(incident, crm, pcs, restart_warning(incident, resource))
 
 
@@ -125,7 +129,9 @@ def set_meta(
 ) -> tuple[Command, ...]:
     """Return the commands that set a meta attribute of a resource; `warning` says what that interrupts."""
     crm = f"crm resource meta {quote(resource)} set {quote(name)} {quote(value)}"
-    return for_each_shell(incident, crm, f"{pcs_for(incident, 'meta', resource)} {settings({name: value})}", warning)
+    return for_each_shell(
+        incident, crm, f"{pcs_command_prefix(incident, 'meta', resource)} {format_options({name: value})}", warning
+    )
 
 
 def set_clone_meta(incident: Incident, resource: str, name: str, value: str) -> tuple[Command, ...]:
@@ -158,7 +164,7 @@ def _has_no_parent(incident: Incident, resource: str) -> bool:
 def _make_promotable(incident: Incident, resource: str, name: str, value: str, warning: str) -> tuple[Command, ...]:
     """Return the commands that wrap a resource in a promotable clone with the given meta attribute."""
     quoted, clone = quote(resource), quote(f"{resource}-clone")
-    options = settings({"notify": "true"} | ({} if name == "promotable" else {name: value}))
+    options = format_options({"notify": "true"} | ({} if name == "promotable" else {name: value}))
     if not has_pacemaker(incident, 2):  # which replaced master/slave resources by promotable clones, as did pcs 0.10
         return for_each_shell(
             incident,
@@ -167,7 +173,7 @@ def _make_promotable(incident: Incident, resource: str, name: str, value: str, w
             warning,
         )
     version = package_version(incident, "pcs")
-    meta = "meta " if not version or version >= _CLONE_META else ""
+    meta = "meta " if not version or version >= _PCS_WITH_CLONE_META else ""
     return for_each_shell(
         incident,
         f"crm configure clone {clone} {quoted} meta promotable=true {options}",
@@ -180,7 +186,7 @@ def set_default(incident: Incident, name: str, value: str) -> tuple[Command, ...
     """Return the commands that set a meta attribute for all resources."""
     setting = quote(f"{name}={value}")
     version = package_version(incident, "pcs")
-    update = "update " if not version or version >= _DEFAULTS_UPDATE else ""
+    update = "update " if not version or version >= _PCS_WITH_DEFAULTS_UPDATE else ""
     return for_each_shell(incident, f"crm configure rsc_defaults {setting}", f"pcs resource defaults {update}{setting}")
 
 
@@ -190,7 +196,11 @@ def start(incident: Incident, resource: str) -> tuple[Command, ...]:
     crm_resource = f"crm_resource --resource {quoted} --meta --delete-parameter target-role"
     return (
         _for_shell(
-            incident, f"crm resource start {quoted}", pcs_for(incident, "enable", resource), crm_resource, "changes"
+            incident,
+            f"crm resource start {quoted}",
+            pcs_command_prefix(incident, "enable", resource),
+            crm_resource,
+            "changes",
         ),
     )
 
@@ -201,15 +211,19 @@ def stop(incident: Incident, resource: str) -> tuple[Command, ...]:
     crm_resource = f"crm_resource --resource {quoted} --meta --set-parameter target-role --parameter-value Stopped"
     return (
         _for_shell(
-            incident, f"crm resource stop {quoted}", pcs_for(incident, "disable", resource), crm_resource, "interrupts"
+            incident,
+            f"crm resource stop {quoted}",
+            pcs_command_prefix(incident, "disable", resource),
+            crm_resource,
+            "interrupts",
         ),
     )
 
 
 def _for_shell(incident: Incident, crm: str, pcs: str, crm_resource: str, effect: Effect) -> Command:
     """Return the command for the cluster's shell; if that is not known, for Pacemaker's own tool."""
-    known = shells(incident)
-    return Command(crm_resource if len(known) > 1 else {"crm": crm, "pcs": pcs}[known[0]], effect)
+    possible_shells = shells(incident)
+    return Command(crm_resource if len(possible_shells) > 1 else {"crm": crm, "pcs": pcs}[possible_shells[0]], effect)
 
 
 def manage(incident: Incident, resource: str) -> tuple[Command, ...]:

@@ -47,11 +47,11 @@ def is_fence_device(incident: Incident, resource: str) -> bool:
     """Say whether a resource is a fence device: by its agent, else by its use in a fencing or its name."""
     if agent := agent_of(incident, resource):
         return agent.startswith("stonith:")
-    return resource == "DEVICE" or looks_like_fence_device(resource) or resource in _used_to_fence(incident)
+    return resource == "DEVICE" or looks_like_fence_device(resource) or resource in _devices_used_to_fence(incident)
 
 
 @per_incident
-def _used_to_fence(incident: Incident) -> frozenset[str]:
+def _devices_used_to_fence(incident: Incident) -> frozenset[str]:
     return frozenset(device for fencing in fencings(incident) for device in fencing.devices)
 
 
@@ -63,10 +63,10 @@ def restart_warning(incident: Incident, resource: str) -> Phrase | None:
     graph = _restart_graph(incident)
     if graph is not None and name in graph.stopped:
         return None
-    is_known = graph is not None and name in graph.primitives
-    dependents = _dependents(graph, name) if graph and is_known else _later_in_group(incident, name)
+    is_in_graph = graph is not None and name in graph.primitives
+    dependents = _dependents(graph, name) if graph and is_in_graph else _later_in_group(incident, name)
     others = list(islice(dependents, _MAX_NAMED + 1))
-    if not is_known or len(others) > _MAX_NAMED:
+    if not is_in_graph or len(others) > _MAX_NAMED:
         names: str = Phrase("{resources}, with all dependent resources", resources=listed([name, *others[:_MAX_NAMED]]))
     else:
         names = listed([name, *others])
@@ -116,19 +116,19 @@ def _restart_graph(incident: Incident) -> _RestartGraph | None:
         state = next((evaluate_cib(incident, file) for file in files), None)
     if state is None:
         return None
-    moment = state.placement.cluster
+    model = state.placement.cluster
     follows = defaultdict(list)
-    for first, then in (*_by_structure(moment), *_by_order(moment)):
+    for first, then in (*_structure_edges(model), *_order_edges(model)):
         follows[first].append(then)
-    instances = [part for top in moment.resources for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
+    instances = [part for top in model.resources for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
     names = frozenset(base_name(part.id) for part in instances)
     active = {base_name(part.id) for part in instances if part.active_on}
     return _RestartGraph(dict(follows), names, names - active if is_current else frozenset())
 
 
-def _by_structure(moment: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
+def _structure_edges(model: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
     """Yield the (restart, resulting restart) pairs implied by groups, clones, bundles, and remote or guest nodes."""
-    for resource in (part for top in moment.resources for part in top.walk()):
+    for resource in (part for top in model.resources for part in top.walk()):
         name = base_name(resource.id)
         yield _Restart(name), _Restart(name, whole=False)
         members = [base_name(member.id) for member in resource.children]
@@ -142,9 +142,9 @@ def _by_structure(moment: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
                 yield _Restart(base_name(host.id)), _Restart(name)
 
 
-def _by_order(moment: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
+def _order_edges(model: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:
     """Yield the (restart, resulting restart) pairs implied by mandatory orders. A colocation alone restarts nothing."""
-    for order in moment.orders:
+    for order in model.orders:
         if (
             order.symmetrical
             and len(order.first) == 1

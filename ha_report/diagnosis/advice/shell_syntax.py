@@ -11,7 +11,11 @@ from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, package
 from ha_report.incident.incident import Incident
 from ha_report.knowledge.model import Effect
 
-_STONITH_META = (0, 11, 3)  # pcs: "stonith meta" and "stonith op"; from 0.12 on, "resource" refuses fence devices
+_PCS_WITH_STONITH_META = (
+    0,
+    11,
+    3,
+)  # pcs: "stonith meta" and "stonith op"; from 0.12 on, "resource" refuses fence devices
 
 
 def for_each_shell(incident: Incident, crm: str, pcs: str, warning: str | None = None) -> tuple[Command, ...]:
@@ -21,14 +25,14 @@ def for_each_shell(incident: Incident, crm: str, pcs: str, warning: str | None =
     return tuple(Command(texts[shell], effect, warning=warning) for shell in shells(incident))
 
 
-def pcs_for(incident: Incident, verb: str, resource: str, subject: str | None = None) -> str:
+def pcs_command_prefix(incident: Incident, verb: str, resource: str, subject: str | None = None) -> str:
     """Return the start of a pcs command for a resource or fence device. `subject` is used instead of its id."""
     version = package_version(incident, "pcs")
-    has_verb = verb == "update" or (version >= _STONITH_META if version else has_pacemaker(incident, 3))
+    has_verb = verb == "update" or (version >= _PCS_WITH_STONITH_META if version else has_pacemaker(incident, 3))
     noun = "stonith" if has_verb and is_fence_device(incident, resource) else "resource"
     return f"pcs {noun} {verb} {quote(subject or resource)}"
 
 
-def settings(options: dict[str, str]) -> str:
+def format_options(options: dict[str, str]) -> str:
     """Format options as shell-quoted "name=value" arguments."""
     return " ".join(quote(f"{name}={value}") for name, value in options.items())

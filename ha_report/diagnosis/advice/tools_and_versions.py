@@ -23,7 +23,7 @@ _BEFORE_SYSTEMD = lazy_compile(
 _VERSION_1_DAEMONS = ("crmd", "pengine", "lrmd", "stonith-ng", "stonithd", "attrd", "cib")
 _VERSION_2_DAEMON_PREFIX = "pacemaker-"
 _NON_PACEMAKER_PROGRAMS = ("corosync", "kernel", "systemd", "pmxcfs")
-_STATUS = "crm_mon-text"
+_TEXT_STATUS_FORMAT = "crm_mon-text"
 _PACKAGES: tuple[tuple[str, Shell], ...] = (("crmsh", "crm"), ("pcs", "pcs"))
 
 
@@ -31,15 +31,17 @@ _PACKAGES: tuple[tuple[str, Shell], ...] = (("crmsh", "crm"), ("pcs", "pcs"))
 def shells(incident: Incident) -> tuple[Shell, ...]:
     """Return the shells that this cluster uses, "crm" or "pcs"; both if it is not known."""
     formats = {configuration.source_format for configuration in configurations(incident)}
-    found = {shell for _, shell in _PACKAGES if shell in formats}
-    found |= {shell for package, shell in _PACKAGES if package_version(incident, package)}
+    detected_shells = {shell for _, shell in _PACKAGES if shell in formats}
+    detected_shells |= {shell for package, shell in _PACKAGES if package_version(incident, package)}
     # Of the programs that print a status, only "pcs status" has the line "Cluster name".
-    found |= {"pcs" for snapshot in incident.snapshots if snapshot.format == _STATUS and snapshot.cluster.name}
-    if is_1_0(incident):
+    detected_shells |= {
+        "pcs" for snapshot in incident.snapshots if snapshot.format == _TEXT_STATUS_FORMAT and snapshot.cluster.name
+    }
+    if is_pacemaker_1_0(incident):
         return ("crm",)  # pcs came with 1.1
-    if len(found) != 1:
-        found = _shells_in_use(incident) or found
-    return tuple(shell for _, shell in _PACKAGES if shell in found) or _shells_of_distribution(incident)
+    if len(detected_shells) != 1:
+        detected_shells = _shells_in_use(incident) or detected_shells
+    return tuple(shell for _, shell in _PACKAGES if shell in detected_shells) or _shells_of_distribution(incident)
 
 
 def _shells_in_use(incident: Incident) -> set[Shell]:
@@ -51,39 +53,39 @@ def _shells_in_use(incident: Incident) -> set[Shell]:
 
 def _shells_of_distribution(incident: Incident) -> tuple[Shell, ...]:
     """Return the shell that the distribution uses, by its name or the version of a package."""
-    text = _releases(incident)
+    text = _distribution_hints(incident)
     if _RED_HAT.search(text):
         return ("pcs",)
     return ("crm",) if _SUSE.search(text) else ("crm", "pcs")
 
 
-def _releases(incident: Incident) -> str:
+def _distribution_hints(incident: Incident) -> str:
     """Return the texts that can name the distribution: its own name, and the versions of the cluster's packages."""
     files = [file.facts for file in incident.facts if isinstance(file.facts, VersionFacts)]
-    found = [
+    versions = [
         version
         for facts in files
         for version in (facts.distribution, facts.packages.get("pacemaker"), facts.packages.get("corosync"))
     ]
     return "; ".join(
-        [*(version.version for version in found if version), incident.cluster.versions.get("pacemaker") or ""]
+        [*(version.version for version in versions if version), incident.cluster.versions.get("pacemaker") or ""]
     )
 
 
 def is_debian(incident: Incident) -> bool:
     """Say whether the nodes are known to run Debian or Ubuntu."""
-    return _DEBIAN.search(_releases(incident)) is not None
+    return _DEBIAN.search(_distribution_hints(incident)) is not None
 
 
 def is_suse(incident: Incident) -> bool:
     """Say whether the nodes are known to run SUSE Linux."""
-    return _SUSE.search(_releases(incident)) is not None
+    return _SUSE.search(_distribution_hints(incident)) is not None
 
 
 def package_manager(incident: Incident) -> str | None:
     """Return "apt", "yum" or "zypper"; None if the distribution is not known."""
     families = {"apt": _DEBIAN, "yum": _RED_HAT, "zypper": _SUSE}
-    return next((name for name, family in families.items() if family.search(_releases(incident))), None)
+    return next((name for name, family in families.items() if family.search(_distribution_hints(incident))), None)
 
 
 @per_incident
@@ -97,7 +99,7 @@ def has_systemd(incident: Incident) -> bool:
         or corosync[:1] == (1,)
         or "cman" in stack
         or "openais" in stack
-        or _BEFORE_SYSTEMD.search(_releases(incident))
+        or _BEFORE_SYSTEMD.search(_distribution_hints(incident))
     )
 
 
@@ -140,8 +142,8 @@ def has_pacemaker(incident: Incident, *version: int) -> bool:
 
     If the version is unknown, assume the latest that fits the daemons' names.
     """
-    if known := pacemaker_version(incident):
-        return known >= version
+    if installed_version := pacemaker_version(incident):
+        return installed_version >= version
     programs = _programs(incident)
     daemon = next(
         (
@@ -154,7 +156,7 @@ def has_pacemaker(incident: Incident, *version: int) -> bool:
     return daemon not in _VERSION_1_DAEMONS or version < (2,)
 
 
-def is_1_0(incident: Incident) -> bool:
+def is_pacemaker_1_0(incident: Incident) -> bool:
     """Say whether this is Pacemaker 1.0, which lacks many options."""
     return pacemaker_version(incident)[:2] == (1, 0)
 
@@ -166,5 +168,5 @@ def is_heartbeat(incident: Incident) -> bool:
 
 def _parse_version(version: str) -> tuple[int, ...]:
     """Return the numbers of a version such as "1:1.1.23-1.el7", without the epoch and the package's release."""
-    found = re.match(r"(?:\d+:)?(\d{1,6}(?:\.\d{1,6})*)", version)
-    return tuple(int(number) for number in found[1].split(".")) if found else ()
+    match = re.match(r"(?:\d+:)?(\d{1,6}(?:\.\d{1,6})*)", version)
+    return tuple(int(number) for number in match[1].split(".")) if match else ()

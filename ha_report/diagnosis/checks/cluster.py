@@ -29,7 +29,7 @@ from ha_report.placement.model import Resource, ResourceKind, Role, with_ancesto
 from ha_report.translation import Phrase
 
 TWO_NODES = 2
-REMOTE = "ocf:pacemaker:remote"
+REMOTE_AGENT = "ocf:pacemaker:remote"
 _DEFAULT_TIMEOUT_MS = 20_000  # of operations
 _TOKEN_COEFFICIENT_MS = 650  # corosync.conf(5)
 
@@ -48,10 +48,10 @@ def needs_configuration(incident: Incident) -> UnmetCondition:
 def is_configuration_complete(incident: Incident) -> bool:
     """Say whether the configuration is complete, so that anything absent from it is really not configured."""
     configuration = configuration_of(incident)
-    is_built = bool(configuration.nodes)  # a CIB that was built offline has no properties
+    has_nodes = bool(configuration.nodes)  # a CIB that was built offline has no properties
     return (
         configuration.is_whole
-        and bool(configuration.properties or is_built)
+        and bool(configuration.properties or has_nodes)
         and not is_configuration_truncated(incident)
     )
 
@@ -114,7 +114,7 @@ def timeout_ms(incident: Incident, resource: ConfiguredResource, operation: str,
     return max((configured.timeout_ms or default_ms for configured in chosen), default=default_ms)
 
 
-def seconds(duration_ms: float) -> str:
+def format_seconds(duration_ms: float) -> str:
     """Format milliseconds as seconds for a sentence: "20", "0.8"."""
     return f"{duration_ms / 1000:.1f}".removesuffix(".0")
 
@@ -124,12 +124,12 @@ def full_nodes(incident: Incident) -> list[str]:
     """Return the nodes that run corosync or Heartbeat: no remote and guest nodes."""
     others = {node.name for node in incident.nodes if {"remote", "guest", "ping"} & set(node.roles)}
     for resource in primitives(incident):
-        others.add(resource.id if resource.agent == REMOTE else resource.meta.get("remote-node", ""))
+        others.add(resource.id if resource.agent == REMOTE_AGENT else resource.meta.get("remote-node", ""))
     names = [name for name in known_nodes(incident) if name not in others]
     return names or [member.name for member in corosync_node_list(incident) if member.name]
 
 
-def values_by_node(values: dict[str, str]) -> str:
+def format_values_by_node(values: dict[str, str]) -> str:
     """Format values as "eth0 on node01 and ens3 on node02", naming only the first node with each value."""
     first_nodes = {value: node for node, value in reversed(values.items())}
     return listed(
@@ -140,7 +140,7 @@ def values_by_node(values: dict[str, str]) -> str:
 
 
 @per_incident
-def rows_of_node(incident: Incident, node: str, field: str) -> dict[str, Any]:
+def system_facts_by_name(incident: Incident, node: str, field: str) -> dict[str, Any]:
     """Return one field of a node's system facts, indexed by name or path."""
     return {row[0]: row for row in getattr(system_of(incident, node), field)}
 
@@ -165,27 +165,27 @@ def services(incident: Incident) -> list[CheckedService]:
     """Return the primitives that are not disabled and not inside a bundle; none without a CIB."""
     cib = latest_cib(incident)
     absent = frozenset(node.name for node in (cib.cluster.nodes if cib else ()) if not node.is_available)
-    found = []
+    checked_services = []
     for resource in primitives(incident):
         instances = instances_of(incident).get(resource.id)
         if instances and instances[0].meta.get("target-role", "").lower() != "stopped":
             runs_on = list(dict.fromkeys(node.name for instance in instances for node in instance.active_on))
             allowed = _allowed_with_colocations(incident, instances[0])
             spares = [node for node in allowed if node not in runs_on]
-            found.append(CheckedService(resource, instances, runs_on, spares, absent))
-    return found
+            checked_services.append(CheckedService(resource, instances, runs_on, spares, absent))
+    return checked_services
 
 
 @per_incident
 def instances_of(incident: Incident) -> dict[str, list[Resource]]:
     """Return the instances of each primitive outside bundles."""
     cib = latest_cib(incident)
-    found = defaultdict(list)
+    instances = defaultdict(list)
     for outer in cib.cluster.resources if cib else ():
         for inner in outer.walk() if outer.kind != ResourceKind.BUNDLE else ():
             if inner.kind == ResourceKind.PRIMITIVE and not inner.removed:
-                found[base_name(inner.id)].append(inner)
-    return dict(found)
+                instances[base_name(inner.id)].append(inner)
+    return dict(instances)
 
 
 def _allowed_with_colocations(incident: Incident, resource: Resource) -> list[str]:
@@ -193,8 +193,8 @@ def _allowed_with_colocations(incident: Incident, resource: Resource) -> list[st
     allowed = allowed_nodes(incident, resource, MOVE_CONSTRAINT_PREFIXES)
     waiting, seen = [resource], {resource}
     while waiting:
-        for holder in with_ancestors(waiting.pop()):
-            for colocation in holder.this_with:
+        for ancestor in with_ancestors(waiting.pop()):
+            for colocation in ancestor.this_with:
                 primary = colocation.primary
                 if colocation.score >= INFINITY and colocation.attribute == "#uname" and primary not in seen:
                     seen.add(primary)
@@ -212,14 +212,14 @@ def allowed_nodes(incident: Incident, resource: Resource, ignored: tuple[str, ..
     cib = latest_cib(incident)
     nodes = [node for node in cib.cluster.nodes if not node.is_in_bundle] if cib else []
     is_symmetric = cib is not None and is_on(cib.cluster.options, "symmetric-cluster")
-    is_exclusive = any(holder.exclusive_probes for holder in with_ancestors(resource))
+    is_exclusive = any(ancestor.exclusive_probes for ancestor in with_ancestors(resource))
     scores = {node.id: 0 for node in nodes if is_symmetric and not is_exclusive}
-    for location in (location for holder in with_ancestors(resource) for location in holder.locations):
+    for location in (location for ancestor in with_ancestors(resource) for location in ancestor.locations):
         if location.role != Role.PROMOTED and not location.id.startswith(("node-health", *ignored)):
             for node_id, score in location.scores.items():
                 scores[node_id] = score_sum(scores.get(node_id, 0), score)
-    only_full = resource.is_fence_device or resource.is_connection
-    return [node.name for node in nodes if scores.get(node.id, -1) >= 0 and not (only_full and node.is_remote)]
+    needs_full_node = resource.is_fence_device or resource.is_connection
+    return [node.name for node in nodes if scores.get(node.id, -1) >= 0 and not (needs_full_node and node.is_remote)]
 
 
 @per_incident

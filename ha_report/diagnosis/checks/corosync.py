@@ -19,6 +19,7 @@ from ha_report.diagnosis.checks.cluster import (
     corosync_number,
     corosync_settings,
     corosync_source,
+    format_values_by_node,
     full_nodes,
     has_quorum_device,
     is_configuration_complete,
@@ -26,7 +27,6 @@ from ha_report.diagnosis.checks.cluster import (
     node_count,
     resources_with_agent,
     token_ms,
-    values_by_node,
 )
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
@@ -49,10 +49,10 @@ from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
 
-_SHARED = ("totem.", "quorum.", "nodelist.")
+_SHARED_PREFIXES = ("totem.", "quorum.", "nodelist.")
 _NODE_SETTING = lazy_compile(r"nodelist\.node\.(\d+)\.(.+)")
 # Keys that can only come from corosync.conf; corosync adds others at run time.
-_FROM_FILE = lazy_compile(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
+_FILE_ONLY_KEY = lazy_compile(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
 _DOWN = lazy_compile(r"^disconnected|FAULTY|^dead")
 _MAX_SETTINGS = 3  # differing settings that are reported
 
@@ -63,19 +63,19 @@ def _needs_corosync(incident: Incident) -> UnmetCondition:
     return [] if is_heartbeat(incident) else [MissingInput("corosync.conf")]
 
 
-def _comparable(settings: Mapping[str, Setting]) -> dict[str, Setting]:
+def _comparable_settings(settings: Mapping[str, Setting]) -> dict[str, Setting]:
     """Return the settings that must match on all nodes.
 
     Node entries are keyed by id, since their order is irrelevant.
     """
-    found = {}
+    shared_settings = {}
     for name, setting in settings.items():
         if node := _NODE_SETTING.fullmatch(name):
             keys = (settings.get(f"nodelist.node.{node[1]}.{key}") for key in ("nodeid", "ring0_addr"))
-            found[f"nodelist.node[{next((key.value for key in keys if key), node[1])}].{node[2]}"] = setting
-        elif name.startswith(_SHARED) and not name.startswith("totem.interface.") and name != "totem.nodeid":
-            found[name] = setting
-    return found
+            shared_settings[f"nodelist.node[{next((key.value for key in keys if key), node[1])}].{node[2]}"] = setting
+        elif name.startswith(_SHARED_PREFIXES) and not name.startswith("totem.interface.") and name != "totem.nodeid":
+            shared_settings[name] = setting
+    return shared_settings
 
 
 def _value(setting: Setting | None) -> str:
@@ -83,25 +83,25 @@ def _value(setting: Setting | None) -> str:
 
 
 @check("corosync-same-files", _needs_corosync)
-def _same_files(incident: Incident) -> Verdicts:
-    files = {node: _comparable(rows) for node, rows in corosync_files(incident, "settings").items() if node}
+def _check_same_files(incident: Incident) -> Verdicts:
+    files = {node: _comparable_settings(rows) for node, rows in corosync_files(incident, "settings").items() if node}
     yield PASSED if len(files) >= min(TWO_NODES, node_count(incident)) else MissingInput("corosync.conf")
     names = dict.fromkeys(name for rows in files.values() for name in rows)
     different = [name for name in names if len({_value(rows.get(name)) for rows in files.values()}) > 1]
     for name in different[:_MAX_SETTINGS]:
         sources = [rows[name].source for rows in files.values() if name in rows]
-        values = values_by_node({node: _value(rows.get(name)) for node, rows in files.items()})
+        values = format_values_by_node({node: _value(rows.get(name)) for node, rows in files.items()})
         yield Violation("differ", sources, [COROSYNC_FILES], setting=name, values=values)
 
 
 @check("corosync-loaded", _needs_corosync)
-def _loaded(incident: Incident) -> Verdicts:
+def _check_loaded(incident: Incident) -> Verdicts:
     dumps = {node: rows for node, rows in corosync_files(incident, "loaded").items() if "totem.version" in rows}
     files = corosync_files(incident, "settings")
     yield PASSED if dumps.keys() & files.keys() else MissingInput("corosync.dump" if files else "corosync.conf")
     for node in (node for node in dumps if node in files):
-        file, running = _comparable(files[node]), _comparable(dumps[node])
-        names = [*file, *(name for name in running if name not in file and _FROM_FILE.fullmatch(name))]
+        file, running = _comparable_settings(files[node]), _comparable_settings(dumps[node])
+        names = [*file, *(name for name in running if name not in file and _FILE_ONLY_KEY.fullmatch(name))]
         different = [name for name in names if _value(file.get(name)) != _value(running.get(name))]
         for name in different[:_MAX_SETTINGS]:
             sources = [rows[name].source for rows in (file, running) if name in rows]
@@ -110,8 +110,8 @@ def _loaded(incident: Incident) -> Verdicts:
 
 
 @check("token", _needs_corosync)
-def _token(incident: Incident) -> Verdicts:
-    guide = _guide(incident, check_texts("corosync")["token"].values["guides"])
+def _check_token(incident: Incident) -> Verdicts:
+    guide = _vendor_guide(incident, check_texts("corosync")["token"].values["guides"])
     token = token_ms(incident)
     if guide is None:
         return
@@ -127,7 +127,7 @@ def _token(incident: Incident) -> Verdicts:
         )
 
 
-def _guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str, Any] | None:
+def _vendor_guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str, Any] | None:
     """Return the vendor guide for this platform.
 
     Clouds are recognized by their agents; a guide without agents is SUSE's.
@@ -143,7 +143,7 @@ def _guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str, Any] |
 
 
 @check("consensus", _needs_corosync)
-def _consensus(incident: Incident) -> Verdicts:
+def _check_consensus(incident: Incident) -> Verdicts:
     consensus, token = corosync_number(incident, "totem.consensus"), token_ms(incident)
     if consensus is not None and token is None:
         yield MissingInput("corosync.dump")
@@ -160,7 +160,7 @@ def _consensus(incident: Incident) -> Verdicts:
 
 
 @check("links")
-def _links(incident: Incident) -> Verdicts:
+def _check_links(incident: Incident) -> Verdicts:
     names = {str(member.id): member.name for member in corosync_node_list(incident)}
     states: dict[tuple[str | None, str], dict[str | None, Link]] = defaultdict(dict)
     for file in incident.facts:
@@ -187,20 +187,20 @@ def _has_votequorum(incident: Incident) -> bool:
 
 
 @check("two-node", _needs_corosync)
-def _two_node(incident: Incident) -> Verdicts:
-    count, is_set = node_count(incident), corosync_number(incident, "quorum.two_node")
+def _check_two_node(incident: Incident) -> Verdicts:
+    count, has_two_node = node_count(incident), corosync_number(incident, "quorum.two_node")
     sources = [corosync_source(incident, "quorum.two_node", "quorum.provider")]
     steps = [cluster_daemons.COROSYNC_QUORUM]
     if not _has_votequorum(incident) or not count:
         return
-    if is_set and has_quorum_device(incident):
+    if has_two_node and has_quorum_device(incident):
         yield Violation("with-device", sources, steps, verify=[QUORUM])
-    elif is_set and count > TWO_NODES:
+    elif has_two_node and count > TWO_NODES:
         yield Violation("more-nodes", sources, steps, verify=[QUORUM], nodes=count)
-    elif is_set and corosync_number(incident, "quorum.auto_tie_breaker"):
+    elif has_two_node and corosync_number(incident, "quorum.auto_tie_breaker"):
         sources.append(corosync_source(incident, "quorum.auto_tie_breaker"))
         yield Violation("with-tie-breaker", sources, steps, verify=[QUORUM])
-    elif count == TWO_NODES and not is_set and not has_quorum_device(incident):
+    elif count == TWO_NODES and not has_two_node and not has_quorum_device(incident):
         if properties_of(incident).get("no-quorum-policy") == "ignore":
             return
         has_default_votes = corosync_number(incident, "quorum.expected_votes") in (None, TWO_NODES)
@@ -216,7 +216,7 @@ def _two_node(incident: Incident) -> Verdicts:
 
 
 @check("even-nodes", _needs_corosync)
-def _even_nodes(incident: Incident) -> Verdicts:
+def _check_even_nodes(incident: Incident) -> Verdicts:
     count = node_count(incident)
     if count <= TWO_NODES or not _has_votequorum(incident):
         return
@@ -228,7 +228,7 @@ def _even_nodes(incident: Incident) -> Verdicts:
 
 
 @check("quorum-policy", needs_configuration)
-def _quorum_policy(incident: Incident) -> Verdicts:
+def _check_quorum_policy(incident: Incident) -> Verdicts:
     has_more_than_two = len(full_nodes(incident)) > TWO_NODES
     if properties_of(incident).get("no-quorum-policy") != "ignore":
         yield PASSED if is_configuration_complete(incident) else NO_CIB

@@ -40,14 +40,14 @@ from ha_report.placement.model import Resource, ResourceKind
 
 
 @check("leftover-constraints", needs_configuration)
-def _leftover_constraints(incident: Incident) -> Verdicts:
+def _check_leftover_constraints(incident: Incident) -> Verdicts:
     yield PASSED if is_configuration_complete(incident) else NO_CIB
     for constraint in configuration_of(incident).constraints:
         if (constraint.id or "").startswith(MOVE_CONSTRAINT_PREFIXES) and constraint.resources:
-            yield from _leftover(incident, constraint, constraint.resources[0])
+            yield from _leftover_verdicts(incident, constraint, constraint.resources[0])
 
 
-def _leftover(incident: Incident, constraint: Constraint, name: str) -> Verdicts:
+def _leftover_verdicts(incident: Incident, constraint: Constraint, name: str) -> Verdicts:
     cib = latest_cib(incident)
     resource = cib.cluster.resource(name) if cib else None
     if resource and not any(row.scores for row in resource.locations if row.id.startswith(MOVE_CONSTRAINT_PREFIXES)):
@@ -80,7 +80,7 @@ def _node_in(incident: Incident, constraint: Constraint) -> str | None:
 
 
 @check("fail-counts")
-def _fail_counts(incident: Incident) -> Verdicts:
+def _check_fail_counts(incident: Incident) -> Verdicts:
     cib = latest_cib(incident)
     if cib is None or not cib.has_state:
         yield NO_CIB
@@ -106,7 +106,7 @@ def _fail_counts(incident: Incident) -> Verdicts:
 
 
 @check("maintenance", needs_configuration)
-def _maintenance(incident: Incident) -> Verdicts:
+def _check_maintenance(incident: Incident) -> Verdicts:
     configuration = configuration_of(incident)
     if is_true(properties_of(incident).get("maintenance-mode")):
         steps = set_property(incident, "maintenance-mode", "false")
@@ -142,7 +142,7 @@ def _node_lines(incident: Incident, name: str, attribute: str) -> list[Source | 
 
 
 @check("spare-node")
-def _spare_node(incident: Incident) -> Verdicts:
+def _check_spare_node(incident: Incident) -> Verdicts:
     states = {node.name: (node.state or "").lower() for node in incident.nodes if node.name in full_nodes(incident)}
     is_listed = any(node.state for snapshot in incident.snapshots for node in snapshot.nodes)  # logs may omit nodes
     if not is_listed or not states or not all(states.values()):
@@ -164,7 +164,7 @@ def _spare_node(incident: Incident) -> Verdicts:
 
 
 @check("capacity")
-def _capacity(incident: Incident) -> Verdicts:
+def _check_capacity(incident: Incident) -> Verdicts:
     cib = latest_cib(incident)
     if cib is None or (placement_strategy(cib.cluster) != "default" and not cib.has_state):
         yield NO_CIB
@@ -184,7 +184,7 @@ def _needs_failover_capacity(service: CheckedService) -> bool:
 
 
 def _capacity_shortage(incident: Incident, cib: LatestCib, lost: str, resources: list[Resource]) -> Violation | None:
-    """Return a fault if the other nodes together lack the capacity for the resources of the node `lost`."""
+    """Return a violation if the other nodes together lack the capacity for the resources of the node `lost`."""
     others = [node for node in cib.cluster.nodes if node.is_available and node.name != lost]
     needs: Counter[str] = Counter()
     for resource in resources:

@@ -11,7 +11,7 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
 )
 from ha_report.diagnosis.checks.cluster import (
-    REMOTE,
+    REMOTE_AGENT,
     TWO_NODES,
     allowed_nodes,
     configuration_of,
@@ -69,7 +69,7 @@ _RANDOM_DELAY = "15s"
 # Agents that do not control power: one waits for the crash kernel's message, the other only gates its fencing level.
 NON_POWER_AGENTS = ("fence_kdump", "fence_heuristics_ping")
 WATCHDOG = "fence_watchdog"
-_NEED_NO_DELAY = (*STORAGE_AGENTS, *NON_POWER_AGENTS, WATCHDOG)
+_AGENTS_NEEDING_NO_DELAY = (*STORAGE_AGENTS, *NON_POWER_AGENTS, WATCHDOG)
 _ADDRESSES, _PLUGS = ("ip", "ipaddr"), ("plug", "port")
 _ADDRESS_QUALIFIERS = ("ipport", "target", "switch", "systems_uri", "managed", "region", "zone", "resourceGroup")
 _READ_ONLY_ACTIONS = ("monitor", "status", "metadata", "list")
@@ -80,7 +80,7 @@ def _needs_fencing(incident: Incident) -> UnmetCondition:
 
 
 @check("fencing-enabled")
-def _fencing_enabled(incident: Incident) -> Verdicts:
+def _check_fencing_enabled(incident: Incident) -> Verdicts:
     name, value = fencing_option(incident, "enabled")
     if fencing_is_off(incident):
         yield Violation("off", [property_source(incident, name)], turn_on_fencing(incident), setting=f"{name}={value}")
@@ -91,20 +91,20 @@ def _fencing_enabled(incident: Incident) -> Verdicts:
 @per_incident
 def _targets(incident: Incident) -> dict[str, set[str] | None]:
     """Map each device to its target nodes in lower case, or to None if they are not listed statically."""
-    found: dict[str, set[str] | None] = {}
+    targets: dict[str, set[str] | None] = {}
     for device in devices(incident):
-        board = device.parameters["hostname"] if _host_lists(device) == ["hostname"] else ""
-        hosts = {host.lower() for host in listed_hosts(device.parameters) or board.replace(",", " ").split()}
+        ipmi_hosts = device.parameters["hostname"] if _host_lists(device) == ["hostname"] else ""
+        hosts = {host.lower() for host in listed_hosts(device.parameters) or ipmi_hosts.replace(",", " ").split()}
         is_static = device.parameters.get("pcmk_host_check", "static-list") == "static-list"
-        found[device.id] = hosts if hosts and is_static and not device.by_rule else None
-    return found
+        targets[device.id] = hosts if hosts and is_static and not device.by_rule else None
+    return targets
 
 
 def _host_lists(device: ConfiguredResource) -> list[str]:
     """Return the parameters that list a device's targets. external/ipmi of cluster-glue uses "hostname" for this."""
     lists = [name for name in HOST_LISTS if name in device.parameters]
-    is_board = device.agent == "stonith:external/ipmi" and "hostname" in device.parameters
-    return lists or (["hostname"] if is_board else [])
+    is_ipmi = device.agent == "stonith:external/ipmi" and "hostname" in device.parameters
+    return lists or (["hostname"] if is_ipmi else [])
 
 
 def devices_for(incident: Incident, node: str) -> list[ConfiguredResource]:
@@ -149,41 +149,43 @@ def _outlet(device: ConfiguredResource, node: str) -> tuple[str, ...] | None:
 
 @per_incident
 def wrong_targets(incident: Incident) -> list[tuple[Violation, set[str]]]:
-    """Return a fault and the affected nodes for each device that would fence the wrong machine, or none at all."""
+    """Return a violation and the affected nodes for each device that would fence the wrong machine, or none at all."""
     nodes, targets = full_nodes(incident), _targets(incident)
     pairs = [(device, node) for node in nodes for device in devices_for(incident, node) if targets[device.id]]
     outlets: dict[tuple[str, ...], dict[str, ConfiguredResource]] = {}
     for device, node in pairs:
         if outlet := _outlet(device, node):
             outlets.setdefault(outlet, {})[node] = device
-    found = []
-    for (address, plug, *_), users in outlets.items():
-        names = list(dict.fromkeys(device.id for device in users.values()))
+    violations = []
+    for (address, plug, *_), devices_by_node in outlets.items():
+        names = list(dict.fromkeys(device.id for device in devices_by_node.values()))
         keys = (*_ADDRESSES, *_PLUGS, "pcmk_host_map")
-        sources = [device.parameter_sources.get(key) for device in users.values() for key in keys]
-        steps, (node, *others) = [show_resource(incident, name) for name in names], users
-        words: Words = {"devices": listed(names), "nodes": listed(users), "address": address, "plug": plug}
+        sources = [device.parameter_sources.get(key) for device in devices_by_node.values() for key in keys]
+        steps, (node, *others) = [show_resource(incident, name) for name in names], devices_by_node
+        words: Words = {"devices": listed(names), "nodes": listed(devices_by_node), "address": address, "plug": plug}
         if others:
-            found.append((Violation("same-plug" if plug else "same-board", sources, steps, **words), set(users)))
+            violations.append(
+                (Violation("same-plug" if plug else "same-board", sources, steps, **words), set(devices_by_node))
+            )
         elif plug != node and plug in nodes:
-            found.append((Violation("other-node", sources, steps, **words), {node}))
+            violations.append((Violation("other-node", sources, steps, **words), {node}))
     action = f"pcmk_{fencing_option(incident, 'action')[1] or 'reboot'}_action".replace("poweroff", "off")
     for device in devices(incident):
-        if device.parameters.get(action) in _READ_ONLY_ACTIONS and _nodes_of(incident, device):
+        if device.parameters.get(action) in _READ_ONLY_ACTIONS and _nodes_fenced_by(incident, device):
             sources, steps = [device.parameter_sources.get(action)], [show_resource(incident, device.id)]
-            fault = Violation(
+            violation = Violation(
                 "no-action", sources, steps, resource=device.id, setting=f"{action}={device.parameters[action]}"
             )
-            found.append((fault, _nodes_of(incident, device)))
-    return found
+            violations.append((violation, _nodes_fenced_by(incident, device)))
+    return violations
 
 
-def _nodes_of(incident: Incident, device: ConfiguredResource) -> set[str]:
+def _nodes_fenced_by(incident: Incident, device: ConfiguredResource) -> set[str]:
     return {node for node in full_nodes(incident) if device in devices_for(incident, node)}
 
 
 @check("device-for-each-node", needs_configuration, _needs_fencing)
-def _device_for_each_node(incident: Incident) -> Verdicts:
+def _check_device_for_each_node(incident: Incident) -> Verdicts:
     if fences_by_watchdog(incident) and not resources_with_agent(incident, WATCHDOG):
         yield PASSED
     elif not is_configuration_complete(incident) or not full_nodes(incident):
@@ -196,12 +198,16 @@ def _device_for_each_node(incident: Incident) -> Verdicts:
             "none", [property_source(incident, name, "dc-version")], add_fence_devices(incident), at_most=level
         )
     else:
-        remote = [resource.id for resource in primitives(incident) if resource.agent == REMOTE]
+        remote = [resource.id for resource in primitives(incident) if resource.agent == REMOTE_AGENT]
         for node in (*full_nodes(incident), *remote):
-            yield PASSED if devices_for(incident, node) else _uncovered(incident, node, is_remote=node in remote)
+            yield (
+                PASSED
+                if devices_for(incident, node)
+                else _no_device_violation(incident, node, is_remote=node in remote)
+            )
 
 
-def _uncovered(incident: Incident, node: str, *, is_remote: bool) -> Violation:
+def _no_device_violation(incident: Incident, node: str, *, is_remote: bool) -> Violation:
     sources = [
         next((device.parameter_sources.get(name) for name in _host_lists(device)), device.source)
         for device in devices(incident)
@@ -211,7 +217,7 @@ def _uncovered(incident: Incident, node: str, *, is_remote: bool) -> Violation:
 
 
 @check("device-state", needs_configuration, _needs_fencing)
-def _device_state(incident: Incident) -> Verdicts:
+def _check_device_state(incident: Incident) -> Verdicts:
     failed = {*failed_devices(incident), *(base_name(row.resource) for row in incident.fail_counts if row.value != "0")}
     for device in devices(incident):
         if is_disabled(incident, device.id):
@@ -225,7 +231,7 @@ def _device_state(incident: Incident) -> Verdicts:
 
 
 @check("device-placement", needs_configuration, _needs_fencing)
-def _device_placement(incident: Incident) -> Verdicts:
+def _check_device_placement(incident: Incident) -> Verdicts:
     if fences_by_watchdog(incident) or not devices(incident):
         return
     cib, instances = latest_cib(incident), instances_of(incident)
@@ -244,15 +250,15 @@ def _device_placement(incident: Incident) -> Verdicts:
 
 
 @check("device-targets", needs_configuration, _needs_fencing)
-def _device_targets(incident: Incident) -> Verdicts:
+def _check_device_targets(incident: Incident) -> Verdicts:
     if any(_targets(incident).values()):
         yield PASSED if full_nodes(incident) else NO_CIB
-        yield from (fault for fault, _ in wrong_targets(incident))
+        yield from (violation for violation, _ in wrong_targets(incident))
 
 
 @check("fence-delay", needs_configuration, _needs_fencing)
-def _fence_delay(incident: Incident) -> Verdicts:
-    switches = [device for device in devices(incident) if agent_type(device.agent) not in _NEED_NO_DELAY]
+def _check_fence_delay(incident: Incident) -> Verdicts:
+    switches = [device for device in devices(incident) if agent_type(device.agent) not in _AGENTS_NEEDING_NO_DELAY]
     has_tie_breaker = has_quorum_device(incident) or corosync_number(incident, "quorum.auto_tie_breaker")
     if not switches or has_tie_breaker or node_count(incident) not in (0, TWO_NODES):
         return
@@ -288,7 +294,7 @@ def _timeout_setting(incident: Incident, device: ConfiguredResource) -> tuple[st
 
 
 @check("fence-timeout", needs_configuration, _needs_fencing)
-def _fence_timeout(incident: Incident) -> Verdicts:
+def _check_fence_timeout(incident: Incident) -> Verdicts:
     parameter = _timeout_parameter(incident)
     for device in devices(incident):
         name, value = _timeout_setting(incident, device)
@@ -313,8 +319,8 @@ def _fence_timeout(incident: Incident) -> Verdicts:
 def _has_priorities(incident: Incident) -> bool:
     configuration = configuration_of(incident)
     priorities = [configuration.rsc_defaults, *(resource.meta for resource in configuration.resources)]
-    is_set = milliseconds(properties_of(incident).get("priority-fencing-delay")) > 0
-    return is_set and any(score_of(meta.get("priority")) for meta in priorities)
+    has_priority_delay = milliseconds(properties_of(incident).get("priority-fencing-delay")) > 0
+    return has_priority_delay and any(score_of(meta.get("priority")) for meta in priorities)
 
 
 def _has_varying_delay(device: ConfiguredResource) -> bool:
@@ -329,7 +335,7 @@ def _fixed_delay_ms(incident: Incident, node: str) -> int:
 
 
 @check("startup-fencing", needs_configuration, _needs_fencing)
-def _startup_fencing(incident: Incident) -> Verdicts:
+def _check_startup_fencing(incident: Incident) -> Verdicts:
     if boolean(properties_of(incident).get("startup-fencing")) is False:
         steps = set_property(incident, "startup-fencing", "true")
         yield Violation("off", [property_source(incident, "startup-fencing")], steps)
@@ -338,7 +344,7 @@ def _startup_fencing(incident: Incident) -> Verdicts:
 
 
 @check("fencing-action", needs_configuration, _needs_fencing)
-def _fencing_action(incident: Incident) -> Verdicts:
+def _check_fencing_action(incident: Incident) -> Verdicts:
     name, value = fencing_option(incident, "action")
     if not fence_devices(incident):
         return

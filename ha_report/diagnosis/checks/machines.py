@@ -7,12 +7,12 @@ from pathlib import PurePosixPath
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.checks.cluster import (
     clone_of,
+    format_values_by_node,
     full_nodes,
     needs_configuration,
     primitives,
     resources_with_agent,
-    rows_of_node,
-    values_by_node,
+    system_facts_by_name,
 )
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, Verdict, Verdicts, Violation, check
 from ha_report.incident.cluster_config.lookups import agent_type, corosync_node_list, machine_facts
@@ -42,7 +42,7 @@ _CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "
 
 
 @check("hosts-file")
-def _hosts_file(incident: Incident) -> Verdicts:
+def _check_hosts_file(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
     files = {node: rows for node in nodes if (rows := system_of(incident, node).hosts)}
     yield PASSED if nodes and len(files) == len(nodes) else MissingInput("hosts")
@@ -50,7 +50,7 @@ def _hosts_file(incident: Incident) -> Verdicts:
     names = [link for link in links if ip_of(link) is None]
     for name in dict.fromkeys([*nodes, *names]):
         entries = {node: _entries(rows, name) for node, rows in files.items()}
-        if lacking := [node for node, found in entries.items() if not found]:
+        if lacking := [node for node, node_entries in entries.items() if not node_entries]:
             level = CheckLevel.AT_RISK if name in names else CheckLevel.ADVICE
             sources = [files[node][0].source for node in lacking]
             steps = [cluster_daemons.HOSTS_FILE.on(node) for node in lacking]
@@ -63,28 +63,32 @@ def _entries(rows: tuple[HostEntry, ...], name: str) -> list[HostEntry]:
 
 
 def _conflicting_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Verdicts:
-    """Yield a fault if the nodes resolve a name differently.
+    """Yield a violation if the nodes resolve a name differently.
 
     Loopback addresses, such as Debian's 127.0.1.1, are ignored.
     """
-    public = {
+    non_loopback = {
         node: [row for row in rows if not row.address.startswith(("127.", "::1"))] for node, rows in entries.items()
     }
-    known = {node: rows for node, rows in public.items() if rows}
+    known = {node: rows for node, rows in non_loopback.items() if rows}
     if known and not set.intersection(*({row.address for row in rows} for rows in known.values())):
-        values = values_by_node({node: rows[0].address for node, rows in known.items()})
+        values = format_values_by_node({node: rows[0].address for node, rows in known.items()})
         sources = [rows[0].source for rows in known.values()]
         yield Violation("differs", sources, [cluster_daemons.HOSTS_FILE], node=name, values=values)
 
 
 @check("free-space")
-def _free_space(incident: Incident) -> Verdicts:
+def _check_free_space(incident: Incident) -> Verdicts:
     disks: dict[str | None, dict[tuple[str, bool], FileSystem]] = defaultdict(dict)
     for node, facts in machine_facts(incident):
         for row in facts.file_systems:
             disks[node][row.mount, row.of_inodes] = row
-    is_cut = any(file.is_cut_off and file.path.endswith("disks.txt") for file in incident.inputs)
-    yield PASSED if disks and not is_cut and disks.keys() >= set(full_nodes(incident)) else MissingInput("disks.txt")
+    is_truncated = any(file.is_cut_off and file.path.endswith("disks.txt") for file in incident.inputs)
+    yield (
+        PASSED
+        if disks and not is_truncated and disks.keys() >= set(full_nodes(incident))
+        else MissingInput("disks.txt")
+    )
     managed = {
         resource.parameters.get("directory", "").rstrip("/")
         for resource in resources_with_agent(incident, "Filesystem")
@@ -104,17 +108,17 @@ def _mount_of(folder: str, mounts: set[str]) -> str | None:
 
 
 @check("started-at-boot", needs_configuration)
-def _started_at_boot(incident: Incident) -> Verdicts:
+def _check_started_at_boot(incident: Incident) -> Verdicts:
     usual_units = check_texts("machines")["started-at-boot"].values
     for resource in primitives(incident):
         names = (
             usual_units.get(agent_type(resource.agent) or "", []) if (resource.agent or "").startswith("ocf:") else []
         )
         if names or (resource.agent or "").startswith(("systemd:", "service:", "lsb:")):
-            yield from _units_of(incident, resource, names)
+            yield from _enabled_unit_verdicts(incident, resource, names)
 
 
-def _units_of(incident: Incident, resource: ConfiguredResource, usual_units: list[str]) -> Verdicts:
+def _enabled_unit_verdicts(incident: Incident, resource: ConfiguredResource, usual_units: list[str]) -> Verdicts:
     nodes = full_nodes(incident)
     yield (
         PASSED
@@ -123,7 +127,7 @@ def _units_of(incident: Incident, resource: ConfiguredResource, usual_units: lis
     )
     enabled: dict[str, dict[str, UnitFile]] = defaultdict(dict)
     for node in nodes:
-        units = [rows_of_node(incident, node, "unit_files").get(f"{name}.service") for name in usual_units]
+        units = [system_facts_by_name(incident, node, "unit_files").get(f"{name}.service") for name in usual_units]
         for unit in filter(None, [*units, unit_of(incident, node, resource.agent)]):
             if unit.state == "enabled":
                 enabled[unit.name][node] = unit
@@ -140,14 +144,16 @@ def _units_of(incident: Incident, resource: ConfiguredResource, usual_units: lis
 
 
 @check("mounted-at-boot", needs_configuration)
-def _mounted_at_boot(incident: Incident) -> Verdicts:
+def _check_mounted_at_boot(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
     for resource in resources_with_agent(incident, "Filesystem"):
         if clone_of(incident, resource.id) is None:
-            yield from (_in_fstab(incident, node, resource) for node in nodes) if nodes else [MissingInput("fstab")]
+            yield from (
+                (_fstab_verdict(incident, node, resource) for node in nodes) if nodes else [MissingInput("fstab")]
+            )
 
 
-def _in_fstab(incident: Incident, node: str, resource: ConfiguredResource) -> Verdict:
+def _fstab_verdict(incident: Incident, node: str, resource: ConfiguredResource) -> Verdict:
     fstab = system_of(incident, node).fstab
     directory, device = resource.parameters.get("directory", "").rstrip("/"), resource.parameters.get("device", "")
     for row in fstab:
@@ -159,23 +165,23 @@ def _in_fstab(incident: Incident, node: str, resource: ConfiguredResource) -> Ve
 
 
 @check("same-versions")
-def _same_versions(incident: Incident) -> Verdicts:
+def _check_same_versions(incident: Incident) -> Verdicts:
     compared = list(_versions(incident))
     yield PASSED if compared else MissingInput("versions.txt")
     different = {package: rows for package, rows in compared if len({row.version for row in rows.values()}) > 1}
     for package, rows in different.items():
-        is_patch = len({feature_release(row.version) for row in rows.values()}) == 1
-        if is_patch and not package.startswith(_STACK_PACKAGES):
+        is_same_feature_release = len({feature_release(row.version) for row in rows.values()}) == 1
+        if is_same_feature_release and not package.startswith(_STACK_PACKAGES):
             continue
-        values = values_by_node({node: row.version for node, row in rows.items()})
+        values = format_values_by_node({node: row.version for node, row in rows.items()})
         yield Violation("differ", [row.source for row in rows.values()], package=package, values=values)
 
 
 def _versions(incident: Incident) -> Iterator[tuple[str, dict[str, Version]]]:
     """Yield each package's versions by node. Only files of the same name are compared, since version formats differ."""
-    found: dict[tuple[str, str], dict[str, Version]] = defaultdict(dict)
+    versions: dict[tuple[str, str], dict[str, Version]] = defaultdict(dict)
     for file in incident.facts:
         if file.node and isinstance(file.facts, VersionFacts):
             for package, version in file.facts.packages.items():
-                found[package, PurePosixPath(file.file).name][file.node] = version
-    yield from ((package, rows) for (package, _), rows in found.items() if len(rows) > 1)
+                versions[package, PurePosixPath(file.file).name][file.node] = version
+    yield from ((package, rows) for (package, _), rows in versions.items() if len(rows) > 1)

@@ -10,7 +10,7 @@ from importlib.util import find_spec
 from typing import TYPE_CHECKING, NamedTuple
 
 from ha_report.diagnosis.advice import cluster_daemons, set_timeout, system
-from ha_report.diagnosis.checks.cluster import devices, primitives, seconds, timeout_ms, token_ms
+from ha_report.diagnosis.checks.cluster import devices, format_seconds, primitives, timeout_ms, token_ms
 from ha_report.diagnosis.checks.verdicts import PASSED, MissingInput, UnmetCondition, Verdicts, Violation, Words, check
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import stack_facts
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 NEAR_LIMIT_SHARE = 0.75  # corosync also warns at this share of the token timeout
 _DURATION = lazy_compile(r"(?:exec-time:|execution time )((?:[\d.]{1,15}(?:ms|s|m|h)?){1,4})")
-_PART = lazy_compile(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
+_DURATION_PART = lazy_compile(r"(\d+(?:\.\d+)?)(ms|s|m|h)?")
 _UNITS_MS = {"ms": 1, "s": 1000, "": 1000, "m": 60_000, "h": 3_600_000}
 _THRESHOLD = lazy_compile(r"threshold is (\d{1,9}(?:\.\d+)?) ms")  # 80 % of the token timeout: exec/main.c of corosync
 _NO_PAUSE = lazy_compile("consensus|Dispatch function")
@@ -74,23 +74,23 @@ def durations_of(incident: Incident) -> pd.DataFrame:
 
 def _logged_runs(incident: Incident) -> Iterator[_Run]:
     """Yield the runs in the logs.  Pacemaker 1.0 logs no duration, but the beginning and the end."""
-    begun: dict[tuple[object, ...], int | None] = {}
+    start_times: dict[tuple[object, ...], int | None] = {}
     for event in events_of(incident, "operation-started", "operation-ended"):
         key = event.node, event.resource, event.operation, event.call
         if event.kind == "operation-started":
-            begun[key] = event.time_us
+            start_times[key] = event.time_us
         elif (
             event.resource
             and event.operation
-            and (duration_ms := _duration_ms(event, begun.pop(key, None))) is not None
+            and (duration_ms := _duration_ms(event, start_times.pop(key, None))) is not None
         ):
             name, source = base_name(event.resource), Source(event.file, event.line)
             yield _Run(event.time_us, event.node, name, event.operation, event.call, duration_ms, None, source)
 
 
 def _duration_ms(event: Event, begin_us: int | None) -> float | None:
-    if found := _DURATION.search(event.text):
-        return round(sum(float(number) * _UNITS_MS[unit] for number, unit in _PART.findall(found[1])))
+    if match := _DURATION.search(event.text):
+        return round(sum(float(number) * _UNITS_MS[unit] for number, unit in _DURATION_PART.findall(match[1])))
     is_timed = event.operation != "monitor" and event.rc is not None  # a monitor has one call for all its runs
     return (event.time_us - begin_us) / 1000 if is_timed and event.time_us and begin_us else None
 
@@ -179,7 +179,7 @@ def _needs_pandas(_incident: Incident) -> UnmetCondition:
 
 
 @check("durations", _needs_pandas)
-def _durations(incident: Incident) -> Verdicts:
+def _check_durations(incident: Incident) -> Verdicts:
     table = durations_of(incident)
     yield PASSED if len(table) else MissingInput("pacemaker.log" if primitives(incident) else "cib.xml")
     for worst, sources, _ in _near_their_limit(table, "resource", "operation"):
@@ -191,13 +191,13 @@ def _durations(incident: Incident) -> Verdicts:
             set_timeout(incident, name, operation, None if operation == "monitor" else 0, advised_s),
             resource=name,
             operation=operation,
-            seconds=seconds(worst["seconds"] * 1000),
-            timeout=seconds(worst["limit_s"] * 1000),
+            seconds=format_seconds(worst["seconds"] * 1000),
+            timeout=format_seconds(worst["limit_s"] * 1000),
         )
 
 
 @check("pauses", _needs_pandas)
-def _pauses_near_token(incident: Incident) -> Verdicts:
+def _check_pauses_near_token(incident: Incident) -> Verdicts:
     table = pauses_of(incident)
     logs = (entry.path.rpartition("/")[2] for entry in incident.inputs if entry.is_log)
     has_log = any(name.startswith(_COROSYNC_LOGS) for name in logs) or any(
@@ -212,5 +212,8 @@ def _pauses_near_token(incident: Incident) -> Verdicts:
     for worst, sources, count in _near_their_limit(table, "node"):
         node = worst["node"] if isinstance(worst["node"], str) else None
         steps = [system.UPTIME.on(node), cluster_daemons.KERNEL_MESSAGES.on(node)]
-        times: Words = {"seconds": seconds(worst["seconds"] * 1000), "limit": seconds(worst["limit_s"] * 1000)}
+        times: Words = {
+            "seconds": format_seconds(worst["seconds"] * 1000),
+            "limit": format_seconds(worst["limit_s"] * 1000),
+        }
         yield Violation("near", sources, steps, node=node, count=count, **times)

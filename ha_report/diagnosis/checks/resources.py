@@ -13,10 +13,11 @@ from ha_report.diagnosis.advice import (
     show_resource,
 )
 from ha_report.diagnosis.checks.cluster import (
-    REMOTE,
+    REMOTE_AGENT,
     allowed_nodes,
     clone_of,
     configuration_of,
+    format_seconds,
     full_nodes,
     instances_of,
     is_configuration_complete,
@@ -25,8 +26,7 @@ from ha_report.diagnosis.checks.cluster import (
     needs_configuration,
     primitives,
     resources_with_agent,
-    rows_of_node,
-    seconds,
+    system_facts_by_name,
     timeout_ms,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, Words, check
@@ -54,10 +54,10 @@ from ha_report.translation import Phrase
 _SHORT_MS = 20_000  # Pacemaker's own default; most agents of resource-agents advise as much or more
 # ocf_suse_SAPStartSrv(7) forbids a monitor, as its failure would restart the SAP instance.
 _NEVER_MONITORED = ("pingd", "SysInfo", "ClusterMon", "MailTo", "SAPStartSrv")
-_TIMED = ("start", "stop", "monitor", "promote", "demote")
+_CHECKED_OPERATIONS = ("start", "stop", "monitor", "promote", "demote")
 _NEVER_REACHED = 1000  # a migration-threshold this high means that the resource should never move
-_STORAGE = ("Filesystem", "LVM", "LVM-activate", "drbd", "Raid1", "mdraid", "ZFS", "crypt", "iscsi")
-_ADDRESSES = ("IPaddr2", "IPaddr", "IPv6addr")
+_STORAGE_AGENTS = ("Filesystem", "LVM", "LVM-activate", "drbd", "Raid1", "mdraid", "ZFS", "crypt", "iscsi")
+_ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
 # ocf-shellfuncs reads these for every agent.
 _READ_BY_LIBRARY = ("trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL")
 _MAX_NAMED = 4
@@ -74,12 +74,12 @@ def _complete_primitives(incident: Incident) -> list[ConfiguredResource]:
 
 
 @check("monitors", needs_configuration)
-def _monitors(incident: Incident) -> Verdicts:
-    watched = [
+def _check_monitors(incident: Incident) -> Verdicts:
+    needing_monitor = [
         resource for resource in _complete_primitives(incident) if agent_type(resource.agent) not in _NEVER_MONITORED
     ]
-    yield from [PASSED] if watched else []
-    unmonitored = [resource for resource in watched if not _monitors_of(resource)]
+    yield from [PASSED] if needing_monitor else []
+    unmonitored = [resource for resource in needing_monitor if not _monitors_of(resource)]
     for ping in (resource for resource in unmonitored if agent_type(resource.agent) == "ping"):
         yield Violation("ping", [ping.source], add_monitor(incident, ping.id), resource=ping.id)
     if unmonitored := [resource for resource in unmonitored if agent_type(resource.agent) != "ping"]:
@@ -92,7 +92,7 @@ def _monitors(incident: Incident) -> Verdicts:
 
 
 @check("monitor-intervals", needs_configuration)
-def _monitor_intervals(incident: Incident) -> Verdicts:
+def _check_monitor_intervals(incident: Incident) -> Verdicts:
     for resource in primitives(incident):
         monitors = _monitors_of(resource)
         first = {row.interval_ms: row for row in reversed(monitors)}
@@ -101,13 +101,15 @@ def _monitor_intervals(incident: Incident) -> Verdicts:
                 [first[duplicate.interval_ms].source, duplicate.source],
                 move_monitor(incident, resource.id, duplicate),
             )
-            yield Violation("same", sources, steps, resource=resource.id, seconds=seconds(duplicate.interval_ms or 0))
+            yield Violation(
+                "same", sources, steps, resource=resource.id, seconds=format_seconds(duplicate.interval_ms or 0)
+            )
         elif monitors:
             yield PASSED
 
 
 @check("monitors-of-roles", needs_configuration)
-def _monitors_of_roles(incident: Incident) -> Verdicts:
+def _check_monitors_of_roles(incident: Incident) -> Verdicts:
     for resource in _complete_primitives(incident):
         promoted = {row.role in PROMOTED for row in _monitors_of(resource)}
         if promoted and is_promotable(incident, resource.id):
@@ -124,7 +126,7 @@ def _monitors_of_roles(incident: Incident) -> Verdicts:
 @per_incident
 def _agent_metadata(incident: Incident, agent: str) -> list[Agent]:
     """Return an agent's meta-data from each node where it was collected."""
-    rows = (rows_of_node(incident, node, "agents").get(agent) for node in full_nodes(incident))
+    rows = (system_facts_by_name(incident, node, "agents").get(agent) for node in full_nodes(incident))
     return [row for row in rows if row and row.parameters is not None]
 
 
@@ -135,16 +137,18 @@ def _advised_ms(incident: Incident, resource: ConfiguredResource, operation: str
 
 
 @check("short-timeouts", needs_configuration)
-def _short_timeouts(incident: Incident) -> Verdicts:
+def _check_short_timeouts(incident: Incident) -> Verdicts:
     operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
-    short = [(resource, operation) for resource, operation in operations if _is_short(incident, resource, operation)]
+    short = [
+        (resource, operation) for resource, operation in operations if _is_short_timeout(incident, resource, operation)
+    ]
     if short:
         descriptions = listed(
             Phrase(
                 "{resource} {operation} ({seconds} s)",
                 operation=operation.name,
                 resource=resource.id,
-                seconds=seconds(operation.timeout_ms or 0),
+                seconds=format_seconds(operation.timeout_ms or 0),
             )
             for resource, operation in short[:_MAX_NAMED]
         )
@@ -155,14 +159,16 @@ def _short_timeouts(incident: Incident) -> Verdicts:
         yield PASSED
 
 
-def _is_short(incident: Incident, resource: ConfiguredResource, operation: ConfiguredOperation) -> bool:
-    if operation.name not in _TIMED or not 0 < (operation.timeout_ms or 0) < _SHORT_MS:
+def _is_short_timeout(incident: Incident, resource: ConfiguredResource, operation: ConfiguredOperation) -> bool:
+    if operation.name not in _CHECKED_OPERATIONS or not 0 < (operation.timeout_ms or 0) < _SHORT_MS:
         return False
-    advised = _advised_ms(incident, resource, operation.name) or _usual_ms(resource.agent or "", operation.name)
+    advised = _advised_ms(incident, resource, operation.name) or _assumed_advised_ms(
+        resource.agent or "", operation.name
+    )
     return (operation.timeout_ms or 0) < advised
 
 
-def _usual_ms(agent: str, operation: str) -> int:
+def _assumed_advised_ms(agent: str, operation: str) -> int:
     """Return the advised timeout to assume without meta-data; 0 for third-party agents, which may advise short ones."""
     if agent.split(":")[1:-1] not in ([], ["heartbeat"], ["pacemaker"]):
         return 0
@@ -173,12 +179,12 @@ def _usual_ms(agent: str, operation: str) -> int:
 
 def _ocf_primitives(incident: Incident) -> list[ConfiguredResource]:
     """Return the primitives that have an OCF agent, and therefore meta-data."""
-    found = (resource for resource in _complete_primitives(incident) if resource.agent != REMOTE)
-    return [resource for resource in found if (resource.agent or "").startswith("ocf:")]
+    resources = (resource for resource in _complete_primitives(incident) if resource.agent != REMOTE_AGENT)
+    return [resource for resource in resources if (resource.agent or "").startswith("ocf:")]
 
 
 @check("advised-timeouts", needs_configuration)
-def _advised_timeouts(incident: Incident) -> Verdicts:
+def _check_advised_timeouts(incident: Incident) -> Verdicts:
     for resource in _ocf_primitives(incident):
         metadata = _agent_metadata(incident, resource.agent or "")
         yield PASSED if metadata else MissingInput("agents.txt")
@@ -186,7 +192,9 @@ def _advised_timeouts(incident: Incident) -> Verdicts:
         used += ["promote", "demote"] if is_promotable(incident, resource.id) else []
         for name in used if metadata else ():
             advised, timeout = _advised_ms(incident, resource, name) or 0, timeout_ms(incident, resource, name)
-            is_short = any(row.name == name and _is_short(incident, resource, row) for row in resource.operations)
+            is_short = any(
+                row.name == name and _is_short_timeout(incident, resource, row) for row in resource.operations
+            )
             if timeout < advised and not is_short:  # short timeouts have their own check
                 configured = [row.source for row in resource.operations if row.name == name] or [resource.source]
                 yield Violation(
@@ -195,28 +203,30 @@ def _advised_timeouts(incident: Incident) -> Verdicts:
                     set_timeout(incident, resource.id, name, None if name == "monitor" else 0, advised // 1000),
                     resource=resource.id,
                     operation=name,
-                    timeout=seconds(timeout),
-                    advised=seconds(advised),
+                    timeout=format_seconds(timeout),
+                    advised=format_seconds(advised),
                 )
 
 
 @check("parameters", needs_configuration)
-def _parameters(incident: Incident) -> Verdicts:
+def _check_parameters(incident: Incident) -> Verdicts:
     from difflib import get_close_matches  # noqa: PLC0415 - a report makes other checks of this module, but not this one
 
     for resource in _ocf_primitives(incident):
         metadata = _agent_metadata(incident, resource.agent or "")
         yield PASSED if metadata else MissingInput("agents.txt")
-        known = {row.name: row for agent in metadata for row in agent.parameters or ()}
-        given, steps = {**resource.by_rule, **resource.parameters}, [show_resource(incident, resource.id)]
-        for name in (name for name in given if known and name not in known and name not in _READ_BY_LIBRARY):
-            similar = next(iter(get_close_matches(name, known.keys() - given.keys(), 1)), None)
+        supported = {row.name: row for agent in metadata for row in agent.parameters or ()}
+        configured, steps = {**resource.by_rule, **resource.parameters}, [show_resource(incident, resource.id)]
+        for name in (
+            name for name in configured if supported and name not in supported and name not in _READ_BY_LIBRARY
+        ):
+            similar = next(iter(get_close_matches(name, supported.keys() - configured.keys(), 1)), None)
             sources = [resource.parameter_sources.get(name), metadata[0].source]
             words: Words = {"parameter": name, "agent": resource.agent, "similar": similar}
             yield Violation("misspelt" if similar else "unknown", sources, steps, resource=resource.id, **words)
         merged = resource_of(incident, resource.id) or resource  # pcs shows only one of several sets of parameters
-        unset = known.keys() - {*given, *merged.parameters, *merged.by_rule}
-        for name in (name for name, row in known.items() if row.required and not row.default and name in unset):
+        unset = supported.keys() - {*configured, *merged.parameters, *merged.by_rule}
+        for name in (name for name, row in supported.items() if row.required and not row.default and name in unset):
             words = {"parameter": name, "agent": resource.agent}
             yield Violation("required", [resource.source, metadata[0].source], steps, resource=resource.id, **words)
 
@@ -225,66 +235,73 @@ def _uses_only_agents(incident: Incident, name: str, agents: tuple[str, ...]) ->
     return all(agent_type(agent_of(incident, inner)) in agents for inner in primitives_in(incident, name))
 
 
-def _is_everywhere(incident: Incident, name: str) -> bool:
+def _is_location_irrelevant(incident: Incident, name: str) -> bool:
     """Say whether a resource's location is irrelevant: it is a plain clone, a fence device or a remote connection."""
     resource = resource_of(incident, name)
-    if resource is None or resource.agent == REMOTE or (resource.agent or "").startswith("stonith:"):
+    if resource is None or resource.agent == REMOTE_AGENT or (resource.agent or "").startswith("stonith:"):
         return True
     return (resource.kind in CLONES or clone_of(incident, name) is not None) and not is_promotable(incident, name)
 
 
 def _mandatory_pairs(incident: Incident, kind: str) -> Iterator[tuple[str, str, Constraint]]:
     """Yield (required resource, dependent resource, constraint) for each mandatory constraint between two resources."""
-    for tie in constraint_edges(incident):
-        if tie.kind == kind and tie.is_mandatory and tie.constraint and not tie.constraint.resources[2:]:
-            yield tie.needed, tie.dependent, tie.constraint
+    for edge in constraint_edges(incident):
+        if edge.kind == kind and edge.is_mandatory and edge.constraint and not edge.constraint.resources[2:]:
+            yield edge.needed, edge.dependent, edge.constraint
 
 
 @check("order-and-colocation", needs_configuration)
-def _order_and_colocation(incident: Incident) -> Verdicts:
+def _check_order_and_colocation(incident: Incident) -> Verdicts:
     if not is_configuration_complete(incident):
         yield NO_CIB
         return
     for first, then, order in _mandatory_pairs(incident, "order"):
-        is_local = _uses_only_agents(incident, first, (*_STORAGE, *_ADDRESSES))
+        is_local = _uses_only_agents(incident, first, (*_STORAGE_AGENTS, *_ADDRESS_AGENTS))
         is_service = is_promotable(incident, first) and not is_local  # which its clients reach over the network
-        if is_service or _is_everywhere(incident, first) or _is_everywhere(incident, then):
+        if is_service or _is_location_irrelevant(incident, first) or _is_location_irrelevant(incident, then):
             continue
         level = CheckLevel.AT_RISK if is_local else CheckLevel.ADVICE
         steps = add_colocation(incident, then, first)
-        fault = Violation("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
+        violation = Violation("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
         is_placed = any(is_linked(incident, kind, then, first) for kind in ("colocation", "anti-colocation"))
-        yield PASSED if is_placed or _share_their_only_node(incident, first, then) else fault
+        yield PASSED if is_placed or _share_their_only_node(incident, first, then) else violation
     for storage, user, colocation in _mandatory_pairs(incident, "colocation"):
-        if _uses_only_agents(incident, storage, _STORAGE) and not _uses_only_agents(incident, user, _ADDRESSES):
-            fault = Violation(
+        if _uses_only_agents(incident, storage, _STORAGE_AGENTS) and not _uses_only_agents(
+            incident, user, _ADDRESS_AGENTS
+        ):
+            violation = Violation(
                 "no-order", [colocation.source], add_order(incident, storage, user), resource=user, first=storage
             )
             is_ordered = is_linked(incident, "order", user, storage) or is_linked(incident, "order", storage, user)
-            yield PASSED if is_ordered else fault
+            yield PASSED if is_ordered else violation
 
 
 def _share_their_only_node(incident: Incident, *names: str) -> bool:
     """Say whether location constraints restrict the resources to the same single node."""
     instances = [instances_of(incident).get(inner) for name in names for inner in primitives_in(incident, name)]
-    nodes = {node for found in instances if found for node in allowed_nodes(incident, found[0])}
+    nodes = {
+        node
+        for resource_instances in instances
+        if resource_instances
+        for node in allowed_nodes(incident, resource_instances[0])
+    }
     return all(instances) and len(nodes) == 1
 
 
 @check("stickiness", needs_configuration)
-def _stickiness(incident: Incident) -> Verdicts:
+def _check_stickiness(incident: Incident) -> Verdicts:
     for constraint in configuration_of(incident).constraints:
         name, score = next(iter(constraint.resources), ""), score_of(constraint.score)
         is_preference = constraint.kind == "location" and constraint.node and score > 0
         if (
             not is_preference
             or (constraint.id or "").startswith(MOVE_CONSTRAINT_PREFIXES)
-            or _is_everywhere(incident, name)
+            or _is_location_irrelevant(incident, name)
         ):
             continue
         if is_promotable(incident, name):
             continue  # the agent's scores decide
-        stickiness, margin = _stickiness_of(incident, name), score - _next_best(incident, name, constraint.node)
+        stickiness, margin = _stickiness_of(incident, name), score - _next_best_score(incident, name, constraint.node)
         if stickiness >= margin:
             yield PASSED
         else:
@@ -303,18 +320,18 @@ def _stickiness_of(incident: Incident, name: str) -> int:
     return total_score(score_of(meta_of(incident, member, "resource-stickiness")[0] or default) for member in members)
 
 
-def _next_best(incident: Incident, name: str, node: str | None) -> int:
+def _next_best_score(incident: Incident, name: str, node: str | None) -> int:
     """Return the highest preference of a resource for another node."""
     return max((score for other, score in _preferences(incident).get(name, ()) if other != node), default=0)
 
 
 @per_incident
 def _preferences(incident: Incident) -> dict[str, list[tuple[str, int]]]:
-    found: dict[str, list[tuple[str, int]]] = {}
+    preferences: dict[str, list[tuple[str, int]]] = {}
     for row in configuration_of(incident).constraints:
         if row.kind == "location" and row.node and row.resources and score_of(row.score) > 0:
-            found.setdefault(row.resources[0], []).append((row.node, score_of(row.score)))
-    return found
+            preferences.setdefault(row.resources[0], []).append((row.node, score_of(row.score)))
+    return preferences
 
 
 def _hana_stickiness(incident: Incident) -> Verdicts:
@@ -323,14 +340,14 @@ def _hana_stickiness(incident: Incident) -> Verdicts:
         value, source = meta_of(incident, resource, "resource-stickiness")
         words = {name: guide[name] for name in ("vendor", "platform", "date", "advised")}
         steps = set_meta(incident, resource.id, "resource-stickiness", str(guide["advised"]))
-        fault = Violation(
+        violation = Violation(
             "guide", [source or resource.source], steps, resource=resource.id, value=value or "0", **words
         )
-        yield PASSED if score_of(value) >= guide["advised"] else fault
+        yield PASSED if score_of(value) >= guide["advised"] else violation
 
 
 @check("failures-expire", needs_configuration)
-def _failures_expire(incident: Incident) -> Verdicts:
+def _check_failures_expire(incident: Incident) -> Verdicts:
     limited = [resource for resource in primitives(incident) if _can_reach_threshold(incident, resource)]
     never_expiring = [row for row in limited if not milliseconds(meta_of(incident, row, "failure-timeout")[0])]
     if not never_expiring:
@@ -354,7 +371,7 @@ def _can_reach_threshold(incident: Incident, resource: ConfiguredResource) -> bo
 
 
 @check("on-fail-block", needs_configuration)
-def _on_fail_block(incident: Incident) -> Verdicts:
+def _check_on_fail_block(incident: Incident) -> Verdicts:
     operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
     if blocks := [(resource, operation) for resource, operation in operations if operation.on_fail == "block"]:
         named = (
@@ -369,7 +386,7 @@ def _on_fail_block(incident: Incident) -> Verdicts:
 
 
 @check("on-fail-ignore", needs_configuration)
-def _on_fail_ignore(incident: Incident) -> Verdicts:
+def _check_on_fail_ignore(incident: Incident) -> Verdicts:
     for resource in primitives(incident):
         monitors = _monitors_of(resource)
         if monitors and all(monitor.on_fail == "ignore" for monitor in monitors):

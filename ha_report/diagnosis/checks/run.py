@@ -26,7 +26,7 @@ def checks_in(subject: str) -> dict[str, Check]:
 
 @per_incident
 def checks_of(incident: Incident) -> tuple[CheckResult, ...]:
-    """Return the results of all checks: faults (worst first), then skipped, passed and inapplicable checks."""
+    """Return the results of all checks: violations (worst first), then skipped, passed and inapplicable checks."""
     results = (result for subject in SUBJECTS for result in _results_in(incident, subject))
     outcomes, levels = list(CheckOutcome), [*CheckLevel, None]
     return tuple(sorted(results, key=lambda result: (outcomes.index(result.outcome), levels.index(result.level))))
@@ -39,23 +39,23 @@ def _results_in(incident: Incident, subject: str) -> Iterator[CheckResult]:
 def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckResult]:
     """Yield the results of one check."""
     verdicts = list(checks_in(subject)[check](incident))
-    faults = [verdict for verdict in verdicts if isinstance(verdict, Violation)]
+    violations = [verdict for verdict in verdicts if isinstance(verdict, Violation)]
     missing_files = tuple(dict.fromkeys(verdict.file for verdict in verdicts if isinstance(verdict, MissingInput)))
-    yield from (fault_result(incident, subject, check, fault) for fault in faults)
+    yield from (violation_result(incident, subject, check, violation) for violation in violations)
     if missing_files:
         yield _result(subject, check, CheckOutcome.NOT_MADE)._replace(lacks=missing_files)
-    elif not faults:
+    elif not violations:
         yield _result(subject, check, CheckOutcome.PASSED if verdicts else CheckOutcome.NOT_APPLICABLE)
 
 
-def faults_of(incident: Incident, subject: str, check: str) -> list[Violation]:
-    """Return the faults that one check finds, without reading its texts."""
+def violations_of(incident: Incident, subject: str, check: str) -> list[Violation]:
+    """Return the violations that one check finds, without reading its texts."""
     return [verdict for verdict in checks_in(subject)[check](incident) if isinstance(verdict, Violation)]
 
 
-def fault_result(incident: Incident, subject: str, check: str, fault: Violation) -> CheckResult:
-    """Build the result for a fault from the texts of its check."""
-    text, words = check_texts(subject)[check].faults[fault.kind], fault.words
+def violation_result(incident: Incident, subject: str, check: str, violation: Violation) -> CheckResult:
+    """Build the result for a violation from the texts of its check."""
+    text, words = check_texts(subject)[check].faults[violation.kind], violation.words
     count = words.get("count")
     if text.plural and isinstance(count, int):
         sentence = Phrase.counted(text.sentence, text.plural, count, **words)
@@ -63,14 +63,14 @@ def fault_result(incident: Incident, subject: str, check: str, fault: Violation)
         sentence = Phrase(text.sentence, **words)
     introduction = [Phrase(text.fix, **words)] if text.fix else []
     return _result(subject, check, CheckOutcome.FAILED)._replace(
-        level=max(CheckLevel(text.level), fault.at_most, key=list(CheckLevel).index),
-        resource=fault.resource,
-        node=fault.node,
+        level=max(CheckLevel(text.level), violation.at_most, key=list(CheckLevel).index),
+        resource=violation.resource,
+        node=violation.node,
         sentence=sentence,
         why=Phrase(text.why, **words),
-        proof=quotes(incident, fault.sources)[:_MAX_LINES],
-        fix=for_this_cluster(incident, [*introduction, *fault.steps]),
-        verify=for_this_cluster(incident, fault.verify),
+        proof=quotes(incident, violation.sources)[:_MAX_LINES],
+        fix=for_this_cluster(incident, [*introduction, *violation.steps]),
+        verify=for_this_cluster(incident, violation.verify),
     )
 
 

@@ -10,14 +10,14 @@ from ha_report.diagnosis.checks.cluster import (
     corosync_settings,
     corosync_source,
     devices,
+    format_seconds,
+    format_values_by_node,
     full_nodes,
     has_quorum_device,
     is_configuration_complete,
     node_count,
     resources_with_agent,
-    rows_of_node,
-    seconds,
-    values_by_node,
+    system_facts_by_name,
 )
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
@@ -47,7 +47,7 @@ from ha_report.placement.cib.values import boolean, is_true, milliseconds, whole
 
 _NO_SETTINGS, _NO_HEADER = MissingInput("sbd.env"), MissingInput("sbd.txt")
 _DISK = lazy_compile(r"[^\s,;]+")
-_UNSTABLE = lazy_compile(r"/dev/(?:(?:sd|vd|xvd|hd)[a-z]+\d*|nvme\d+n\d+(?:p\d+)?|dm-\d+)")
+_UNSTABLE_DISK_NAME = lazy_compile(r"/dev/(?:(?:sd|vd|xvd|hd)[a-z]+\d*|nvme\d+n\d+(?:p\d+)?|dm-\d+)")
 _DEFAULT_WATCHDOG_S = 5
 _DEFAULT_FENCING_MS = 60_000
 _DEFAULT_SYNC_MS = 30_000  # corosync-qdevice(8)
@@ -85,7 +85,7 @@ def _has_disks(incident: Incident) -> bool:
     return bool(_sbd_devices(incident) or _setting_by_node(incident, "SBD_DEVICE"))
 
 
-def _has_settings(incident: Incident) -> Verdict:
+def _settings_verdict(incident: Incident) -> Verdict:
     return PASSED if _settings(incident) else _NO_SETTINGS
 
 
@@ -95,12 +95,12 @@ def _headers(incident: Incident) -> list[SbdHeader]:
 
 
 @check("sbd-watchdog", _needs_sbd)
-def _watchdog(incident: Incident) -> Verdicts:
-    yield _has_settings(incident)
-    listed_on = {node: facts.watchdogs for node, facts in machine_facts(incident) if facts.watchdogs}
+def _check_watchdog(incident: Incident) -> Verdicts:
+    yield _settings_verdict(incident)
+    watchdogs_by_node = {node: facts.watchdogs for node, facts in machine_facts(incident) if facts.watchdogs}
     for node, setting in _setting_by_node(incident, "SBD_WATCHDOG_DEV").items():
-        path = rows_of_node(incident, node, "paths").get(setting.value) if node else None
-        others = listed_on.get(node, ()) if re.fullmatch(r"/dev/watchdog\d+", setting.value) else ()
+        path = system_facts_by_name(incident, node, "paths").get(setting.value) if node else None
+        others = watchdogs_by_node.get(node, ()) if re.fullmatch(r"/dev/watchdog\d+", setting.value) else ()
         steps = [cluster_daemons.WATCHDOG_FILES.on(node)]
         if setting.value == "/dev/null":
             yield Violation("off", [setting.source], steps, node=node)
@@ -112,7 +112,7 @@ def _watchdog(incident: Incident) -> Verdicts:
 
 
 @check("sbd-msgwait", _needs_sbd, _needs_disks)
-def _msgwait(incident: Incident) -> Verdicts:
+def _check_msgwait(incident: Incident) -> Verdicts:
     yield PASSED if _headers(incident) else _NO_HEADER
     for header in _headers(incident):
         if header.msgwait_s < 2 * header.watchdog_s:
@@ -122,13 +122,13 @@ def _msgwait(incident: Incident) -> Verdicts:
 
 
 @check("sbd-fencing-timeout", _needs_sbd)
-def _fencing_timeout(incident: Incident) -> Verdicts:
+def _check_fencing_timeout(incident: Incident) -> Verdicts:
     header = max(_headers(incident), key=lambda row: row.msgwait_s, default=None)
     for device in _sbd_devices(incident):
-        yield _timeout_of(incident, device, header) if header else _NO_HEADER
+        yield _timeout_verdict(incident, device, header) if header else _NO_HEADER
 
 
-def _timeout_of(incident: Incident, device: ConfiguredResource, header: SbdHeader) -> Verdict:
+def _timeout_verdict(incident: Incident, device: ConfiguredResource, header: SbdHeader) -> Verdict:
     parameter = (
         "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
     )
@@ -152,38 +152,44 @@ def _timeout_of(incident: Incident, device: ConfiguredResource, header: SbdHeade
         at_most=failing_if(timeout_ms < msgwait_ms and has_no_fallback and not fences_by_watchdog(incident)),
         resource=device.id,
         setting=name,
-        timeout=seconds(timeout_ms),
+        timeout=format_seconds(timeout_ms),
         msgwait=header.msgwait_s,
     )
 
 
 @check("sbd-disk-names", _needs_sbd, _needs_disks)
-def _disk_names(incident: Incident) -> Verdicts:
-    yield _has_settings(incident)
+def _check_disk_names(incident: Incident) -> Verdicts:
+    yield _settings_verdict(incident)
     for setting in {row.value: row for row in _setting_by_node(incident, "SBD_DEVICE").values()}.values():
         disks = _DISK.findall(setting.value)
-        if unstable := [disk for disk in disks if _UNSTABLE.fullmatch(disk)]:
+        if unstable := [disk for disk in disks if _UNSTABLE_DISK_NAME.fullmatch(disk)]:
             yield Violation("unstable", [setting.source], [cluster_daemons.SBD_SETTINGS], disks=listed(unstable))
         if len(disks) > len([part for part in setting.value.split(";") if part.strip()]):
             yield Violation("separator", [setting.source], [cluster_daemons.SBD_SETTINGS])
 
 
 @check("sbd-slots", _needs_sbd, _needs_disks)
-def _slots(incident: Incident) -> Verdicts:
+def _check_slots(incident: Incident) -> Verdicts:
     disks: dict[str | None, dict[str, SbdSlot]] = defaultdict(dict)
     for slot in (slot for _, facts in machine_facts(incident) for slot in facts.sbd_slots):
         disks[slot.disk][slot.node.lower()] = slot
     yield PASSED if disks else _NO_HEADER
     for node in full_nodes(incident):
         if lacking := [disk for disk, slots in disks.items() if node.lower() not in slots]:
-            yield _without_slot(incident, node, {disk: disks[disk] for disk in lacking}, len(disks))
+            yield _missing_slot_violation(incident, node, {disk: disks[disk] for disk in lacking}, len(disks))
         messages = (slots[node.lower()] for slots in disks.values() if node.lower() in slots)
-        if old := [slot for slot in messages if slot.message not in ("clear", "test")]:
-            steps = [fence_devices.CLEAR_SBD_SLOT.given(sbd_device=slot.disk, target=node) for slot in old]
-            yield Violation("message", [slot.source for slot in old], steps, node=node, message=old[0].message)
+        if uncleared_slots := [slot for slot in messages if slot.message not in ("clear", "test")]:
+            steps = [fence_devices.CLEAR_SBD_SLOT.given(sbd_device=slot.disk, target=node) for slot in uncleared_slots]
+            yield Violation(
+                "message",
+                [slot.source for slot in uncleared_slots],
+                steps,
+                node=node,
+                message=uncleared_slots[0].message,
+            )
 
 
-def _without_slot(
+def _missing_slot_violation(
     incident: Incident, node: str, lacking: dict[str | None, dict[str, SbdSlot]], listed_disks: int
 ) -> Violation:
     configured = max(
@@ -205,7 +211,7 @@ def _without_slot(
 
 
 @check("sbd-same-disks", _needs_sbd, _needs_disks)
-def _same_disks(incident: Incident) -> Verdicts:
+def _check_same_disks(incident: Incident) -> Verdicts:
     lists = {
         node or row.source.file: (row.value, row.source)
         for node, row in _setting_by_node(incident, "SBD_DEVICE").items()
@@ -216,7 +222,7 @@ def _same_disks(incident: Incident) -> Verdicts:
     disks = {place: ";".join(sorted(_DISK.findall(value))) for place, (value, _) in lists.items()}
     if len(set(disks.values())) > 1:
         sources = [source for _, source in lists.values()]
-        yield Violation("differ", sources, [cluster_daemons.SBD_SETTINGS], values=values_by_node(disks))
+        yield Violation("differ", sources, [cluster_daemons.SBD_SETTINGS], values=format_values_by_node(disks))
     elif without_disks := [node for node in _settings(incident) if node and node not in lists]:
         sources = [next(iter(_settings(incident)[node].values())).source for node in without_disks]
         yield Violation("unset", sources, [cluster_daemons.SBD_SETTINGS], nodes=listed(without_disks))
@@ -225,8 +231,8 @@ def _same_disks(incident: Incident) -> Verdicts:
 
 
 @check("sbd-watches-pacemaker", _needs_sbd)
-def _watches_pacemaker(incident: Incident) -> Verdicts:
-    yield _has_settings(incident)
+def _check_watches_pacemaker(incident: Incident) -> Verdicts:
+    yield _settings_verdict(incident)
     for node, setting in _setting_by_node(incident, "SBD_PACEMAKER").items():
         if not is_true(setting.value):
             yield Violation(
@@ -241,7 +247,7 @@ def _watchdog_timeouts(incident: Incident) -> list[tuple[int, SbdSetting | None]
 
 
 @check("sbd-diskless-timeout", _needs_sbd)
-def _diskless_timeout(incident: Incident) -> Verdicts:
+def _check_diskless_timeout(incident: Incident) -> Verdicts:
     name, value = fencing_option(incident, "watchdog-timeout")
     is_derived = (value or "").startswith("-")  # Pacemaker then takes twice the watchdog's
     if _has_disks(incident) or fencing_is_off(incident) or (devices(incident) and not fences_by_watchdog(incident)):
@@ -268,13 +274,13 @@ def _diskless_timeout(incident: Incident) -> Verdicts:
         set_property(incident, name, f"{2 * watchdog_s}s"),
         at_most=failing_if(is_configuration_complete(incident)),
         setting=name,
-        timeout=seconds(milliseconds(value)),
+        timeout=format_seconds(milliseconds(value)),
         watchdog=watchdog_s,
     )
 
 
 @check("sbd-diskless-quorum", _needs_sbd)
-def _diskless_quorum(incident: Incident) -> Verdicts:
+def _check_diskless_quorum(incident: Incident) -> Verdicts:
     if _has_disks(incident) or not fences_by_watchdog(incident):
         return
     if not corosync_settings(incident):
@@ -289,7 +295,7 @@ def _diskless_quorum(incident: Incident) -> Verdicts:
 
 
 @check("sbd-quorum-device", _needs_sbd)
-def _quorum_device(incident: Incident) -> Verdicts:
+def _check_quorum_device(incident: Incident) -> Verdicts:
     if _has_disks(incident):
         return
     if not corosync_settings(incident):
@@ -303,7 +309,11 @@ def _quorum_device(incident: Incident) -> Verdicts:
             setting.source if setting else None,
             corosync_source(incident, "quorum.device.sync_timeout", "quorum.device.model"),
         ]
-        times: Words = {"watchdog": watchdog_s, "sync": seconds(sync_ms), "least": sync_ms // 1000 + _SYNC_MARGIN_S}
+        times: Words = {
+            "watchdog": watchdog_s,
+            "sync": format_seconds(sync_ms),
+            "least": sync_ms // 1000 + _SYNC_MARGIN_S,
+        }
         yield (
             PASSED
             if watchdog_s * 1000 > sync_ms

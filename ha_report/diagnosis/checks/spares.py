@@ -7,10 +7,10 @@ from itertools import pairwise
 from ha_report.diagnosis.advice import add_order, cluster_daemons, networking, reprobe_command, system
 from ha_report.diagnosis.checks.cluster import (
     CheckedService,
+    format_values_by_node,
     needs_configuration,
     resources_with_agent,
     services,
-    values_by_node,
 )
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
@@ -47,7 +47,7 @@ from ha_report.incident.tolerances import EXPIRES_SOON
 from ha_report.incident.wording.phrases import format_date_time, listed
 from ha_report.placement.cib_at_time import latest_cib
 
-_ACCOUNTS = ("user", "pgdba")
+_ACCOUNT_PARAMETERS = ("user", "pgdba")
 
 
 def _service_check(name: str) -> Callable[[Callable[[Incident, CheckedService], Verdicts]], Check]:
@@ -62,13 +62,15 @@ def _check_all_services(check_service: Callable[[Incident, CheckedService], Verd
         yield from check_service(incident, service)
 
 
-def _faults(incident: Incident, service: CheckedService, *kinds: str) -> Iterator[Violation]:
+def _violations_on_spares(incident: Incident, service: CheckedService, *kinds: str) -> Iterator[Violation]:
     """Yield the faults of these kinds on a service's spare nodes, each with all nodes that have it."""
     resource = service.configured
     groups: dict[tuple[str, str | None], dict[str, inquiry.Fault]] = {}
     for node in service.spares:
         for fault in start_faults(incident, resource.id, node):
-            if fault.kind in kinds and (fault.rc or fault.kind != "no-path" or not _is_tested(incident, service)):
+            if fault.kind in kinds and (
+                fault.rc or fault.kind != "no-path" or not _were_needs_tested(incident, service)
+            ):
                 groups.setdefault((fault.kind, fault.culprit), {})[node] = fault
     for (kind, subject), by_node in groups.items():
         faults = list(by_node.values())
@@ -86,7 +88,7 @@ def _faults(incident: Incident, service: CheckedService, *kinds: str) -> Iterato
         )
 
 
-def _is_tested(incident: Incident, service: CheckedService) -> bool:
+def _were_needs_tested(incident: Incident, service: CheckedService) -> bool:
     """Say whether the service's requirements were tested on its spare nodes.
 
     If so, a mere difference is not reported.
@@ -107,44 +109,44 @@ def _address_verdicts(incident: Incident, service: CheckedService, *kinds: str) 
 
     if agent_type(service.configured.agent) in ("IPaddr2", "IPaddr"):
         yield from _data_verdicts(service, "ip_addr.txt", is_known)
-        yield from _faults(incident, service, *kinds)
+        yield from _violations_on_spares(incident, service, *kinds)
 
 
 @_service_check("address-network")
-def _address_network(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_address_network(incident: Incident, service: CheckedService) -> Verdicts:
     if needs_route(service.configured.parameters):
         yield from _address_verdicts(incident, service, "no-segment", "interface-down")
 
 
 @_service_check("address-interface")
-def _address_interface(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_address_interface(incident: Incident, service: CheckedService) -> Verdicts:
     if service.configured.parameters.get("nic"):
         yield from _address_verdicts(incident, service, "no-interface")
 
 
 @check("interface-names", needs_configuration)
-def _interface_names(incident: Incident) -> Verdicts:
+def _check_interface_names(incident: Incident) -> Verdicts:
     for resource, address in address_resources(incident):
         if resource.parameters.get("nic") or "nic" in resource.by_rule:
             continue
-        found = interfaces_in_segment(incident, address)
-        names = {name for name, _ in found.values()}
+        interfaces = interfaces_in_segment(incident, address)
+        names = {name for name, _ in interfaces.values()}
         if len(names) <= 1:
             yield PASSED if len(last_networks(incident)) > 1 else MissingInput("ip_addr.txt")
             continue
         yield Violation(
             "differ",
-            [resource.parameter_sources["ip"], *(source for _, source in found.values())],
+            [resource.parameter_sources["ip"], *(source for _, source in interfaces.values())],
             [networking.CONNECTED_ROUTE.given(ip=address)],
             verify=[networking.CONNECTED_ROUTE.given(ip=address)],
             resource=resource.id,
             address=address,
-            told=values_by_node({node: name for node, (name, _) in found.items()}),
+            told=format_values_by_node({node: name for node, (name, _) in interfaces.items()}),
         )
 
 
 @_service_check("agents-installed")
-def _agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
     name, agent, cib = service.configured.id, service.configured.agent, latest_cib(incident)
     bans = (ban for instance in service.instances for ban in instance.bans if ban.operation != "start")
     refused = {ban.node.name: ban.line for ban in bans if ban.node and ban.rc == OcfRc.NOT_INSTALLED}
@@ -153,7 +155,7 @@ def _agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
         "agents.txt",
         lambda node: node in refused or agent_on(incident, node, agent) or unit_of(incident, node, agent),
     )
-    faults = list(_faults(incident, service, "no-agent", "unit-masked"))
+    faults = list(_violations_on_spares(incident, service, "no-agent", "unit-masked"))
     yield from faults
     if cib and not faults and (nodes := [node for node in service.spares if node in refused]):
         sources = [cib.source(refused[node]) for node in nodes]
@@ -163,9 +165,9 @@ def _agents_installed(incident: Incident, service: CheckedService) -> Verdicts:
 
 
 @_service_check("files-present")
-def _files_present(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_files_present(incident: Incident, service: CheckedService) -> Verdicts:
     resource = service.configured
-    yield from _faults(incident, service, "no-path")
+    yield from _violations_on_spares(incident, service, "no-path")
     for parameter, path in resource.parameters.items():
         if path.startswith("/") and has_fixed_content(path) and not is_below(path, *cluster_mounts(incident)):
             rows = {node: status_of(incident, node, path) for node in (*service.runs_on, *service.spares)}
@@ -175,7 +177,7 @@ def _files_present(incident: Incident, service: CheckedService) -> Verdicts:
             if (
                 len({row.checksum for row in sums.values()}) > 1
                 and not is_equivalent
-                and not _is_tested(incident, service)
+                and not _were_needs_tested(incident, service)
             ):
                 steps = [cluster_daemons.FILE_SUM.given(file=path)]
                 sources = [resource.parameter_sources.get(parameter), *(row.source for row in sums.values())]
@@ -183,19 +185,19 @@ def _files_present(incident: Incident, service: CheckedService) -> Verdicts:
 
 
 @_service_check("accounts-present")
-def _accounts_present(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_accounts_present(incident: Incident, service: CheckedService) -> Verdicts:
     resource = service.configured
-    yield from _faults(incident, service, "no-account")
-    for account in filter(None, map(resource.parameters.get, _ACCOUNTS)):
+    yield from _violations_on_spares(incident, service, "no-account")
+    for account in filter(None, map(resource.parameters.get, _ACCOUNT_PARAMETERS)):
         rows = {node: account_of(incident, node, account) for node in (*service.runs_on, *service.spares)}
         yield from _data_verdicts(service, "accounts.txt", rows.get)
         known = {node: row for node, row in rows.items() if row and row.uid is not None}
         if (
             len({row.uid for row in known.values()}) > 1
             and resources_with_agent(incident, "Filesystem")
-            and not _is_tested(incident, service)
+            and not _were_needs_tested(incident, service)
         ):
-            ids = values_by_node({node: str(row.uid) for node, row in known.items()})
+            ids = format_values_by_node({node: str(row.uid) for node, row in known.items()})
             steps = [system.USER.given(name=account)]
             yield Violation(
                 "ids", [row.source for row in known.values()], steps, resource=resource.id, account=account, values=ids
@@ -203,7 +205,7 @@ def _accounts_present(incident: Incident, service: CheckedService) -> Verdicts:
 
 
 @_service_check("certificates")
-def _certificates(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_certificates(incident: Incident, service: CheckedService) -> Verdicts:
     name = service.configured.id
     for node in (*service.runs_on, *service.spares):
         for path, end_us, source in certificates_of(incident, node, name):
@@ -218,11 +220,11 @@ def _certificates(incident: Incident, service: CheckedService) -> Verdicts:
 @per_incident
 def _servers(incident: Incident) -> dict[int, dict[str, ListeningPort]]:
     """Return the resources that listen on each port; no clones, as those run on the other node already."""
-    found: dict[int, dict[str, ListeningPort]] = {}
+    servers: dict[int, dict[str, ListeningPort]] = {}
     for service in services(incident):
         for port in ports_of(incident, service.runs_on[0], service.configured.id) if len(service.runs_on) == 1 else ():
-            found.setdefault(port.port, {})[service.configured.id] = port
-    return found
+            servers.setdefault(port.port, {})[service.configured.id] = port
+    return servers
 
 
 def _may_be_connected(incident: Incident, node: str, resource: str, port: int) -> bool:
@@ -235,7 +237,7 @@ def _may_be_connected(incident: Incident, node: str, resource: str, port: int) -
 
 
 @_service_check("order-of-clients")
-def _order_of_clients(incident: Incident, service: CheckedService) -> Verdicts:
+def _check_order_of_clients(incident: Incident, service: CheckedService) -> Verdicts:
     name, node = service.configured.id, next(iter(service.runs_on), "")
     wanted = [(host, port, source) for host, port, source in possible_hosts(incident, node, name) if port]
     local = {"localhost", "127.0.0.1", *(address for _, address in address_resources(incident))} if wanted else set()
@@ -247,7 +249,7 @@ def _order_of_clients(incident: Incident, service: CheckedService) -> Verdicts:
             is_ordered = is_linked(incident, "order", name, server) or is_linked(incident, "order", server, name)
             steps = add_order(incident, server, name)
             level = CheckLevel.AT_RISK if _may_be_connected(incident, node, name, port) else CheckLevel.ADVICE
-            fault = Violation(
+            violation = Violation(
                 "none", [source, listener.source], steps, at_most=level, resource=name, first=server, port=str(port)
             )
-            yield PASSED if is_ordered else fault
+            yield PASSED if is_ordered else violation

@@ -66,12 +66,12 @@ def _value(options: dict[str, Setting], name: str, default: str) -> str:
 
 
 @check("drbd-fencing", needs_configuration)
-def _drbd_fencing(incident: Incident) -> Verdicts:
+def _check_drbd_fencing(incident: Incident) -> Verdicts:
     for resource in resources_with_agent(incident, "drbd"):
-        if (found := _drbd_options(incident, resource)) is None:
+        if (drbd_config := _drbd_options(incident, resource)) is None:
             yield MissingInput("drbd.conf")
             continue
-        options, source = found
+        options, source = drbd_config
         has_policy = _value(options, "fencing", "dont-care") != "dont-care"
         steps = [storage.DRBD_CONFIGURATION.given(name=resource.parameters["drbd_resource"])]
         if _value(options, "quorum", "off") != "off" or (
@@ -84,44 +84,46 @@ def _drbd_fencing(incident: Incident) -> Verdicts:
 
 
 @check("drbd-protocol", needs_configuration)
-def _drbd_protocol(incident: Incident) -> Verdicts:
+def _check_drbd_protocol(incident: Incident) -> Verdicts:
     for resource in resources_with_agent(incident, "drbd"):
-        if (found := _drbd_options(incident, resource)) is None:
+        if (drbd_config := _drbd_options(incident, resource)) is None:
             yield MissingInput("drbd.conf")
-        elif (protocol := _value(found[0], "protocol", "C").upper()) == "C":
+        elif (protocol := _value(drbd_config[0], "protocol", "C").upper()) == "C":
             yield PASSED
         else:
             steps = [storage.DRBD_CONFIGURATION.given(name=resource.parameters["drbd_resource"])]
             yield Violation(
-                "asynchronous", [found[0]["protocol"].source], steps, resource=resource.id, protocol=protocol
+                "asynchronous", [drbd_config[0]["protocol"].source], steps, resource=resource.id, protocol=protocol
             )
 
 
 @check("drbd-state", needs_configuration)
-def _drbd_state(incident: Incident) -> Verdicts:
+def _check_drbd_state(incident: Incident) -> Verdicts:
     if not resources_with_agent(incident, "drbd"):
         return
     newest = {node: facts.drbd_connections for node, facts in machine_facts(incident) if facts.drbd_connections}
     yield PASSED if newest else MissingInput("drbd_info.txt")
     for node, connections in newest.items():
-        faults = {row.device: fault for row in connections if (fault := _drbd_fault(incident, row.host or node, row))}
+        faults = {
+            row.device: fault for row in connections if (fault := _drbd_violation(incident, row.host or node, row))
+        }
         yield from faults.values()
 
 
-def _drbd_fault(incident: Incident, node: str | None, row: DrbdConnection) -> Violation | None:
+def _drbd_violation(incident: Incident, node: str | None, row: DrbdConnection) -> Violation | None:
     steps = [storage.DRBD_CONNECTIONS.on(node), storage.DRBD_DISKS.on(node)]
     is_connected = _CONNECTED.match(row.state) is not None
     if row.state == "Unconfigured" or (is_connected and row.disk in ("UpToDate", "Diskless", None)):
         return None
     if row.disk in ("Inconsistent", "Outdated"):
         # DRBD refuses to promote such a copy when it has no peer.  One that is being synchronized will recover.
-        is_last = (
+        is_only_spare = (
             not is_connected
             and len(full_nodes(incident)) == TWO_NODES
             and len(resources_with_agent(incident, "drbd")) == 1
         )
         return Violation(
-            "stale", [row.source], steps, at_most=failing_if(is_last), node=node, device=row.device, disk=row.disk
+            "stale", [row.source], steps, at_most=failing_if(is_only_spare), node=node, device=row.device, disk=row.disk
         )
     return (
         None if is_connected else Violation("apart", [row.source], steps, node=node, device=row.device, state=row.state)
@@ -129,7 +131,7 @@ def _drbd_fault(incident: Incident, node: str | None, row: DrbdConnection) -> Vi
 
 
 @check("drbd-clone", needs_configuration)
-def _drbd_clone(incident: Incident) -> Verdicts:
+def _check_drbd_clone(incident: Incident) -> Verdicts:
     for resource in resources_with_agent(incident, "drbd"):
         clone = clone_of(incident, resource.id)
         if clone is None or not is_configuration_complete(incident):
@@ -155,7 +157,7 @@ def _cluster_file_systems(incident: Incident) -> list[ConfiguredResource]:
 
 
 @check("freeze-without-quorum", needs_configuration)
-def _freeze_without_quorum(incident: Incident) -> Verdicts:
+def _check_freeze_without_quorum(incident: Incident) -> Verdicts:
     policy = properties_of(incident).get("no-quorum-policy", "stop")
     for resource in _cluster_file_systems(incident)[:1]:
         if policy in ("stop", "demote") and is_configuration_complete(incident):
@@ -169,13 +171,13 @@ def _freeze_without_quorum(incident: Incident) -> Verdicts:
 
 
 @check("lock-manager", needs_configuration)
-def _lock_manager(incident: Incident) -> Verdicts:
+def _check_lock_manager(incident: Incident) -> Verdicts:
     managers = resources_with_agent(incident, "controld", "dlm", "dlm.service")  # the agent, or the unit
     for resource in _cluster_file_systems(incident):
         if not is_configuration_complete(incident):
             yield NO_CIB
         elif managers:
-            yield _after_lock_manager(incident, resource, managers[0])
+            yield _lock_manager_verdict(incident, resource, managers[0])
         elif resource.parameters["fstype"] == "gfs2" and incident.cluster.stack != "cman":  # OCFS2 has one of its own
             yield Violation("none", [resource.source], resource=resource.id)
     if managers and fencing_is_off(incident):
@@ -183,7 +185,7 @@ def _lock_manager(incident: Incident) -> Verdicts:
         yield Violation("no-fencing", sources, turn_on_fencing(incident), resource=managers[0].id)
 
 
-def _after_lock_manager(incident: Incident, resource: ConfiguredResource, manager: ConfiguredResource) -> Verdict:
+def _lock_manager_verdict(incident: Incident, resource: ConfiguredResource, manager: ConfiguredResource) -> Verdict:
     first, then = outermost_resource(incident, manager.id), outermost_resource(incident, resource.id)
     if clone_of(incident, manager.id) is None:
         return Violation("no-clone", [manager.source], resource=manager.id)
@@ -195,7 +197,7 @@ def _after_lock_manager(incident: Incident, resource: ConfiguredResource, manage
 
 
 @check("cloned-file-system", needs_configuration)
-def _cloned_file_system(incident: Incident) -> Verdicts:
+def _check_cloned_file_system(incident: Incident) -> Verdicts:
     for resource in resources_with_agent(incident, "Filesystem"):
         clone, kind = clone_of(incident, resource.id), resource.parameters.get("fstype")
         if clone is None:
@@ -215,7 +217,7 @@ def _cloned_file_system(incident: Incident) -> Verdicts:
 
 
 @check("hana-in-sync", needs_configuration)
-def _hana_replication(incident: Incident) -> Verdicts:
+def _check_hana_replication(incident: Incident) -> Verdicts:
     for resource in resources_with_agent(incident, *_HANA):
         sid = resource.parameters.get("SID", "").lower()
         states = _hana_attributes(
@@ -234,15 +236,15 @@ def _hana_replication(incident: Incident) -> Verdicts:
 
 def _hana_attributes(incident: Incident, names: re.Pattern[str]) -> dict[str, Source | None]:
     """Map the values of the matching node attributes and cluster properties to their source lines."""
-    found = {
+    sources_by_value = {
         value: property_source(incident, name)
         for name, value in properties_of(incident).items()
         if names.fullmatch(name)
     }
     for node, attributes in incident.attributes.items():
         for name in filter(names.fullmatch, attributes):
-            found.setdefault(attributes[name].strip(), _attribute_line(incident, node, name))
-    return found
+            sources_by_value.setdefault(attributes[name].strip(), _attribute_line(incident, node, name))
+    return sources_by_value
 
 
 def _attribute_line(incident: Incident, node: str, name: str) -> Source | None:

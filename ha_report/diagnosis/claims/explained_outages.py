@@ -21,14 +21,14 @@ def with_outages(incident: Incident, finding: Finding) -> Finding:
     claim, down = finding.claim, unintended_outages(incident)
     if not down or claim.over_us is not None or claim.depth >= Depth.QUOTATION or claim.is_about_future:
         return finding
-    if claim.topic != Topic.HELD_BACK and (finding.severity == "notice" or _ran_since(incident, finding)):
+    if claim.topic != Topic.HELD_BACK and (finding.severity == "notice" or _has_run_since(incident, finding)):
         return finding
     names = set(affected_resources(incident, finding))
     subjects: set[object] = {*names, finding.node} if claim.topic in (Topic.FENCING, Topic.LOST_NODE) else set(names)
     subjects.update((line.file, line.line) for line in finding.evidence if claim.topic == Topic.MESSAGE)
-    names.update(name for subject in subjects for name in _waiting_for(incident).get(subject, ()))
+    names.update(name for subject in subjects for name in _resources_by_blocker(incident).get(subject, ()))
     if claim.topic == Topic.LOST_NODE:
-        names |= _queued_behind(incident, names)
+        names |= _resources_queued_behind(incident, names)
     outages = tuple(sorted(names & down))
     last = (
         fact
@@ -39,20 +39,20 @@ def with_outages(incident: Incident, finding: Finding) -> Finding:
     return finding._replace(claim=claim._replace(outages=outages, stated=(*claim.stated, *stated)))
 
 
-def _queued_behind(incident: Incident, names: set[str]) -> set[str]:
+def _resources_queued_behind(incident: Incident, names: set[str]) -> set[str]:
     """Return the resources that the cluster is about to start, while it is still starting one of `names`."""
     if not any(base_name(start.resource or "") in names for start, _ in starts_under_way(incident)):
         return set()
     return {name for name, links in outage_chains(incident).items() if any(link.kind == "starts" for link in links)}
 
 
-def _ran_since(incident: Incident, finding: Finding) -> bool:
+def _has_run_since(incident: Incident, finding: Finding) -> bool:
     name = base_name(finding.resource or "")
     return bool(name and finding.time and is_superseded(incident, name, microseconds(finding.time)))
 
 
 @per_incident
-def _waiting_for(incident: Incident) -> dict[object, set[str]]:
+def _resources_by_blocker(incident: Incident) -> dict[object, set[str]]:
     """Map each failed resource, lost node or daemon's log line to the resources that are down because of it."""
     waiting: dict[object, set[str]] = {}
     for name, links in outage_chains(incident).items():

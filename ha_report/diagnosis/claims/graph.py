@@ -98,7 +98,7 @@ def rival_obstacle_edges(claims: Claims) -> Iterator[Edge]:
 
 def covered_message_edges(claims: Claims) -> Iterator[Edge]:
     """Yield an edge to each claim about a daemon's message that an error quotes or is known to cause."""
-    follows = {row.id: row.follows for row in daemon_symptoms()}
+    follows = {symptom.id: symptom.follows for symptom in daemon_symptoms()}
     errors = {
         number: finding
         for number, finding in claims.items()
@@ -184,7 +184,7 @@ def cause_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
         for object_name in _faulty_objects(incident, finding):
             by_object[finding.node, object_name].append(number)
     for target, effect in claims.items():
-        found = [
+        sources = [
             source
             for link in causal_links()
             if effect.rule in link.effects
@@ -192,15 +192,15 @@ def cause_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
             for source in by_id.get(name, ())
             if source != target and TESTS[link.test](incident, claims[source], effect)
         ]
-        needed = (
+        object_sources = (
             source
             for object_name in _mentioned_objects(effect)
             for source in by_object.get((effect.node, object_name), ())
         )
-        found += [source for source in needed if _was_broken_then(claims[source], effect)]
-        if found:
+        sources += [source for source in object_sources if _was_broken_then(claims[source], effect)]
+        if sources:
             yield Edge(
-                min(found, key=lambda source: (finding_rank(claims[source].confidence), source)),
+                min(sources, key=lambda source: (finding_rank(claims[source].confidence), source)),
                 Relation.CAUSES,
                 target,
             )
@@ -276,9 +276,9 @@ def _led_to_its_fencing(incident: Incident, cause: Finding, effect: Finding) -> 
 
 
 def _is_unexplained_later_on_its_node(incident: Incident, cause: Finding, effect: Finding) -> bool:
-    is_open = effect.claim.is_cause_unknown and effect.symptom is None and cause.severity == "error"
+    is_unexplained = effect.claim.is_cause_unknown and effect.symptom is None and cause.severity == "error"
     return (
-        is_open
+        is_unexplained
         and cause.node in affected_nodes(incident, effect)
         and 0 <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
     )

@@ -63,7 +63,7 @@ def finish_findings(
         findings[0] = findings[0]._replace(
             parts=(*findings[0].parts, *islice(_unexplained_errors(incident, findings), _MAX_QUOTED))
         )
-    return [_finished(incident, with_impact(incident, with_changes(incident, finding))) for finding in findings]
+    return [_finish_finding(incident, with_impact(incident, with_changes(incident, finding))) for finding in findings]
 
 
 def _causes_on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:
@@ -113,7 +113,7 @@ def _add_once(
             return
 
 
-def _finished(incident: Incident, finding: Finding) -> Finding:
+def _finish_finding(incident: Incident, finding: Finding) -> Finding:
     """Assemble a finding's explanation, remove duplicate evidence, and adapt its commands to the cluster."""
     finding = finding._replace(title=shorten_title(incident, finding.title))
     distinct: list[Part] = []

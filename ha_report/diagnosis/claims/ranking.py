@@ -68,7 +68,7 @@ class Rank(NamedTuple):
 
 def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[str, Rule]) -> dict[int, Rank]:
     """Return the rank of each claim, in the order of the ranks."""
-    later = {
+    later_incident_counts = {
         id(finding): number
         for number, chapter in enumerate(reversed(chapters(incident, claims.values())))
         for finding in chapter.findings
@@ -76,7 +76,7 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
     latest = max(
         (finding.time for finding in claims.values() if finding.time and finding.severity == "error"), default=None
     )
-    restarted = _likely_restarted(incident)
+    restarted = _likely_restarted_resources(incident)
     held_back = {
         name
         for finding in claims.values()
@@ -88,7 +88,7 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
         claims.items(), failures_of_each(incident, claims.values()), strict=True
     ):
         rule = rules[finding.rule]
-        outage = _outage(incident, finding, rule, restarted, held_back)
+        outage = _outage_relevance(incident, finding, rule, restarted, held_back)
         if (
             finding.resource
             and failure_numbers
@@ -102,7 +102,7 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
             severity=SEVERITIES.index(_severity(incident, finding)),
             outage=outage,
             spared_nodes=outage > OutageRelevance.NONE and not involves_node_loss(incident, finding),
-            later_incidents=later.get(id(finding), 0) if outage > OutageRelevance.NONE else 0,
+            later_incidents=later_incident_counts.get(id(finding), 0) if outage > OutageRelevance.NONE else 0,
             confidence=finding_rank(finding.confidence),
             time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
         )
@@ -150,7 +150,7 @@ def _severity(incident: Incident, finding: Finding) -> str:
     )
 
 
-def _outage(
+def _outage_relevance(
     incident: Incident, finding: Finding, rule: Rule, restarted: Collection[str], held_back: Collection[str]
 ) -> OutageRelevance:
     """Classify a claim's effect on services.
@@ -164,23 +164,27 @@ def _outage(
     name = "" if _is_failed_fencing(incident, finding) else base_name(finding.resource or "")
     node_is_up = is_node_up(incident, finding.node) if rule.until_node_returns and finding.node else None
     impaired = affected_resources(incident, finding).union(finding.claim.outages) & unintended_outages(incident)
-    is_untried = finding.claim.topic == Topic.LOST_NODE and impaired and not impaired <= _failed_starts(incident)
-    is_back = not name and node_is_up and not is_untried
-    has_recovered = is_superseded(incident, name, microseconds(finding.time)) if name and finding.time else is_back
+    has_untried_starts = (
+        finding.claim.topic == Topic.LOST_NODE
+        and impaired
+        and not impaired <= _resources_down_after_failed_start(incident)
+    )
+    is_node_back = not name and node_is_up and not has_untried_starts
+    has_recovered = is_superseded(incident, name, microseconds(finding.time)) if name and finding.time else is_node_back
     if has_recovered and not (finding.claim.topic == Topic.HELD_BACK and finding.claim.outages):
         return OutageRelevance.OVER
     if impaired and name not in restarted:
         is_held_anyway = name in held_back and finding.claim.topic != Topic.HELD_BACK
         # The cluster does not wait for a node that is known to be down, but it may still be recovering from its loss.
         is_recovering = any(base_name(start.resource or "") in impaired for start, _ in starts_under_way(incident))
-        is_sure = (
+        is_sure_cause = (
             (node_is_up is not False or is_recovering)
             and not is_held_anyway
             and not may_all_be_recovered(incident, name)
         )
         return (
             OutageRelevance.KEEPS_ONE_DOWN
-            if is_sure and impaired & down_resources(incident)
+            if is_sure_cause and impaired & down_resources(incident)
             else OutageRelevance.MAY_KEEP_ONE_DOWN
         )
     location = resource_location(incident, name)
@@ -199,7 +203,7 @@ def _is_failed_fencing(incident: Incident, finding: Finding) -> bool:
 
 
 @per_incident
-def _failed_starts(incident: Incident) -> set[str]:
+def _resources_down_after_failed_start(incident: Incident) -> set[str]:
     """Return the resources that a failed start keeps down, with those that wait for them."""
     names = {
         failure.resource
@@ -219,16 +223,16 @@ def _is_stale_monitor_failure(incident: Incident, finding: Finding, latest: date
     ):
         return False
     name = base_name(finding.resource)
-    is_shown = name in _shown_resources(incident)
-    return not is_shown and all(failure.operation == "monitor" for failure in failures_of_resource(incident, name))
+    is_in_status = name in _resources_in_status(incident)
+    return not is_in_status and all(failure.operation == "monitor" for failure in failures_of_resource(incident, name))
 
 
 @per_incident
-def _shown_resources(incident: Incident) -> set[str]:
+def _resources_in_status(incident: Incident) -> set[str]:
     return {base_name(state.id) for state in incident.resources}
 
 
-def _likely_restarted(incident: Incident) -> frozenset[str]:
+def _likely_restarted_resources(incident: Incident) -> frozenset[str]:
     """Return the resources with only monitor failures, if the input is just a failure list that also has worse failures."""
     lasting = {failure.resource for failure in failures(incident) if failure.operation in ("start", "stop", "promote")}
     if not lasting or any(snapshot.resources for snapshot in incident.snapshots) or cluster_events(incident):

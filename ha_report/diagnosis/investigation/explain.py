@@ -7,7 +7,7 @@ from ha_report.diagnosis.investigation.error_classes import classify_message, er
 from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis
 from ha_report.diagnosis.investigation.node_hypotheses import node_hypotheses
-from ha_report.diagnosis.investigation.preceding_events import failure_before, job_before
+from ha_report.diagnosis.investigation.preceding_events import failure_before, preceding_job_hypothesis
 from ha_report.diagnosis.investigation.program_messages import (
     MessageOrigin,
     ProgramMessage,
@@ -48,7 +48,7 @@ def explain(
     symptom that triggered the rule, and `nodes` lists all nodes on which the trouble occurred.
     """
     symptom_match = symptom_match or symptom_for(incident, trouble)
-    if node_causes := node_hypotheses(incident, trouble, has_row=symptom_match is not None):
+    if node_causes := node_hypotheses(incident, trouble, has_symptom=symptom_match is not None):
         return Explanation(trouble, node_causes[0], (rule_hypothesis, *node_causes), fault=node_causes[0])
     symptom_causes = symptom_hypotheses(incident, trouble, symptom_match, nodes) if symptom_match else []
     confirmed = (candidate for candidate in symptom_causes[1:] if candidate.row)
@@ -76,7 +76,10 @@ def explain(
     has_reason = any(line.clarity is Clarity.REASON and line.origin is MessageOrigin.SERVICE for line in quoted)
     is_unexplained = fault is None and not has_symptom_cause and not has_reason and baseline.confidence != CERTAIN
     preceding = (
-        (_earlier_failure_cause(incident, trouble, rule_hypothesis.confidence) or job_before(incident, trouble))
+        (
+            _earlier_failure_cause(incident, trouble, rule_hypothesis.confidence)
+            or preceding_job_hypothesis(incident, trouble)
+        )
         if is_unexplained
         else None
     )

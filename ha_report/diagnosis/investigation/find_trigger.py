@@ -59,9 +59,9 @@ class Trigger(NamedTuple):
     activity: Activity
     words: str = ""
     source: Source | None = None
-    within: Activity | None = None  # the job or package of which it was a part
-    is_named: bool = True  # False: it changed a file of the service, but no message points to that
-    changed: str = ""  # the files that changed while it ran
+    parent: Activity | None = None  # the job or package of which it was a part
+    is_implicated: bool = True  # False: it changed a file of the service, but no message points to that
+    changed_files: str = ""  # the files that changed while it ran
 
 
 class _Search(NamedTuple):
@@ -79,34 +79,36 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
     subjects = [faulty] if faulty and faulty.startswith("/") else [*filter(None, [faulty]), *subjects_of(message)]
     if link := missing_link_target(incident, trouble.node or "", faulty or ""):
         subjects.append(link[0])
-    search = _Search(incident, trouble, trouble.node or "", _since_it_worked(incident, trouble), message, subjects)
+    search = _Search(
+        incident, trouble, trouble.node or "", _activities_since_last_success(incident, trouble), message, subjects
+    )
     if was_ended_from_outside(incident, trouble) and not (faulty or "").startswith("/"):
-        finders = [_ending_the_service, _just_before_the_end]
+        finders = [_find_stop_commands, _find_activity_at_exit]
     else:
         finders = [
-            _holding_the_port,
-            _mentioning_the_subject,
-            _editing_the_subject,
-            _running_at_the_edit,
-            _typical_of_the_class,
-            _stopping_a_server,
+            _find_port_holders,
+            _find_mentions_of_subject,
+            _find_edits_of_subject,
+            _find_activity_at_edit,
+            _find_by_error_class,
+            _find_stopped_servers,
         ]
-        finders += [_ending_the_service] if not message.errors and trouble.rc == OcfRc.NOT_RUNNING else []
+        finders += [_find_stop_commands] if not message.errors and trouble.rc == OcfRc.NOT_RUNNING else []
         finders += [
-            _changing_the_account,
-            _replacing_the_release,
-            _still_running,
-            _changing_its_data,
-            _changing_its_files,
+            _find_account_changes,
+            _find_deployments,
+            _find_unfinished_jobs,
+            _find_data_changes,
+            _find_service_file_changes,
         ]
     for find in finders if search.activities else ():
-        found = {trigger.activity.name: trigger for trigger in find(search)}
-        if len(found) == 1:
-            return _with_parent(search, found.popitem()[1])
+        triggers = {trigger.activity.name: trigger for trigger in find(search)}
+        if len(triggers) == 1:
+            return _with_parent(search, triggers.popitem()[1])
     return None
 
 
-def _since_it_worked(incident: Incident, trouble: Trouble) -> list[Activity]:
+def _activities_since_last_success(incident: Incident, trouble: Trouble) -> list[Activity]:
     resource, node = trouble.resource or "", trouble.node
     runs = run_intervals_of(incident, resource)
     if not runs or node is None or trouble.time_us is None:
@@ -115,11 +117,11 @@ def _since_it_worked(incident: Incident, trouble: Trouble) -> list[Activity]:
     since_us = last_good_start(incident, resource, node, onset_us) or (
         runs[0].begin_us if runs[0].first.is_exact else 0
     )
-    found = activities_before(incident, node, trouble.time_us)
-    return [activity for activity in found if since_us - since_us % SECOND <= activity.begin_us <= onset_us]
+    activities = activities_before(incident, node, trouble.time_us)
+    return [activity for activity in activities if since_us - since_us % SECOND <= activity.begin_us <= onset_us]
 
 
-def _texts(search: _Search) -> Iterator[Trigger]:
+def _candidates_from_texts(search: _Search) -> Iterator[Trigger]:
     """Yield the commands and log lines of the activities. Errors are skipped, since they suggest another victim."""
     for activity in search.activities:
         if not is_file_change(activity):
@@ -134,9 +136,9 @@ def _names_service(search: _Search, text: str) -> bool:
     return not search.trouble.speakers.isdisjoint((*re.findall(r"[a-z]+", text.lower()), *text.split()))
 
 
-def _ending_the_service(search: _Search) -> Iterator[Trigger]:
+def _find_stop_commands(search: _Search) -> Iterator[Trigger]:
     end, period = service_end(search.incident, search.trouble), search.trouble.period
-    for trigger in _texts(search) if period else ():
+    for trigger in _candidates_from_texts(search) if period else ():
         is_near = (
             was_running(trigger.activity, end.time_us)
             if end
@@ -146,7 +148,7 @@ def _ending_the_service(search: _Search) -> Iterator[Trigger]:
             yield trigger
 
 
-def _just_before_the_end(search: _Search) -> Iterator[Trigger]:
+def _find_activity_at_exit(search: _Search) -> Iterator[Trigger]:
     end = service_end(search.incident, search.trouble)
     for activity in search.activities:
         if (
@@ -166,7 +168,7 @@ def _is_rare(search: _Search, activity: Activity) -> bool:
     )
 
 
-def _holding_the_port(search: _Search) -> Iterator[Trigger]:
+def _find_port_holders(search: _Search) -> Iterator[Trigger]:
     ports = (
         int(subject) for subject in search.subjects if subject.isdecimal() and Error.IN_USE in search.message.errors
     )
@@ -189,20 +191,20 @@ def _is_about(text: str, subject: str) -> bool:
     return subject in paths or any(is_below(subject, path) or is_below(path, subject) for path in others)
 
 
-def _mentioning_the_subject(search: _Search) -> Iterator[Trigger]:
+def _find_mentions_of_subject(search: _Search) -> Iterator[Trigger]:
     """Yield the activities that mention the faulty object and may have written to it."""
     for subject in (
         subject for subject in search.subjects if subject.removesuffix(".service") not in search.trouble.speakers
     ):
-        edited_us = _edited_us(search, subject)
-        for trigger in _texts(search):
+        edited_us = _changed_before_failure_us(search, subject)
+        for trigger in _candidates_from_texts(search):
             if _is_about(trigger.words, subject) and (
                 was_running(trigger.activity, edited_us) if edited_us else _may_write(search, trigger)
             ):
                 yield trigger
 
 
-def _edited_us(search: _Search, subject: str) -> int | None:
+def _changed_before_failure_us(search: _Search, subject: str) -> int | None:
     """Return when an object was changed, unless a later repair attempt overwrote that time."""
     changed_us = _changed_us(search, subject)
     return changed_us if changed_us and changed_us <= (search.trouble.time_us or 0) else None
@@ -220,16 +222,16 @@ def _changed_us(search: _Search, subject: str) -> int | None:
     return status.changed_us if status.kind == "file" or status.changed_us != status.modified_us else None
 
 
-def _running_at_the_edit(search: _Search) -> Iterator[Trigger]:
+def _find_activity_at_edit(search: _Search) -> Iterator[Trigger]:
     for subject in search.subjects:
-        edited_us = _edited_us(search, subject)
-        if edited_us and (activity := _only_one_running(search, edited_us)):
+        edited_us = _changed_before_failure_us(search, subject)
+        if edited_us and (activity := _sole_activity_at(search, edited_us)):
             status = status_of(search.incident, search.node, subject)
             path = subject if status and status.exists else posixpath.dirname(subject)
-            yield Trigger(activity, changed=path)
+            yield Trigger(activity, changed_files=path)
 
 
-def _editing_the_subject(search: _Search) -> Iterator[Trigger]:
+def _find_edits_of_subject(search: _Search) -> Iterator[Trigger]:
     for activity in filter(is_file_change, search.activities):
         if (
             activity.change
@@ -239,23 +241,23 @@ def _editing_the_subject(search: _Search) -> Iterator[Trigger]:
             yield Trigger(activity)
 
 
-def _typical_of_the_class(search: _Search) -> Iterator[Trigger]:
-    row = error_class_symptom(search.message.words)
+def _find_by_error_class(search: _Search) -> Iterator[Trigger]:
+    symptom = error_class_symptom(search.message.words)
     folders = {posixpath.dirname(subject) for subject in search.subjects if Error.KEY in search.message.errors}
-    for activity in search.activities if row and row.changed_by else ():
+    for activity in search.activities if symptom and symptom.changed_by else ():
         for text, source in activity.texts:
             is_near = not folders or any(folder in text for folder in folders) or _names_service(search, text)
-            if row and is_near and re.search(row.changed_by, text):
+            if symptom and is_near and re.search(symptom.changed_by, text):
                 yield Trigger(activity, text, source)
 
 
-def _changing_the_account(search: _Search) -> Iterator[Trigger]:
-    for trigger in _texts(search) if Error.DENIED in search.message.errors else ():
+def _find_account_changes(search: _Search) -> Iterator[Trigger]:
+    for trigger in _candidates_from_texts(search) if Error.DENIED in search.message.errors else ():
         if edits_accounts(trigger.activity) and _names_service(search, trigger.words):
             yield trigger
 
 
-def _replacing_the_release(search: _Search) -> Iterator[Trigger]:
+def _find_deployments(search: _Search) -> Iterator[Trigger]:
     """Yield the command that replaced the program or directory of a unit, which now needs something that it lacks."""
     unit = unit_name(search.trouble.agent)
     if unit is None or not search.message.errors & {Error.UNSET, Error.LIBRARY}:
@@ -270,10 +272,10 @@ def _replacing_the_release(search: _Search) -> Iterator[Trigger]:
             )
 
 
-def _still_running(search: _Search) -> Iterator[Trigger]:
+def _find_unfinished_jobs(search: _Search) -> Iterator[Trigger]:
     """Yield the jobs that mention the service and were still running when an operation timed out or hit a lock."""
     is_waiting = Error.LOCKED in search.message.errors or (search.trouble.timed_out and not search.message.errors)
-    for trigger in _texts(search) if is_waiting else ():
+    for trigger in _candidates_from_texts(search) if is_waiting else ():
         if trigger.activity.is_job and trigger.activity.end_us is None and _names_service(search, trigger.words):
             yield trigger
 
@@ -285,19 +287,19 @@ def _may_write(search: _Search, trigger: Trigger) -> bool:
     return is_caused_by_use or is_package or _WRITES.search(trigger.words) is not None
 
 
-def _only_one_running(search: _Search, time_us: int, excluded: Activity | None = None) -> Activity | None:
+def _sole_activity_at(search: _Search, time_us: int, excluded: Activity | None = None) -> Activity | None:
     """Return the one command, package or finished job that was under way at a time."""
     running = (
         activity
         for activity in search.activities
         if was_running(activity, time_us) and (activity.end_us or not activity.is_job)
     )
-    found = {
+    candidates = {
         activity.name: activity
         for activity in running
         if _is_rare(search, activity) and activity.name != (excluded and excluded.name)
     }
-    return found.popitem()[1] if len(found) == 1 else None
+    return candidates.popitem()[1] if len(candidates) == 1 else None
 
 
 def _with_parent(search: _Search, trigger: Trigger) -> Trigger:
@@ -305,14 +307,18 @@ def _with_parent(search: _Search, trigger: Trigger) -> Trigger:
     activity = trigger.activity
     if activity.change and (activity.change.user or not is_file_change(activity)):
         return trigger
-    parent = _only_one_running(search, activity.begin_us, activity)
-    if parent is None and activity.change and (installed_us := _edited_us(search, activity.change.subject)):
-        parent = _only_one_running(search, installed_us, activity)  # a package's files keep the mtime of its build
+    parent = _sole_activity_at(search, activity.begin_us, activity)
+    if (
+        parent is None
+        and activity.change
+        and (installed_us := _changed_before_failure_us(search, activity.change.subject))
+    ):
+        parent = _sole_activity_at(search, installed_us, activity)  # a package's files keep the mtime of its build
     is_package = parent is not None and parent.change is not None and parent.change.kind == PACKAGE
-    return trigger._replace(within=parent) if is_package or not activity.is_job else trigger
+    return trigger._replace(parent=parent) if is_package or not activity.is_job else trigger
 
 
-def _changing_its_data(search: _Search) -> Iterator[Trigger]:
+def _find_data_changes(search: _Search) -> Iterator[Trigger]:
     """Yield what ran when the data of a service changed on a node where the service was not running."""
     if not search.message.errors <= {Error.MISSING, Error.DENIED} or any(map(has_fixed_content, search.message.paths)):
         return
@@ -322,12 +328,14 @@ def _changing_its_data(search: _Search) -> Iterator[Trigger]:
         time_us = (whole_number(second) or 0) * SECOND
         is_idle = not any(run.begin_us - TRIGGER_TO_EXIT <= time_us <= (run.end_us or time_us) for run in runs)
         is_earlier = search.trouble.period is not None and time_us + SECOND < search.trouble.period.begin_us
-        if is_idle and is_earlier and _names_service(search, folder) and (job := _only_one_running(search, time_us)):
+        if is_idle and is_earlier and _names_service(search, folder) and (job := _sole_activity_at(search, time_us)):
             files = Phrase("Files in {folder}", folder=folder)
-            yield Trigger(job, source=Source(line.file, line.line), changed=files, is_named=bool(search.message.words))
+            yield Trigger(
+                job, source=Source(line.file, line.line), changed_files=files, is_implicated=bool(search.message.words)
+            )
 
 
-def _changing_its_files(search: _Search) -> Iterator[Trigger]:
+def _find_service_file_changes(search: _Search) -> Iterator[Trigger]:
     """Yield the files of the service that a job or a package changed, if the message leaves open what is wrong."""
     if search.subjects or not search.message.errors <= {*CONTENT_ERRORS}:
         return
@@ -335,11 +343,11 @@ def _changing_its_files(search: _Search) -> Iterator[Trigger]:
         is_service_file = (
             activity.change and not activity.change.user and _names_service(search, activity.change.subject)
         )
-        if is_service_file and _only_one_running(search, activity.begin_us):
-            yield Trigger(activity, is_named=bool(search.message.errors))
+        if is_service_file and _sole_activity_at(search, activity.begin_us):
+            yield Trigger(activity, is_implicated=bool(search.message.errors))
 
 
-def _stopping_a_server(search: _Search) -> Iterator[Trigger]:
+def _find_stopped_servers(search: _Search) -> Iterator[Trigger]:
     """Yield the units that were stopped for good, if nothing listened at the other end of a local connection."""
     if _NO_LOCAL_SERVER.search(search.message.words):
         latest = {activity.name: activity for activity in search.activities}

@@ -37,7 +37,7 @@ class Hypothesis(NamedTuple):
     fix: tuple[str, ...] = ()
     verify: tuple[str, ...] = ()
     row: Symptom | None = None
-    key: tuple[str, ...] = ()  # is equal for the same cause on another node
+    key: tuple[str, ...] = ()  # identifies the same cause across nodes
     culprit: str | None = None  # what is faulty, such as a path or a port
     also_on: tuple[str, ...] = ()  # other nodes with the same fault
     blocks_start: bool = False  # the service cannot start until it is fixed, even if it is not the cause

@@ -16,7 +16,7 @@ from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.core import Evidence
 from ha_report.translation import Phrase
 
-_OFFLOADS = Phrase(
+_OFFLOAD_ADVICE = Phrase(
     "Turning off segmentation offload often cures hangs on Intel cards. This lasts until the next boot, and interrupts the link for a moment:"
 )
 # The kernel's words, and what they mean; a hung card also loses its link, so it comes first.
@@ -72,7 +72,7 @@ class CardFault(NamedTuple):
             networking.CARRIER.given(nic=self.nic),
         )
         if any("Unit Hang" in line.text for line in self.lines):
-            steps = (*steps, _OFFLOADS, networking.NO_OFFLOADS.given(nic=self.nic))
+            steps = (*steps, _OFFLOAD_ADVICE, networking.NO_OFFLOADS.given(nic=self.nic))
         if self.bond is not None:
             steps = (
                 *steps,
@@ -97,8 +97,8 @@ def pasted_card_fault(incident: Incident) -> CardFault | None:
     ]
     nodes = {line.node for line in lines} - {None}
     kernel_lines = sorted((line.line for line in lines if not line.is_made_by_daemon), key=lambda line: line.line)
-    found = _most_serious(kernel_lines) if len(nodes) <= 1 else None
-    return found and found._replace(node=next(iter(nodes), None))
+    worst_fault = _most_serious(kernel_lines) if len(nodes) <= 1 else None
+    return worst_fault and worst_fault._replace(node=next(iter(nodes), None))
 
 
 def _most_serious(lines: list[Evidence]) -> CardFault | None:
@@ -111,15 +111,15 @@ def _most_serious(lines: list[Evidence]) -> CardFault | None:
     return None
 
 
-def _with_bond(found: CardFault, lines: list[Evidence]) -> CardFault:
+def _with_bond(worst_fault: CardFault, lines: list[Evidence]) -> CardFault:
     """Return the fault, with the bond that had no working card left."""
     for line in lines:
         if (dead := _DEAD_BOND.search(line.text)) is not None:
-            fault = Phrase("{fault}, and {bond} had no other working card", fault=found.fault, bond=dead["bond"])
-            return CardFault(fault, found.nic, (*found.lines[:1], line), dead["bond"])
-    return found
+            fault = Phrase("{fault}, and {bond} had no other working card", fault=worst_fault.fault, bond=dead["bond"])
+            return CardFault(fault, worst_fault.nic, (*worst_fault.lines[:1], line), dead["bond"])
+    return worst_fault
 
 
 def _nic_in(line: Evidence) -> str | None:
-    found = _NIC.search(line.text)
-    return next(filter(None, found.groups()), None) if found else None
+    match = _NIC.search(line.text)
+    return next(filter(None, match.groups()), None) if match else None

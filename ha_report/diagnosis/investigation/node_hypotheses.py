@@ -32,7 +32,7 @@ _WATCHDOG_REASONS = {
 }
 
 
-def node_hypotheses(incident: Incident, trouble: Trouble, *, has_row: bool) -> list[Hypothesis]:
+def node_hypotheses(incident: Incident, trouble: Trouble, *, has_symptom: bool) -> list[Hypothesis]:
     """Return the possible causes of a node's absence, the most direct first.
 
     How the machine went down takes precedence over a known symptom, which takes precedence over the circumstances of
@@ -40,10 +40,10 @@ def node_hypotheses(incident: Incident, trouble: Trouble, *, has_row: bool) -> l
     """
     if not isinstance(trouble, NodeTrouble):
         return []
-    found = list(_ending_hypotheses(incident, trouble))
-    if trouble.episode and trouble.episode.departure.kind != "shutdown" and not has_row:
-        found += _loss_hypotheses(incident, trouble.episode)
-    return found
+    hypotheses = list(_ending_hypotheses(incident, trouble))
+    if trouble.episode and trouble.episode.departure.kind != "shutdown" and not has_symptom:
+        hypotheses += _loss_hypotheses(incident, trouble.episode)
+    return hypotheses
 
 
 def _ending_hypotheses(incident: Incident, trouble: NodeTrouble) -> Iterator[Hypothesis]:
@@ -86,14 +86,14 @@ def _stall_hypothesis(incident: Incident, stall: Fact, clause: str, cause: str) 
         CERTAIN,
         clause,
         cause,
-        parts=deciding_timeout(incident, stall.node),
+        parts=token_timeout_parts(incident, stall.node),
         sources=stall.sources,
         fix=tuple(stall_steps(incident, stall.node or "", stall_seconds(stall))),
         culprit=f"stall of {stall.node}",
     )
 
 
-def deciding_timeout(incident: Incident, node: str | None) -> tuple[Part, ...]:
+def token_timeout_parts(incident: Incident, node: str | None) -> tuple[Part, ...]:
     """Return the setting that decides whether a pause of a node is too long, if a file has it."""
     timeout = token_timeout(incident, node)
     return (Part(Aspect.CAUSE, timeout.sentence, quotes(incident, [timeout.source])),) if timeout else ()
@@ -101,8 +101,8 @@ def deciding_timeout(incident: Incident, node: str | None) -> tuple[Part, ...]:
 
 def _panic_hypothesis(node: str, panic: Panic) -> Hypothesis:
     """Return the explanation that a saved panic gives."""
-    is_triggered = "sysrq" in panic.reason
-    if is_triggered:
+    is_deliberate = "sysrq" in panic.reason
+    if is_deliberate:
         cause = Phrase("Somebody, or a program, crashed it on purpose through /proc/sysrq-trigger or the SysRq key.")
         fix: tuple[str, ...] = (Phrase("Find out who was working on {node} at that time.", node=node),)
     else:
@@ -118,7 +118,7 @@ def _panic_hypothesis(node: str, panic: Panic) -> Hypothesis:
 
 
 def _watchdog_hypothesis(end: BootEnd) -> Hypothesis:
-    node, fix = end.boot.node, tuple(_after_watchdog(end))
+    node, fix = end.boot.node, tuple(_steps_after_watchdog_reset(end))
     if "disk" in end.sbd_problems:
         clause = Phrase("sbd had lost its disk, so the machine was reset by its watchdog")
         cause = Phrase("Without most of its disks, sbd keeps a node alive only while the cluster there is healthy.")
@@ -137,7 +137,7 @@ def _watchdog_hypothesis(end: BootEnd) -> Hypothesis:
     )
 
 
-def _after_watchdog(end: BootEnd) -> Iterator[str]:
+def _steps_after_watchdog_reset(end: BootEnd) -> Iterator[str]:
     node = end.boot.node
     if "disk" in end.sbd_problems:
         yield Phrase("On {node}, look at the disk and the paths to it:", node=node)

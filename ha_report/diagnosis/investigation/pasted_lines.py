@@ -45,7 +45,7 @@ _SHOWS_STATE = lazy_compile(
     r"|^(?:pcs|crm) (?:\w+ )?(?:property|constraint|resources?|stonith|nodes|list|describe)(?: +[-|]|$)|\b(?:status|show|config)\b"
 )
 _PROGRAM = lazy_compile(r"(?:sudo +)?(?:/\S{0,200}/)?(?P<command>(?P<program>[a-z][\w.-]*)(?: .*|$))")
-_PRINT_FILES = ("cat", "tail", "head", "less", "more", "grep", "egrep")
+_FILE_VIEWERS = ("cat", "tail", "head", "less", "more", "grep", "egrep")
 _LOG_FILE = lazy_compile(r"(?<![\w.-])([\w.-]{1,80}[._](?:log|err|out|trc)|messages|syslog|ha-log|errorlog)(?![\w/-])")
 # A time near the start marks a log line in any format. In a status output, words precede the times.
 _LEADING_TIME = lazy_compile(r"(?!\s*(?:[*+]|Last |last-|Active: |Current )).{0,32}?(?<!\d)\d\d:\d\d:\d\d")
@@ -81,57 +81,59 @@ class PastedLine(NamedTuple):
     @property
     def is_made_by_daemon(self) -> bool:
         """Whether a daemon or an agent wrote it."""
-        is_known = self.event is not None and self.event.program not in SYSTEM_PROGRAMS
-        return is_known or self.agent is not None or self.writer in CLUSTER_DAEMONS
+        is_cluster_event = self.event is not None and self.event.program not in SYSTEM_PROGRAMS
+        return is_cluster_event or self.agent is not None or self.writer in CLUSTER_DAEMONS
 
 
 @per_incident
 def pasted_lines(incident: Incident) -> list[PastedLine]:
     """Return the relevant lines: definite errors first, then by clarity."""
     texts = pasted_text(incident)
-    found = [line for entry in incident.inputs if texts.get(entry.path) for line in _lines_of(incident, entry)]
+    lines = [line for entry in incident.inputs if texts.get(entry.path) for line in _lines_of(incident, entry)]
     # corosync warns of its links at every start; the rule on the network reports those that stay down.
-    found = [line for line in found if not (line.event and line.event.kind == "link-lost")]
+    lines = [line for line in lines if not (line.event and line.event.kind == "link-lost")]
     if not incident.failed_operations:  # else any line may be its reason
-        found = [line for line in found if not is_about_other_unit(incident, line.writer, line.message)]
-    return sorted(_in_periods(incident, found) if found else (), key=lambda line: (not line.is_sure, -line.clarity))
+        lines = [line for line in lines if not is_about_other_unit(incident, line.writer, line.message)]
+    return sorted(
+        _lines_near_troubles(incident, lines) if lines else (), key=lambda line: (not line.is_sure, -line.clarity)
+    )
 
 
 @per_incident
 def unresolved_lines(incident: Incident) -> list[PastedLine]:
     """Return the `pasted_lines` after which the cluster did not recover, without repeats that differ only in numbers."""
-    found: dict[tuple[str | None, ...], PastedLine] = {}
+    distinct_lines: dict[tuple[str | None, ...], PastedLine] = {}
     for line in pasted_lines(incident):
         if not cluster_recovered_after(incident, line.source, line.latest_us):
-            found.setdefault((line.node, line.writer, without_varying_numbers(line.message)), line)
-    return list(found.values())
+            distinct_lines.setdefault((line.node, line.writer, without_varying_numbers(line.message)), line)
+    return list(distinct_lines.values())
 
 
 def lines_before(incident: Incident, stamps: Iterable[PartialTimestamp], length_s: int) -> list[PastedLine]:
     """Return the `pasted_lines` from the `length_s` seconds before any of `stamps`, and the undated ones."""
-    lines, index = pasted_lines(incident), _by_minute(incident)
-    found = set(index.get(None, ()))
+    lines, index = pasted_lines(incident), _line_indexes_by_minute(incident)
+    indexes = set(index.get(None, ()))
     for stamp in stamps:
         for minute in range((stamp.second - length_s) // 60, (stamp.second + PROGRAM_CLOCKS_S) // 60 + 1):
             keys = (PartialTimestamp(minute * 60 % DAY_S, day) for day in {stamp.day, None if stamp.day else _ANY_DAY})
             near = (number for key in keys for number in index.get(key, ()))
-            found |= {
+            indexes |= {
                 number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, PROGRAM_CLOCKS_S)
             }
-    return [lines[number] for number in sorted(found)]
+    return [lines[number] for number in sorted(indexes)]
 
 
 @per_incident
-def _by_minute(incident: Incident) -> dict[PartialTimestamp | None, list[int]]:
-    found: dict[PartialTimestamp | None, list[int]] = defaultdict(list)
+def _line_indexes_by_minute(incident: Incident) -> dict[PartialTimestamp | None, list[int]]:
+    indexes: dict[PartialTimestamp | None, list[int]] = defaultdict(list)
     for number, line in enumerate(pasted_lines(incident)):
         minute = line.stamp and _minute_of(line.stamp)
         for key in (minute, minute._replace(day=_ANY_DAY)) if minute else (None,):
-            found[key].append(number)
-    return found
+            indexes[key].append(number)
+    return indexes
 
 
-def _in_periods(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedLine]:
+def _lines_near_troubles(incident: Incident, lines: list[PastedLine]) -> Iterator[PastedLine]:
     """Yield the lines, except those of other programs that are far from any trouble.
 
     If nothing shows the cluster at work, anything that it logged may be a trouble, and so may the end of the text.
@@ -183,20 +185,20 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
     is_document = entry.format is not None and not entry.is_log  # of its lines, only errors are messages
     is_stopped_status = entry.format == CLUSTER_STOPPED  # its error has a finding of its own
     command = None
-    for line, event, stamp, latest_us in _dated(incident, entry):
+    for line, event, stamp, latest_us in _lines_with_times(incident, entry):
         text = line.text
         if (prompt := parse_any_prompt(text.strip())) and (typed := _PROGRAM.match(prompt.command)):
-            command = _writer_below(typed["command"], typed["program"])
+            command = _writer_of_output(typed["command"], typed["program"])
             continue
         kernel = "kernel" if _DMESG_PREFIX.match(text) else None
-        is_logged = kernel or _LEADING_TIME.match(text)
+        is_log_line = kernel or _LEADING_TIME.match(text)
         header = incident.fields_of(text)
-        if (is_document and not (header.level or command or is_logged or _FILE_AND_LINE.match(text))) or (
-            is_stopped_status and not is_logged
+        if (is_document and not (header.level or command or is_log_line or _FILE_AND_LINE.match(text))) or (
+            is_stopped_status and not is_log_line
         ):
             continue
-        clear = _clarity_of(header.program, text)
-        if not header.message or clear is None:
+        line_clarity = _clarity_of(header.program, text)
+        if not header.message or line_clarity is None:
             continue
         shell = command if command in ("pcs", "crm") and not header.has_time else None  # they name a node first
         resource = base_name(event.resource) if event and event.resource else header.resource
@@ -204,23 +206,25 @@ def _lines_of(incident: Incident, entry: InputFile) -> Iterator[PastedLine]:
         names_writer = (
             header.level
             or writer
-            or ((is_logged or _SHELL_TRACE.match(text)) and _LEVEL_INSIDE.search(text))
+            or ((is_log_line or _SHELL_TRACE.match(text)) and _LEVEL_INSIDE.search(text))
             or _SCRIPT_ERROR.match(header.message)
         )
         # A program name such as fail2ban is not an error.
-        is_sure = bool(clear and names_writer and (header.level or clarity(header.message)))
+        is_sure = bool(line_clarity and names_writer and (header.level or clarity(header.message)))
         agent = header.program if header.resource else None
-        yield PastedLine(line, header.node, writer, header.message, is_sure, clear, agent, event, stamp, latest_us)
+        yield PastedLine(
+            line, header.node, writer, header.message, is_sure, line_clarity, agent, event, stamp, latest_us
+        )
 
 
-def _dated(
+def _lines_with_times(
     incident: Incident, entry: InputFile
 ) -> list[tuple[Evidence, Event | None, PartialTimestamp | None, int | None]]:
     """Return a file's potentially relevant lines, each with its event, its timestamp and the time of the next event."""
     events = _events_by_line(incident).get(entry.path, {})
     lines = pasted_text(incident)[entry.path]
     first = next((line.line for line in lines if _LEADING_TIME.match(line.text)), lines[-1].line)
-    found, stamp, latest_us = [], None, entry.last_time_us if entry.is_log else None
+    dated_lines, stamp, latest_us = [], None, entry.last_time_us if entry.is_log else None
     for line in reversed(lines):
         event, is_timed = events.get(line.line), _LEADING_TIME.match(line.text)
         if event or not is_timed or _may_be_relevant(line.text.translate(_NO_DIGITS)):
@@ -229,8 +233,8 @@ def _dated(
             elif line.line <= first:
                 stamp = None
             latest_us = (event and event.time_us) or latest_us
-            found.append((line, event, stamp, latest_us if stamp else None))
-    return found[::-1]
+            dated_lines.append((line, event, stamp, latest_us if stamp else None))
+    return dated_lines[::-1]
 
 
 @lru_cache(maxsize=4096)  # most lines of a busy machine differ only in their numbers
@@ -242,11 +246,11 @@ def _may_be_relevant(text: str) -> bool:
 @per_incident
 def _events_by_line(incident: Incident) -> dict[str, dict[int, Event]]:
     first_lines = {file: lines[0].line for file, lines in pasted_text(incident).items() if lines}
-    found: dict[str, dict[int, Event]] = {file: {} for file in first_lines}
+    events_by_file: dict[str, dict[int, Event]] = {file: {} for file in first_lines}
     for event in incident.event_rows:
         if event.file in first_lines and event.line >= first_lines[event.file]:
-            found[event.file][event.line] = event
-    return found
+            events_by_file[event.file][event.line] = event
+    return events_by_file
 
 
 def _clarity_of(program: str | None, text: str) -> int | None:
@@ -260,9 +264,9 @@ def _clarity_of(program: str | None, text: str) -> int | None:
     return 0 if is_routine else clarity(_DETAILS.sub("", text))
 
 
-def _writer_below(command: str, program: str) -> str | None:
+def _writer_of_output(command: str, program: str) -> str | None:
     """Return the source of a command's output: the log that it prints, or the program itself; None for a status command."""
-    if program in _PRINT_FILES and (log := _LOG_FILE.search(command)):
+    if program in _FILE_VIEWERS and (log := _LOG_FILE.search(command)):
         return log[1]
     return None if _SHOWS_STATE.search(command) else program
 

@@ -30,20 +30,20 @@ def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
         return None
     begin_us, end_us = trouble.period
     monitors = filter(is_recurring_monitor, failures_at(incident, trouble.resource or "", trouble.node))
-    found = (
+    recent_monitors = (
         monitor
         for monitor in monitors
-        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _times(monitor))
+        if any(begin_us - STOP_FOLLOWS_MONITOR <= time_us <= end_us for time_us in _failure_times_us(monitor))
     )
-    return next((from_failures.trouble_of_failure(incident, monitor) for monitor in found), None)
+    return next((from_failures.trouble_of_failure(incident, monitor) for monitor in recent_monitors), None)
 
 
-def _times(failure: Failure) -> list[int]:
+def _failure_times_us(failure: Failure) -> list[int]:
     return [microseconds(run.time) for run in failure.operations if run.time is not None]
 
 
 @per_incident
-def job_before(incident: Incident, trouble: Trouble) -> Hypothesis | None:
+def preceding_job_hypothesis(incident: Incident, trouble: Trouble) -> Hypothesis | None:
     """Return the job that ran right before a monitor failed: a likely cause if it did so each time, else a coincidence."""
     failure = trouble.failure
     if failure is None or not is_recurring_monitor(failure):
@@ -91,7 +91,7 @@ def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], 
     runs = run_intervals_of(incident, resource)
     starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > MIN_SERVICE_UPTIME)
     failed = (failure for failure in failures_of_resource(incident, resource) if not failure.is_probe)
-    return sorted(starts), sorted(time_us for failure in failed for time_us in _times(failure))
+    return sorted(starts), sorted(time_us for failure in failed for time_us in _failure_times_us(failure))
 
 
 def has_worked_with(incident: Incident, resource: str, change: Change) -> bool:

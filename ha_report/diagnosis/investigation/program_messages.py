@@ -47,17 +47,17 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 
 # Programs that log errors on any busy machine, rarely about a resource.
-_BACKGROUND = lazy_compile(
+_BACKGROUND_PROGRAM = lazy_compile(
     r"(?i)(?:sshd|cron|anacron|su|sudo|runuser|login|systemd|dbus|polkit|chrony|ntp|snmp|rsyslog|syslog-ng|postfix|sendmail|audit"
     r"|pacemaker|crm|cib|stonith|fence_|attrd|lrmd|pengine|tengine|ccm|logd)(?:$|d\b|[-_/.]|(?<=_))"
 )
-_NOT_STARTED = lazy_compile(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it before each start
-_SHORT = 200  # characters that `bare_message` leaves whole
+_PID_FILE = lazy_compile(r"(?i)\bpid ?file|\.pid\b")  # an agent looks for it before each start
+_MAX_UNCUT_LENGTH = 200  # characters that `bare_message` leaves whole
 _LINES_ABOVE, _ABOVE_S = 60, 30  # searched above a daemon's message, in the same file
 _LINES_OF_INFO = 2
-_DATED = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # their time, if any, comes from a log
+_KINDS_WITH_LOG_TIME = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # their time, if any, comes from a log
 # Event kinds whose meaning the rules do not know.
-_NOT_UNDERSTOOD = ("unexplained", "daemon-warning", "agent-error", "agent-warning", "agent-output")
+_UNINTERPRETED_KINDS = ("unexplained", "daemon-warning", "agent-error", "agent-warning", "agent-output")
 
 
 class MessageOrigin(IntEnum):
@@ -108,21 +108,21 @@ class ProgramMessage(NamedTuple):
 def messages_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
     """Return the distinct messages logged during a trouble, in order within each source."""
     agent_messages = (
-        [*_before_vague_error(incident, trouble), *_agent_messages(trouble.reports)] if trouble.agent else []
+        [*_reasons_before_vague_error(incident, trouble), *_agent_messages(trouble.reports)] if trouble.agent else []
     )
     logged = messages_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
-    logged = _before_result(trouble, logged)
-    found: dict[Source | None, ProgramMessage] = {}
+    logged = _without_recovery_lines(trouble, logged)
+    by_source: dict[Source | None, ProgramMessage] = {}
     for line in (
         *agent_messages,
         *_lines_above(incident, trouble),
         *logged,
         *_collected_errors(incident, trouble),
-        *_pasted(incident, trouble),
+        *_pasted_messages(incident, trouble),
     ):
-        found.setdefault(line.source, line)
+        by_source.setdefault(line.source, line)
     reported = trouble.sources if trouble.agent is None else ()
-    return tuple(line for line in found.values() if line.source not in reported)
+    return tuple(line for line in by_source.values() if line.source not in reported)
 
 
 def locate_message(incident: Incident, trouble: Trouble, message: str) -> ProgramMessage:
@@ -148,7 +148,7 @@ def locate_message(incident: Incident, trouble: Trouble, message: str) -> Progra
 def messages_in(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
     """Return the lines of the service's own log and of the system log, without those of the cluster and its agents."""
     logged = service_log_between(incident, trouble, node, period.begin_us - SECOND, period.end_us)
-    found = _merge_multiline(
+    messages = _merge_multiline(
         (_program_message(line, line.text, MessageOrigin.SERVICE, path, at), line.text) for at, path, line in logged
     )
     if trouble.operation == "monitor":  # an init script reports success, although its program has ended with an error
@@ -157,10 +157,10 @@ def messages_in(incident: Incident, trouble: Trouble, node: str | None, period: 
             event for event in output if event.writer == node and base_name(event.resource or "") == trouble.resource
         )
         start_output = _agent_messages(event for event in resource_output if event.operation == "start")
-        found += [
+        messages += [
             line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type or "") for line in start_output
         ]
-    return [*found, *system_messages(incident, node, period, trouble.speakers)]
+    return [*messages, *system_messages(incident, node, period, trouble.speakers)]
 
 
 @per_incident  # the failures of a resource share its good periods
@@ -171,17 +171,17 @@ def system_messages(
 
     Uninformative lines of other programs are skipped, since they make up most of a busy log.
     """
-    found, hosts = [], hosts_near(incident, node, period)
-    for time_us, line in _worth_parsing(lines_between(incident, node, *period), names):
+    messages, hosts = [], hosts_near(incident, node, period)
+    for time_us, line in _lines_worth_parsing(lines_between(incident, node, *period), names):
         fields = incident.fields_of(line.text)
         if fields.program is None or fields.resource or fields.node not in hosts:
             continue
         if (origin := _origin(incident, names, fields.program, fields.message)) is not None:
-            found.append((_program_message(line, fields.message, origin, fields.program, time_us), fields.message))
-    return _merge_multiline(found)
+            messages.append((_program_message(line, fields.message, origin, fields.program, time_us), fields.message))
+    return _merge_multiline(messages)
 
 
-def _worth_parsing(lines: list[tuple[int, Evidence]], names: frozenset[str]) -> Iterator[tuple[int, Evidence]]:
+def _lines_worth_parsing(lines: list[tuple[int, Evidence]], names: frozenset[str]) -> Iterator[tuple[int, Evidence]]:
     """Return the lines that are informative or mention one of `names`. They are filtered in bulk, for speed."""
     texts = [*map(attrgetter("text"), map(itemgetter(1), lines))]
     if not names:
@@ -196,28 +196,30 @@ def _merge_multiline(lines: Iterable[tuple[ProgramMessage, str]]) -> list[Progra
 
     The other lines are kept for symptom matching, at a level too low to be leads.
     """
-    found: list[ProgramMessage] = []
+    merged_lines: list[ProgramMessage] = []
     for (speaker, origin), group in groupby(lines, key=lambda pair: (pair[0].speaker, pair[0].origin)):
         statements, messages = zip(*group, strict=True)
         if origin is not MessageOrigin.SERVICE or speaker in CLUSTER_DAEMONS:
-            found += statements
+            merged_lines += statements
             continue
         for merged in whole_messages(
             [(line.text, message) for line, message in zip(statements, messages, strict=True)]
         ):
             level = statements[merged.line_indexes[0]].level
             level = LogLevel.ERROR if merged.is_exception and level is LogLevel.NONE else level
-            found.append(statements[merged.main_index]._replace(words=merged.words, level=level, hint=merged.hint))
+            merged_lines.append(
+                statements[merged.main_index]._replace(words=merged.words, level=level, hint=merged.hint)
+            )
             others = (
                 index
                 for index in merged.line_indexes
                 if index != merged.main_index and not is_stack_frame(messages[index])
             )
-            found += [statements[index]._replace(level=LogLevel.LOW) for index in others]
-    return found
+            merged_lines += [statements[index]._replace(level=LogLevel.LOW) for index in others]
+    return merged_lines
 
 
-def _before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+def _reasons_before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
     """Yield the reasons that an agent logged as mere information, right before an error that gives none."""
     first = next((event for event in trouble.reports if event.kind == "agent-error"), None)
     if (
@@ -228,7 +230,7 @@ def _before_vague_error(incident: Incident, trouble: Trouble) -> Iterator[Progra
         return
     for line in agent_lines_before_result(incident, trouble.resource, Source(first.file, first.line))[-_LINES_OF_INFO:]:
         words = bare_message(clause_of(agent_line_message(line)))
-        is_reason = clarity(words) >= Clarity.REASON and is_complaint(words) and not _NOT_STARTED.search(words)
+        is_reason = clarity(words) >= Clarity.REASON and is_complaint(words) and not _PID_FILE.search(words)
         if level_of(line.text) is LogLevel.LOW and is_reason:
             yield ProgramMessage(
                 Source(line.file, line.line), words, LogLevel.NONE, MessageOrigin.AGENT, text=line.text
@@ -244,33 +246,36 @@ def _program_message(
 
 def _agent_messages(events: Iterable[Event]) -> list[ProgramMessage]:
     """Return the agent's lines in order; one that only continues the line before is joined to it."""
-    found: list[ProgramMessage] = []
+    messages: list[ProgramMessage] = []
     file = None
     for event in events:
         text = agent_message(event)
-        words = bare_message(clause_of(text)) if len(clause_of(text)) < _SHORT else clause_of(text)
-        if found and file == event.file and _continues(found[-1].words, words):
-            gap = " " if found[-1].words.endswith((":", ",")) else ": "
-            level = max(found[-1].level, LogLevel.NONE) if is_generic_error(words) else found[-1].level
-            found[-1] = found[-1]._replace(words=f"{found[-1].words}{gap}{words}", level=level)
+        words = bare_message(clause_of(text)) if len(clause_of(text)) < _MAX_UNCUT_LENGTH else clause_of(text)
+        if messages and file == event.file and _continues(messages[-1].words, words):
+            gap = " " if messages[-1].words.endswith((":", ",")) else ": "
+            level = max(messages[-1].level, LogLevel.NONE) if is_generic_error(words) else messages[-1].level
+            messages[-1] = messages[-1]._replace(words=f"{messages[-1].words}{gap}{words}", level=level)
             continue
         # Agents log as errors that something failed, and as warnings why: only the level of what they quote counts.
         level = level_of(text)
         if event.kind == "agent-output" and level is LogLevel.NONE and not is_complaint(words):
             level = LogLevel.LOW
         time_us = (event.time_us or 0) // SECOND * SECOND
-        found.append(
+        messages.append(
             ProgramMessage(
                 Source(event.file, event.line), words, level, MessageOrigin.AGENT, time_us=time_us, text=event.text
             )
         )
         file = event.file
-    return found
+    return messages
 
 
 def _continues(before: str, words: str) -> bool:
-    """Say whether a line continues the previous one: that is unfinished or a banner, or this is a bare error text."""
-    is_banner = before.startswith(("***", "===")) and len(before) < _SHORT
+    """Say whether `words` continues the line `before`.
+
+    That is so if `before` is unfinished or a banner, or if `words` is a bare error text.
+    """
+    is_banner = before.startswith(("***", "===")) and len(before) < _MAX_UNCUT_LENGTH
     return before.endswith((":", ",")) or is_banner or is_generic_error(words)
 
 
@@ -296,29 +301,29 @@ def _lines_above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessag
 
 def _collected_errors(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
     """Yield the errors from the configuration test and the unit status that were collected later."""
-    found = []
+    messages = []
     for line in errors_in_service_log(incident, trouble, with_logs=trouble.time_us is None):
         fields = incident.fields_of(line.text)
         text = fields.message if fields.program and fields.node else line.text
-        found.append((_program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0), text))
-    troubled = {line.source for line, text in found if clarity(text) >= Clarity.TROUBLE}
-    yield from (line for line in _merge_multiline(found) if line.source in troubled)
+        messages.append((_program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0), text))
+    error_sources = {line.source for line, text in messages if clarity(text) >= Clarity.TROUBLE}
+    yield from (line for line in _merge_multiline(messages) if line.source in error_sources)
 
 
-def _pasted(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+def _pasted_messages(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
     """Yield the distinct pasted lines that do not belong to another node, resource or time."""
     lines = unresolved_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
     if (
         lines
         and trouble.period
-        and (is_result_logged(incident, trouble.failure) if trouble.failure else trouble.kind in _DATED)
+        and (is_result_logged(incident, trouble.failure) if trouble.failure else trouble.kind in _KINDS_WITH_LOG_TIME)
     ):
         length_s = (trouble.period.end_us - trouble.period.begin_us) // SECOND + 1
         lines = lines_before(incident, stamps_of(incident, trouble), length_s)
-    shapes = set()
+    seen_messages = set()
     for line in lines:
-        if _may_concern(incident, trouble, line) and without_varying_numbers(line.message) not in shapes:
-            shapes.add(without_varying_numbers(line.message))
+        if _may_concern(incident, trouble, line) and without_varying_numbers(line.message) not in seen_messages:
+            seen_messages.add(without_varying_numbers(line.message))
             text = agent_message(line.event) if line.event and line.event.kind == "agent-output" else None
             words = bare_message(text or line.message).rstrip(".! ")
             yield ProgramMessage(
@@ -331,7 +336,7 @@ def _may_concern(incident: Incident, trouble: Trouble, line: PastedLine) -> bool
 
     Its agent's lines count even on an unknown host, which may be anonymized.
     """
-    is_understood = line.event is not None and line.event.kind not in _NOT_UNDERSTOOD
+    is_understood = line.event is not None and line.event.kind not in _UNINTERPRETED_KINDS
     is_from_resource = line.writer is not None and line.writer == trouble.resource
     if trouble.resource and not is_from_resource and line.writer in named_resources(incident):
         return False
@@ -361,18 +366,18 @@ def _origin(incident: Incident, names: frozenset[str], program: str, text: str) 
     if program == "systemd":
         unit, has_unit, _ = text.partition(".service: ")
         return MessageOrigin.SERVICE if has_unit and matches_program_name(unit.lower(), names) else None
-    if _BACKGROUND.match(program) or matches_program_name(name, _names_of_failed(incident)):
+    if _BACKGROUND_PROGRAM.match(program) or matches_program_name(name, _failed_service_names(incident)):
         return None
     return MessageOrigin.BYSTANDER
 
 
 @per_incident
-def _names_of_failed(incident: Incident) -> frozenset[str]:
+def _failed_service_names(incident: Incident) -> frozenset[str]:
     agents = {failure.resource: failure.agent for failure in failures(incident)}
     return frozenset(name for resource, agent in agents.items() for name in service_names(incident, resource, agent))
 
 
-def _before_result(trouble: Trouble, lines: list[ProgramMessage]) -> list[ProgramMessage]:
+def _without_recovery_lines(trouble: Trouble, lines: list[ProgramMessage]) -> list[ProgramMessage]:
     """Drop the lines after a failed monitor's result in the same log: they belong to the recovery."""
     if trouble.failure is None or trouble.operation != "monitor":
         return lines

@@ -83,12 +83,16 @@ def _with_relevant_changes(incident: Incident, finding: Finding) -> Finding:
     if claim.topic is Topic.FAULT and finding.resource:
         time_us = onset_of(incident, base_name(finding.resource), time_us)
     relevant = _relevant_changes(incident, finding, time_us) if changes_of(incident) else []
-    parts = [_change_part(incident, group, time_us) for group in relevant] or _unchanged(incident, finding, time_us)
+    parts = [_change_part(incident, group, time_us) for group in relevant] or _unchanged_configuration_parts(
+        incident, finding, time_us
+    )
     return (
         finding._replace(
             parts=(*finding.parts, *parts),
-            remedy=_with_check(
-                finding, relevant, has_failed_stop=base_name(finding.resource or "") in _not_stopped(incident)
+            remedy=_remedy_with_change_check(
+                finding,
+                relevant,
+                has_failed_stop=base_name(finding.resource or "") in _resources_with_failed_stop(incident),
             ),
         )
         if parts
@@ -96,7 +100,9 @@ def _with_relevant_changes(incident: Incident, finding: Finding) -> Finding:
     )
 
 
-def _with_check(finding: Finding, relevant: Sequence[Sequence[Change]], *, has_failed_stop: bool) -> tuple[str, ...]:
+def _remedy_with_change_check(
+    finding: Finding, relevant: Sequence[Sequence[Change]], *, has_failed_stop: bool
+) -> tuple[str, ...]:
     """If the cause is unknown, insert a step to check the last edit ahead of the diagnostic steps."""
     claim, steps = finding.claim, finding.remedy
     edits = [group for group in relevant if group[-1].kind in (FILE, PACKAGE) and group[-1].effect != CHANGED]
@@ -105,8 +111,8 @@ def _with_check(finding: Finding, relevant: Sequence[Sequence[Change]], *, has_f
         return Phrase(
             'Check whether the error comes from what is listed under "What changed". If so, undo that.'
         ), *steps
-    is_known = finding.confidence == CERTAIN or names_a_cause(finding.symptom)
-    is_cause_unknown = not (claim.faulty or is_known or claim.over_us)
+    has_named_cause = finding.confidence == CERTAIN or names_a_cause(finding.symptom)
+    is_cause_unknown = not (claim.faulty or has_named_cause or claim.over_us)
     if not (edits and is_cause_unknown and finding.resource and claim.topic is Topic.FAULT):
         return steps
     step = Phrase(
@@ -128,7 +134,7 @@ def _relevant_changes(incident: Incident, finding: Finding, time_us: int) -> lis
     ranks: dict[tuple[object, ...], tuple[ChangeRelevance, int]] = {}
     recent = [
         change
-        for change in _between(changes_of(incident), min(since.values()), time_us)
+        for change in _changes_between(changes_of(incident), min(since.values()), time_us)
         if change.time_us > since.get(change.node if change.kind in NODE_KINDS else None, END_OF_TIME)
     ]
     edits = {change.command for change in recent if change.kind == FILE}  # file changes already name their command
@@ -147,7 +153,7 @@ def _relevant_changes(incident: Incident, finding: Finding, time_us: int) -> lis
     return sorted(kept, key=lambda group: group[-1].time_us)
 
 
-def _between(changes: Sequence[Change], begin_us: int, end_us: int) -> list[Change]:
+def _changes_between(changes: Sequence[Change], begin_us: int, end_us: int) -> list[Change]:
     """Return the latest changes in a period, including reboots that were requested in it but logged later."""
     first, last, later = (
         bisect_right(changes, time_us, key=lambda change: change.time_us)
@@ -188,7 +194,7 @@ def _change_part(incident: Incident, group: Sequence[Change], time_us: int) -> P
     return Part(Aspect.CHANGED, Phrase("{change}.", change=describe_change(change, nodes, when)), proof)
 
 
-def _unchanged(incident: Incident, finding: Finding, time_us: int) -> list[Part]:
+def _unchanged_configuration_parts(incident: Incident, finding: Finding, time_us: int) -> list[Part]:
     """Return a note that the configuration is unchanged since the resource last started, if the CIBs prove it."""
     resource = base_name(finding.resource or "")
     if finding.claim.topic is not Topic.FAULT or resource not in first_failures_by_resource(incident):
@@ -202,5 +208,5 @@ def _unchanged(incident: Incident, finding: Finding, time_us: int) -> list[Part]
 
 
 @per_incident
-def _not_stopped(incident: Incident) -> frozenset[str]:
+def _resources_with_failed_stop(incident: Incident) -> frozenset[str]:
     return frozenset(failure.resource for failure in failures(incident) if failure.operation == "stop")

@@ -46,7 +46,7 @@ def service_end(incident: Incident, trouble: Trouble) -> ServiceEnd | None:
     ends = [] if trouble.timed_out or trouble.operation == "stop" else [*_ends_of_unit(incident, trouble)]
     if ends:
         return next((end for end in ends if end.by is EndedBy.ERROR), ends[0])
-    request = request_to_end(incident, trouble)
+    request = shutdown_request_line(incident, trouble)
     return ServiceEnd(EndedBy.REQUEST, request.time_us, request.source) if request else None
 
 
@@ -71,7 +71,7 @@ def was_ended_from_outside(incident: Incident, trouble: Trouble) -> bool:
     return trouble.operation == "monitor" and end is not None and end.by is not EndedBy.ERROR
 
 
-def request_to_end(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
+def shutdown_request_line(incident: Incident, trouble: Trouble) -> ProgramMessage | None:
     """Return the line in which a service logs a shutdown request before the monitor failed."""
     if trouble.operation != "monitor" or trouble.time_us is None:
         return None

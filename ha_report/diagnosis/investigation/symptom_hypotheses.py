@@ -12,7 +12,7 @@ from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
 from ha_report.diagnosis.investigation.program_messages import locate_message, messages_of
-from ha_report.diagnosis.investigation.symptom_match import MAX_SEARCHED_LENGTH, FoundSymptom, sentence, values_in
+from ha_report.diagnosis.investigation.symptom_match import MAX_SEARCHED_LENGTH, FoundSymptom, fill_sentence, values_in
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import cluster_nodes, resource_location
@@ -42,56 +42,62 @@ _READ_LOG = (Phrase("Read what its agent logged:"), Advice("agent_log", ("{resou
 
 
 def symptom_hypotheses(
-    incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None
+    incident: Incident, trouble: Trouble, symptom_match: FoundSymptom, nodes: str | None
 ) -> list[Hypothesis]:
     """Return a symptom's hypothesis, followed by those of its candidates. `nodes` lists all affected nodes."""
-    row = found.symptom
-    inquiry = Inquiry(incident, trouble, trouble.node or "", named=_placeholder_values(incident, trouble, found, nodes))
-    pattern = re.compile(row.system_log) if row.system_log else None
+    symptom = symptom_match.symptom
+    inquiry = Inquiry(
+        incident, trouble, trouble.node or "", named=_placeholder_values(incident, trouble, symptom_match, nodes)
+    )
+    pattern = re.compile(symptom.system_log) if symptom.system_log else None
     proof = system_lines(incident, trouble.node, trouble.time_us, pattern)[:_MAX_PROOF] if pattern else []
     inquiry = inquiry._replace(
-        messages=(Message(found.message),), context=tuple(Message(without_header(line)) for line in proof)
+        messages=(Message(symptom_match.message),), context=tuple(Message(without_header(line)) for line in proof)
     )
-    users = _users(incident, trouble, row, inquiry.named)[:_MAX_PROOF]
+    users = _processes_using_path(incident, trouble, symptom, inquiry.named)[:_MAX_PROOF]
     texts = [
-        found.message,
+        symptom_match.message,
         *map(agent_message, trouble.reports[-_MAX_LINES:]),
         *trouble.reasons,
         *map(without_header, proof),
         *_lines_about_account(inquiry),
     ]
-    results = [(candidate, *_test_candidate(inquiry, candidate, texts)) for candidate in row.candidates]
-    checks = _checks([candidate for candidate, result, _ in results if result.holds is None])
+    results = [(candidate, *_test_candidate(inquiry, candidate, texts)) for candidate in symptom.candidates]
+    checks = _distinct_check_steps([candidate for candidate, result, _ in results if result.holds is None])
     logged = Phrase("At that time the log says: {line}.", line=without_header(proof[0])) if proof else ""
-    is_shared = row.is_configuration_error and row.confidence == CERTAIN
+    affects_all_nodes = symptom.is_configuration_error and symptom.confidence == CERTAIN
     symptom_hypothesis = Hypothesis(
         Basis.ROW,
-        LIKELY if users and found.proof == CAUSE_UNKNOWN else found.proof,
-        _fill_text(row, row.title, inquiry.named),
-        _fill_text(row, row.cause, inquiry.named),
-        locate_message(incident, trouble, found.message),
+        LIKELY if users and symptom_match.proof == CAUSE_UNKNOWN else symptom_match.proof,
+        _fill_text(symptom, symptom.title, inquiry.named),
+        _fill_text(symptom, symptom.cause, inquiry.named),
+        locate_message(incident, trouble, symptom_match.message),
         parts=(Part(Aspect.CAUSE, logged, tuple(proof)),) if proof else (),
         sources=tuple(user.source for user in users),
-        fix=_after_reboot(inquiry, row) or _remedy(inquiry, (*checks, *row.remedy)),
-        verify=tuple(expand_steps(incident, row.verify, inquiry.named)),
-        row=row,
-        key=(row.id, sentence(row.title, found.groups)),
-        also_on=tuple(cluster_nodes(incident)) if is_shared else (),
-        longer_timeout_may_help=trouble.timed_out and row.longer_timeout_may_help and not found.of_service,
+        fix=_steps_after_reboot(inquiry, symptom) or _remedy(inquiry, (*checks, *symptom.remedy)),
+        verify=tuple(expand_steps(incident, symptom.verify, inquiry.named)),
+        row=symptom,
+        key=(symptom.id, fill_sentence(symptom.title, symptom_match.groups)),
+        also_on=tuple(cluster_nodes(incident)) if affects_all_nodes else (),
+        longer_timeout_may_help=trouble.timed_out and symptom.longer_timeout_may_help and not symptom_match.of_service,
     )
     hypotheses = [
         symptom_hypothesis,
-        *(_candidate_hypothesis(inquiry, found, symptom_hypothesis, *tested) for tested in results),
+        *(_candidate_hypothesis(inquiry, symptom_match, symptom_hypothesis, *tested) for tested in results),
     ]
-    return _apply_test_result(inquiry, found, hypotheses, TESTS[row.test].run(inquiry)) if row.test else hypotheses
+    return (
+        _apply_test_result(inquiry, symptom_match, hypotheses, TESTS[symptom.test].run(inquiry))
+        if symptom.test
+        else hypotheses
+    )
 
 
 def _apply_test_result(
-    inquiry: Inquiry, found: FoundSymptom, hypotheses: list[Hypothesis], result: TestResult
+    inquiry: Inquiry, symptom_match: FoundSymptom, hypotheses: list[Hypothesis], result: TestResult
 ) -> list[Hypothesis]:
     """Update a symptom's hypotheses with the result of the test that checks its title."""
     symptom_hypothesis, *others = hypotheses
-    if result.holds is None or (result.holds and not found.agent_known):
+    if result.holds is None or (result.holds and not symptom_match.agent_known):
         return hypotheses
     if result.holds:
         return [
@@ -140,29 +146,29 @@ def match_candidate(candidate: CandidateCause, texts: Sequence[str]) -> tuple[Te
     """
     lines = [join_escaped_lines(text)[:MAX_SEARCHED_LENGTH] for text in texts]
     joined = "; ".join(lines)[:MAX_SEARCHED_LENGTH]
-    found = [match for line in (*lines, joined) for match in candidate.pattern.finditer(line)]
-    if not found:
+    matches = [match for line in (*lines, joined) for match in candidate.pattern.finditer(line)]
+    if not matches:
         return TestResult(None), None
-    names = max(map(values_in, found), key=len)
-    return TestResult(holds=True, names=names), found[0].string if found[0].string in lines else None
+    names = max(map(values_in, matches), key=len)
+    return TestResult(holds=True, names=names), matches[0].string if matches[0].string in lines else None
 
 
 def _candidate_hypothesis(
     inquiry: Inquiry,
-    found: FoundSymptom,
+    symptom_match: FoundSymptom,
     symptom_hypothesis: Hypothesis,
     candidate: CandidateCause,
     result: TestResult,
     message: str | None,
 ) -> Hypothesis:
-    incident, row = inquiry.incident, found.symptom
+    incident, symptom = inquiry.incident, symptom_match.symptom
     inquiry = inquiry._replace(named={**inquiry.named, **result.names})
-    clause = sentence(candidate.say, inquiry.named)
+    clause = fill_sentence(candidate.say, inquiry.named)
     if not result.holds:
         aspect, confidence = (Aspect.OPEN, POSSIBLE) if result.holds is None else (Aspect.RULED_OUT, RULED_OUT)
         facts = (Part(aspect, result.fact, quotes(incident, result.sources)),) if result.fact else ()
         return Hypothesis(Basis.CANDIDATE, confidence, clause, parts=facts)
-    because = Phrase("{title}, because {why}", title=_fill_text(row, row.title, inquiry.named), why=clause)
+    because = Phrase("{title}, because {why}", title=_fill_text(symptom, symptom.title, inquiry.named), why=clause)
     affected_nodes = (
         node
         for node in cluster_nodes(incident)
@@ -170,30 +176,32 @@ def _candidate_hypothesis(
     )
     return symptom_hypothesis._replace(
         basis=Basis.CANDIDATE,
-        confidence=candidate.confidence if result.is_sure and found.agent_known else LIKELY,
-        clause=_fill_text(row, candidate.title, inquiry.named) if candidate.title else because,
-        cause=Phrase.joined([_fill_text(row, candidate.cause or row.cause, inquiry.named), result.fact]),
+        confidence=candidate.confidence if result.is_sure and symptom_match.agent_known else LIKELY,
+        clause=_fill_text(symptom, candidate.title, inquiry.named) if candidate.title else because,
+        cause=Phrase.joined([_fill_text(symptom, candidate.cause or symptom.cause, inquiry.named), result.fact]),
         message=locate_message(incident, inquiry.trouble, message) if message else symptom_hypothesis.message,
         sources=(*result.sources, *symptom_hypothesis.sources),
-        fix=_after_reboot(inquiry, row) or _remedy(inquiry, candidate.fix or row.remedy),
+        fix=_steps_after_reboot(inquiry, symptom) or _remedy(inquiry, candidate.fix or symptom.remedy),
         key=(*symptom_hypothesis.key, candidate.say),
         also_on=tuple(affected_nodes),
         longer_timeout_may_help=symptom_hypothesis.longer_timeout_may_help and candidate.longer_timeout_may_help,
     )
 
 
-def _placeholder_values(incident: Incident, trouble: Trouble, found: FoundSymptom, nodes: str | None) -> dict[str, str]:
+def _placeholder_values(
+    incident: Incident, trouble: Trouble, symptom_match: FoundSymptom, nodes: str | None
+) -> dict[str, str]:
     """Return the values for the placeholders in a symptom's texts."""
-    row = found.symptom
-    names = _resource_values(incident, trouble, nodes) if row.agents else {}
-    if row.error_class:  # a parameter with such a name can be about something else
+    symptom = symptom_match.symptom
+    names = _resource_values(incident, trouble, nodes) if symptom.agents else {}
+    if symptom.error_class:  # a parameter with such a name can be about something else
         names = {name: value for name, value in names.items() if name not in ("name", "path", "address", "account")}
-        names |= placeholder_values_in(clause_of(found.message))
-    names |= {**found.groups, **trouble.named}
+        names |= placeholder_values_in(clause_of(symptom_match.message))
+    names |= {**symptom_match.groups, **trouble.named}
     names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP's account names use the lower-case SID
-    if users := _users(incident, trouble, row, names):
+    if users := _processes_using_path(incident, trouble, symptom, names):
         names["users"] = Phrase(" by {processes}", processes=describe_processes(users))
-    subject = filled_in(row.subject, concrete_values(names))
+    subject = filled_in(symptom.subject, concrete_values(names))
     return {**names, "subject": subject} if subject else names
 
 
@@ -216,29 +224,35 @@ def _resource_values(incident: Incident, trouble: Trouble, nodes: str | None) ->
     }
 
 
-def _users(incident: Incident, trouble: Trouble, row: Symptom, names: Mapping[str, str]) -> list[OpenFile]:
+def _processes_using_path(
+    incident: Incident, trouble: Trouble, symptom: Symptom, names: Mapping[str, str]
+) -> list[OpenFile]:
     """Return the processes that use the path which a symptom reports as busy."""
-    return path_users(incident, trouble.resource, trouble.node, str(sentence(row.in_use, names))) if row.in_use else []
+    return (
+        path_users(incident, trouble.resource, trouble.node, str(fill_sentence(symptom.in_use, names)))
+        if symptom.in_use
+        else []
+    )
 
 
-def _fill_text(row: Symptom, template: str, names: Mapping[str, str]) -> str:
+def _fill_text(symptom: Symptom, template: str, names: Mapping[str, str]) -> str:
     """Fill in a symptom's text. Daemons' texts are whole sentences, so a leading value is capitalized."""
-    if row.programs and template.startswith("{"):
+    if symptom.programs and template.startswith("{"):
         names = {
             **names,
             **{name: names[name][:1].upper() + names[name][1:] for name in _CLAUSE_GROUPS if name in names},
         }
         if template.startswith("{node") and isinstance(names.get("node"), Phrase):
             names = {**names, "node": Phrase("This node")}
-    return sentence(template, names)
+    return fill_sentence(template, names)
 
 
-def _checks(candidates: Sequence[CandidateCause]) -> Iterator[Step]:
+def _distinct_check_steps(candidates: Sequence[CandidateCause]) -> Iterator[Step]:
     """Yield the checks of candidates, without those that an earlier one includes."""
-    known: set[Step] = set()
+    seen_steps: set[Step] = set()
     for candidate in candidates:
-        if not known.issuperset(candidate.check):
-            known.update(candidate.check)
+        if not seen_steps.issuperset(candidate.check):
+            seen_steps.update(candidate.check)
             yield from candidate.check
 
 
@@ -246,14 +260,14 @@ def _remedy(inquiry: Inquiry, steps: Sequence[Step]) -> tuple[str, ...]:
     """Return the steps that are useful in the cluster's last state: a stopped service cannot be queried."""
     incident, resource = inquiry.incident, inquiry.resource
     if any(map(_queries_service, steps)) and resource and inquiry.node in resource_location(incident, resource).stopped:
-        steps = [*_without(steps, _queries_service)]
+        steps = [*_without_useless_steps(steps, _queries_service)]
         steps = [*_READ_LOG, *steps] if all(isinstance(step, str) for step in steps) else steps
     if has_log(incident, inquiry.node, inquiry.trouble.time_us, *SYSTEM_LOGS):
-        steps = [*_without(steps, _reads_system_log)]
+        steps = [*_without_useless_steps(steps, _reads_system_log)]
     return tuple(expand_steps(incident, steps, inquiry.named))
 
 
-def _without(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Iterator[Step]:
+def _without_useless_steps(steps: Sequence[Step], is_useless: Callable[[Step], bool]) -> Iterator[Step]:
     """Drop the useless commands. If the first command after a sentence is useless, drop that whole step."""
     sentences: list[Step] = []
     for are_sentences, run in groupby(steps, key=lambda step: isinstance(step, str)):
@@ -284,10 +298,10 @@ def _lines_about_account(inquiry: Inquiry) -> list[str]:
     return [line.words for line in lines if account and has_name(line.words, account)]
 
 
-def _after_reboot(inquiry: Inquiry, row: Symptom) -> tuple[str, ...]:
+def _steps_after_reboot(inquiry: Inquiry, symptom: Symptom) -> tuple[str, ...]:
     """Return the step for something that was in use on a node that has booted since: nothing is left to stop."""
     failed_us = inquiry.trouble.time_us
-    boots = boots_by_node(inquiry.incident).get(inquiry.node, ()) if row.in_use and failed_us else ()
+    boots = boots_by_node(inquiry.incident).get(inquiry.node, ()) if symptom.in_use and failed_us else ()
     if inquiry.trouble.operation != "stop" or not any(boot.time_us > (failed_us or 0) for boot in boots):
         return ()
     words = {"node": inquiry.node, "resource": inquiry.resource}

@@ -53,21 +53,21 @@ def symptom_in_messages(
 ) -> FoundSymptom | None:
     """Return the most specific symptom for an agent's messages.
 
-    If the agent is not known, a shell error may name its script. Otherwise see `_without_agent`.
+    If the agent is not known, a shell error may name its script. Otherwise see `_choose_for_unknown_agent`.
     """
     messages = tuple(dict.fromkeys(searchable_text(text) for text in texts if text))
     agent = agent or next((match[1] for text in messages if (match := _SHELL_ERROR.search(text))), None)
-    found = _find_symptom(agent, messages, operation, rc, None if agent else resource)
-    if agent is not None and (found is None or found.symptom.restates) and _may_be_copy(agent):
-        copied = _find_symptom(None, messages, operation, rc, agent.rpartition(":")[2])
+    symptom_match = _find_symptom(agent, messages, operation, rc, None if agent else resource)
+    if agent is not None and (symptom_match is None or symptom_match.symptom.restates) and _may_be_copy(agent):
+        stock_match = _find_symptom(None, messages, operation, rc, agent.rpartition(":")[2])
         if (
-            copied
-            and _is_for_stock_agent(copied.symptom)
-            and _has_distinctive_text(copied)
-            and not (found and copied.symptom.restates)
+            stock_match
+            and _is_for_stock_agent(stock_match.symptom)
+            and _has_distinctive_text(stock_match)
+            and not (symptom_match and stock_match.symptom.restates)
         ):
-            return copied
-    return found
+            return stock_match
+    return symptom_match
 
 
 def searchable_text(text: str) -> str:
@@ -75,17 +75,19 @@ def searchable_text(text: str) -> str:
     return join_escaped_lines(text)[:MAX_SEARCHED_LENGTH]
 
 
-def _is_for_stock_agent(row: Symptom) -> bool:
+def _is_for_stock_agent(symptom: Symptom) -> bool:
     """Say whether a symptom is built in and specific to one agent.
 
     A site's symptoms list all their agents explicitly.
     """
-    return row.breadth == BREADTH_ONE_AGENT and not row.is_site_specific
+    return symptom.breadth == BREADTH_ONE_AGENT and not symptom.is_site_specific
 
 
-def _has_distinctive_text(found: FoundSymptom) -> bool:
+def _has_distinctive_text(symptom_match: FoundSymptom) -> bool:
     """Say whether a symptom matched distinctive text, rather than a common form such as "FILE:LINE: bad"."""
-    return any(len(anchor) >= _SHORTEST_MATCH and anchor in found.message for anchor in found.symptom.anchors)
+    return any(
+        len(anchor) >= _SHORTEST_MATCH and anchor in symptom_match.message for anchor in symptom_match.symptom.anchors
+    )
 
 
 @cached_by_site(256)
@@ -95,32 +97,34 @@ def _may_be_copy(agent: str) -> bool:
     It may be a renamed copy that keeps the original's messages.
     """
     is_ocf = agent.startswith("ocf:") or ":" not in agent
-    return is_ocf and all(row.breadth != BREADTH_ONE_AGENT for row in _rows_for(agent, None, None))
+    return is_ocf and all(symptom.breadth != BREADTH_ONE_AGENT for symptom in _applicable_symptoms(agent, None, None))
 
 
 @cached_by_site(256)  # repeated failures have the same messages
 def _find_symptom(
     agent: str | None, messages: tuple[str, ...], operation: str | None, rc: int | None, resource: str | None
 ) -> FoundSymptom | None:
-    rows = _rows_for(agent, operation, rc) if messages else ()
-    found = ((row, match) for row in rows if (match := _first_match(row, messages)))
+    candidates = _applicable_symptoms(agent, operation, rc) if messages else ()
+    matches = ((symptom, match) for symptom in candidates if (match := _first_match(symptom, messages)))
     if agent is not None:
-        return next((_found_symptom(row, match, known=True) for row, match in found), None)
-    chosen = _without_agent([(row, match) for row, match in found if _may_apply(row, match, resource)])
-    return _found_symptom(*chosen, known=False) if chosen else None
+        return next((_found_symptom(symptom, match, is_agent_known=True) for symptom, match in matches), None)
+    chosen = _choose_for_unknown_agent(
+        [(symptom, match) for symptom, match in matches if _may_apply(symptom, match, resource)]
+    )
+    return _found_symptom(*chosen, is_agent_known=False) if chosen else None
 
 
-def _may_apply(row: Symptom, match: re.Match[str], resource: str | None) -> bool:
+def _may_apply(symptom: Symptom, match: re.Match[str], resource: str | None) -> bool:
     """Say whether a symptom can apply to a resource with an unknown agent.
 
     A name such as "p_rabbitmq" rules out iSCSI.
     """
-    named = [stem for stem in _stems() if resource and stem in resource.lower()]
-    if "ocf:*" not in row.agents and (len(match[0]) < _SHORTEST_MATCH or is_generic_match(match)):
+    named = [stem for stem in _agent_name_stems() if resource and stem in resource.lower()]
+    if "ocf:*" not in symptom.agents and (len(match[0]) < _SHORTEST_MATCH or is_generic_match(match)):
         return False
-    if not named or row.breadth != BREADTH_ONE_AGENT:
+    if not named or symptom.breadth != BREADTH_ONE_AGENT:
         return True
-    return any(stem.startswith(name) or name.startswith(stem) for name in named for stem in _stems_of(row))
+    return any(stem.startswith(name) or name.startswith(stem) for name in named for stem in _stems_of(symptom))
 
 
 def is_generic_match(match: re.Match[str]) -> bool:
@@ -129,20 +133,20 @@ def is_generic_match(match: re.Match[str]) -> bool:
 
 
 @cached_by_site()
-def _stems() -> frozenset[str]:
+def _agent_name_stems() -> frozenset[str]:
     """Return the first words of the agents' names, without short ones such as "ping" or "ip", which are in other words, too."""
-    return frozenset(stem for row in symptoms() for stem in _stems_of(row) if len(stem) >= _SHORTEST_STEM)
+    return frozenset(stem for symptom in symptoms() for stem in _stems_of(symptom) if len(stem) >= _SHORTEST_STEM)
 
 
-def _stems_of(row: Symptom) -> Iterator[str]:
-    for agent in row.agents:
+def _stems_of(symptom: Symptom) -> Iterator[str]:
+    for agent in symptom.agents:
         if not agent.startswith("stonith:") and (stem := _STEM.match(agent.rpartition(":")[2])):
             yield stem[0].lower()
 
 
-def _without_agent(found: list[tuple[Symptom, re.Match[str]]]) -> tuple[Symptom, re.Match[str]] | None:
+def _choose_for_unknown_agent(matches: list[tuple[Symptom, re.Match[str]]]) -> tuple[Symptom, re.Match[str]] | None:
     """Choose a symptom for an unknown agent: the only agent-specific match, or else one for all agents or a family."""
-    causes = [candidate for candidate in found if not candidate[0].restates] or found
+    causes = [candidate for candidate in matches if not candidate[0].restates] or matches
     specific = [candidate for candidate in causes if candidate[0].breadth == BREADTH_ONE_AGENT]
     if len(specific) == 1:
         return specific[0]
@@ -156,37 +160,39 @@ def _without_agent(found: list[tuple[Symptom, re.Match[str]]]) -> tuple[Symptom,
 
 
 @cached_by_site(256)
-def _rows_for(agent: str | None, operation: str | None, rc: int | None) -> tuple[Symptom, ...]:
-    return tuple(row for row in symptoms() if _applies(row, agent, operation, rc))
+def _applicable_symptoms(agent: str | None, operation: str | None, rc: int | None) -> tuple[Symptom, ...]:
+    return tuple(symptom for symptom in symptoms() if _applies(symptom, agent, operation, rc))
 
 
-def _first_match(row: Symptom, messages: tuple[str, ...]) -> re.Match[str] | None:
-    return next((match for text in messages if (match := row.search(text)) and has_usable_values(row, match)), None)
+def _first_match(symptom: Symptom, messages: tuple[str, ...]) -> re.Match[str] | None:
+    return next(
+        (match for text in messages if (match := symptom.search(text)) and has_usable_values(symptom, match)), None
+    )
 
 
-def _found_symptom(row: Symptom, match: re.Match[str], *, known: bool) -> FoundSymptom:
-    return FoundSymptom(row, values_in(match), known, match.string)
+def _found_symptom(symptom: Symptom, match: re.Match[str], *, is_agent_known: bool) -> FoundSymptom:
+    return FoundSymptom(symptom, values_in(match), is_agent_known, match.string)
 
 
 def values_in(match: re.Match[str]) -> dict[str, str]:
     """Return the named groups of a match, as texts use them."""
     return {
-        GROUP_NUMBER.sub("", name): tidy
+        GROUP_NUMBER.sub("", name): stripped
         for name, value in match.groupdict().items()
-        if value and "{" not in value and (tidy := strip_trailing_punctuation(value))
+        if value and "{" not in value and (stripped := strip_trailing_punctuation(value))
     }
 
 
-def _applies(row: Symptom, agent: str | None, operation: str | None, rc: int | None) -> bool:
-    if agent is not None and not any(_is_agent(agent, pattern) for pattern in row.agents):
+def _applies(symptom: Symptom, agent: str | None, operation: str | None, rc: int | None) -> bool:
+    if agent is not None and not any(_matches_agent_pattern(agent, pattern) for pattern in symptom.agents):
         return False
-    if row.operations and operation is not None and operation not in row.operations:
+    if symptom.operations and operation is not None and operation not in symptom.operations:
         return False
-    return not row.rcs or rc is None or rc in row.rcs
+    return not symptom.rcs or rc is None or rc in symptom.rcs
 
 
-def _is_agent(agent: str, pattern: str) -> bool:
-    """Say whether `agent` matches a pattern; of an OCF agent, a log or a row may have only the last part of the name."""
+def _matches_agent_pattern(agent: str, pattern: str) -> bool:
+    """Say whether `agent` matches a pattern. For an OCF agent, either may omit the class and provider."""
     if ":" in agent:
         return _matches_glob(agent if ":" in pattern else agent.rpartition(":")[2], pattern)
     name = pattern.rpartition(":")[2]
@@ -204,45 +210,47 @@ def _matches_glob(name: str, pattern: str) -> bool:
     return name == pattern or (may_fit and fnmatchcase(name, pattern))
 
 
-def sentence(template: str, names: Mapping[str, str]) -> str:
+def fill_sentence(template: str, names: Mapping[str, str]) -> str:
     """Fill in a sentence's placeholders. An unknown one becomes "its NAME"."""
     return Phrase(template, **{name: value for name, value in names.items() if value})
 
 
-def has_usable_values(row: Symptom, match: re.Match[str]) -> bool:
+def has_usable_values(symptom: Symptom, match: re.Match[str]) -> bool:
     """Say whether the captured values make sense in the symptom's title.
 
     "directory '' does not exist" is about a setting that could not be read, not about a directory.
     """
     values = ((GROUP_NUMBER.sub("", name), value) for name, value in match.groupdict().items() if value is not None)
-    return row.is_site_specific or all(
-        _is_usable(row, name, value) for name, value in values if name in row.title_names
+    return symptom.is_site_specific or all(
+        _is_usable(symptom, name, value) for name, value in values if name in symptom.title_names
     )
 
 
-def _is_usable(row: Symptom, name: str, value: str) -> bool:
+def _is_usable(symptom: Symptom, name: str, value: str) -> bool:
     if not value.strip():
-        return f"{{{name}}}" not in row.title  # the title has a default for it
+        return f"{{{name}}}" not in symptom.title  # the title has a default for it
     if value in _NULL_POINTERS:
         return False
     return name not in _NODE_PLACEHOLDERS or _NODE_NAME.fullmatch(strip_trailing_punctuation(value)) is not None
 
 
-def names_other_unit(row: Symptom, match: re.Match[str], agent: str | None) -> bool:
+def names_other_unit(symptom: Symptom, match: re.Match[str], agent: str | None) -> bool:
     """Say whether a symptom's title would name a different unit than the one that `agent` runs.
 
     A required unit is accepted if systemd's message names both.
     """
     standard, _, name = (agent or "").partition(":")
-    if standard not in SERVICE_CLASSES or row.is_site_specific or "unit" not in row.title_names:
+    if standard not in SERVICE_CLASSES or symptom.is_site_specific or "unit" not in symptom.title_names:
         return False
-    agent_unit = _stem(name)
+    agent_unit = _service_name(name)
     units = (value for group, value in match.groupdict().items() if value and GROUP_NUMBER.sub("", group) == "unit")
     names_agent_unit = f"{agent_unit}.service" in match.string
-    return any(_stem(unit) != agent_unit and not (names_agent_unit and f"Unit {unit}" in match[0]) for unit in units)
+    return any(
+        _service_name(unit) != agent_unit and not (names_agent_unit and f"Unit {unit}" in match[0]) for unit in units
+    )
 
 
-def _stem(unit: str) -> str:
+def _service_name(unit: str) -> str:
     """Return the name of a service; Pacemaker completes "name@" with the name of the node."""
     return strip_trailing_punctuation(unit).strip("'\"").removesuffix(".service").partition("@")[0]
 

@@ -31,7 +31,7 @@ from ha_report.knowledge.model import BREADTH_ALL_AGENTS, BREADTH_ONE_AGENT, CLU
 _LONG_MATCH = 30  # characters
 _ANY_AGENT = "ocf:any:any"  # matches only the symptoms for all agents
 _STEM = lazy_compile(r"[A-Z]{3,}(?=[A-Z][a-z]|[-_\d])|[a-z]{3,}(?=server)|[A-Za-z]+\d*")
-_LESS_RELIABLE = ("agent-warning", "agent-output")  # than the errors of an agent, in this order
+_LESS_RELIABLE_KINDS = ("agent-warning", "agent-output")  # than the errors of an agent, in this order
 
 
 def symptom_of_failure(incident: Incident, failure: Failure) -> FoundSymptom | None:
@@ -47,56 +47,67 @@ def symptom_for(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
     """
     if trouble.agent is None and trouble.failure is None:
         return None
-    found = _best(_agent_symptoms(trouble))
-    if found is None or found.symptom.restates or trouble.timed_out:
-        found = _best(filter(None, (_service_symptom(incident, trouble), found)), found)
+    symptom_match = _first_with_cause(_agent_symptoms(trouble))
+    if symptom_match is None or symptom_match.symptom.restates or trouble.timed_out:
+        symptom_match = _first_with_cause(
+            filter(None, (_service_symptom(incident, trouble), symptom_match)), symptom_match
+        )
     elif (
-        _is_client_error(found)
+        _is_client_error(symptom_match)
         and (service_symptom := _service_symptom(incident, trouble))
-        and _is_more_specific(service_symptom, found)
+        and _is_more_specific(service_symptom, symptom_match)
     ):
-        found = service_symptom
-    if found.symptom.restates if found else _is_silent(incident, trouble):
-        found = _pasted_symptom(incident, trouble) or found
-    return found if found is None or found.symptom.waits or found.of_service or not trouble.timed_out else None
+        symptom_match = service_symptom
+    if symptom_match.symptom.restates if symptom_match else _is_agent_silent(incident, trouble):
+        symptom_match = _pasted_symptom(incident, trouble) or symptom_match
+    return (
+        symptom_match
+        if symptom_match is None or symptom_match.symptom.waits or symptom_match.of_service or not trouble.timed_out
+        else None
+    )
 
 
-def _best(matches: Iterable[FoundSymptom], otherwise: FoundSymptom | None = None) -> FoundSymptom | None:
-    """Return the first that names a cause, else `otherwise`, else the first."""
-    for found in matches:
-        if not found.symptom.restates:
-            return found
-        otherwise = otherwise or found
+def _first_with_cause(matches: Iterable[FoundSymptom], otherwise: FoundSymptom | None = None) -> FoundSymptom | None:
+    """Return the first match that names a cause. Fall back to `otherwise`, and then to the first match."""
+    for symptom_match in matches:
+        if not symptom_match.symptom.restates:
+            return symptom_match
+        otherwise = otherwise or symptom_match
     return otherwise
 
 
 def _agent_symptoms(trouble: Trouble) -> Iterator[FoundSymptom]:
     """Yield the symptom for the exit reasons and the agent's errors, then including its warnings, then its output."""
     texts = [*trouble.reasons]
-    errors = [event for event in trouble.reports if event.kind not in _LESS_RELIABLE]
-    for events in (errors, *([event for event in trouble.reports if event.kind == kind] for kind in _LESS_RELIABLE)):
+    errors = [event for event in trouble.reports if event.kind not in _LESS_RELIABLE_KINDS]
+    for events in (
+        errors,
+        *([event for event in trouble.reports if event.kind == kind] for kind in _LESS_RELIABLE_KINDS),
+    ):
         texts += [text for event in events for text in (fence_agent_text(event), event.text)]
         if trouble.kind is TroubleKind.FENCING:
             texts.sort(key=len, reverse=True)  # the fencer cuts what it passes on, and a longer text has more names
-        if found := _match_messages(trouble, trouble.agent, texts, trouble.operation, trouble.rc):
-            yield found
+        if symptom_match := _match_messages(trouble, trouble.agent, texts, trouble.operation, trouble.rc):
+            yield symptom_match
 
 
 def _match_messages(
     trouble: Trouble, agent: str | None, texts: Sequence[str], operation: str | None = None, rc: int | None = None
 ) -> FoundSymptom | None:
     """Return the agent's symptom that matches the messages, skipping messages about other systemd units."""
-    while found := symptom_in_messages(agent, texts, operation, rc, trouble.resource):
-        row = found.symptom
-        if not _does_not_apply(trouble, row, found.message):
+    while symptom_match := symptom_in_messages(agent, texts, operation, rc, trouble.resource):
+        symptom = symptom_match.symptom
+        if not _does_not_apply(trouble, symptom, symptom_match.message):
             break
-        texts = [text for text in texts if not _does_not_apply(trouble, row, searchable_text(text))]
-    return found
+        texts = [text for text in texts if not _does_not_apply(trouble, symptom, searchable_text(text))]
+    return symptom_match
 
 
-def _does_not_apply(trouble: Trouble, row: Symptom, message: str) -> bool:
-    match = row.search(message)
-    return match is not None and (names_other_unit(row, match, trouble.agent) or _is_about_parameter(trouble, row))
+def _does_not_apply(trouble: Trouble, symptom: Symptom, message: str) -> bool:
+    match = symptom.search(message)
+    return match is not None and (
+        names_other_unit(symptom, match, trouble.agent) or _is_about_parameter(trouble, symptom)
+    )
 
 
 def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
@@ -111,9 +122,9 @@ def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | Non
         return None
     unrelated = irrelevant_messages(incident, trouble)
     lines = [line for line in lines if without_varying_numbers(line.words) not in unrelated]
-    found = _symptom_in_lines(incident, trouble, lines)
-    if found is None or found.symptom.breadth != BREADTH_ALL_AGENTS:
-        return found
+    symptom_match = _symptom_in_lines(incident, trouble, lines)
+    if symptom_match is None or symptom_match.symptom.breadth != BREADTH_ALL_AGENTS:
+        return symptom_match
     # Generic error texts count only in the deciding line.
     deciding = deciding_line(incident, trouble)
     deciding_lines = (
@@ -122,15 +133,17 @@ def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | Non
         else []
     )
     systemd_lines = [line for line in lines if line.speaker == "systemd"]
-    return _best(
+    return _first_with_cause(
         filter(None, (_symptom_in_lines(incident, trouble, group) for group in (deciding_lines, systemd_lines)))
     )
 
 
-def _is_client_error(found: FoundSymptom) -> bool:
+def _is_client_error(symptom_match: FoundSymptom) -> bool:
     """Say whether the agent only reports, as a client, that its service did not respond or rejected the login."""
-    is_down = found.proof != CERTAIN and only_finds_service_down(found.message)
-    return not found.symptom.is_site_specific and (is_down or Error.LOGIN in classify_message(found.message).errors)
+    is_down = symptom_match.proof != CERTAIN and only_finds_service_down(symptom_match.message)
+    return not symptom_match.symptom.is_site_specific and (
+        is_down or Error.LOGIN in classify_message(symptom_match.message).errors
+    )
 
 
 def _is_more_specific(service_symptom: FoundSymptom, agent_symptom: FoundSymptom) -> bool:
@@ -150,16 +163,16 @@ def _symptom_in_lines(incident: Incident, trouble: Trouble, lines: Iterable[Prog
         has_header = line.text != line.words
         texts += [incident.fields_of(line.text).message, line.text] if has_header else [line.text]
     agents = dict.fromkeys((trouble.agent, trouble.agent_type))
-    found = _best(filter(None, (_match_messages(trouble, agent, texts) for agent in agents)))
-    return found and found._replace(of_service=True)
+    symptom_match = _first_with_cause(filter(None, (_match_messages(trouble, agent, texts) for agent in agents)))
+    return symptom_match and symptom_match._replace(of_service=True)
 
 
-def _is_about_parameter(trouble: Trouble, row: Symptom) -> bool:
-    """Say whether a row blames a parameter of a systemd resource, which has none."""
-    return unit_name(trouble.agent) is not None and "parameter" in row.title_names and not row.is_site_specific
+def _is_about_parameter(trouble: Trouble, symptom: Symptom) -> bool:
+    """Say whether a symptom blames a parameter of a systemd resource, which has none."""
+    return unit_name(trouble.agent) is not None and "parameter" in symptom.title_names and not symptom.is_site_specific
 
 
-def _is_silent(incident: Incident, trouble: Trouble) -> bool:
+def _is_agent_silent(incident: Incident, trouble: Trouble) -> bool:
     """Say whether the agent of a failed operation names no cause, in any words."""
     return trouble.failure is not None and clarity(reported_reason(incident, trouble.failure) or "") < Clarity.EVENT
 
@@ -167,13 +180,13 @@ def _is_silent(incident: Incident, trouble: Trouble) -> bool:
 def _pasted_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
     """Return the symptom for the clearest pasted line that names a cause. It may not concern this trouble."""
     for line in messages_of(incident, trouble):
-        found = _symptom_in_lines(incident, trouble, [line]) if line.origin is MessageOrigin.PASTE else None
+        symptom_match = _symptom_in_lines(incident, trouble, [line]) if line.origin is MessageOrigin.PASTE else None
         if (
-            found
-            and not found.symptom.restates
-            and (found.symptom.breadth != BREADTH_ALL_AGENTS or _is_from_service(line, trouble))
+            symptom_match
+            and not symptom_match.symptom.restates
+            and (symptom_match.symptom.breadth != BREADTH_ALL_AGENTS or _is_from_service(line, trouble))
         ):
-            return found._replace(agent_known=False)
+            return symptom_match._replace(agent_known=False)
     return None
 
 
@@ -193,10 +206,10 @@ def symptom_without_context(lines: Sequence[PastedLine]) -> tuple[FoundSymptom, 
     """
     restating = None
     for line in lines:
-        if found := _line_symptom(line, lines):
-            if not found.symptom.restates:
-                return found, line
-            restating = restating or (found, line)
+        if symptom_match := _line_symptom(line, lines):
+            if not symptom_match.symptom.restates:
+                return symptom_match, line
+            restating = restating or (symptom_match, line)
     return restating if restating and (restating[1].is_sure or not lines[0].is_sure) else None
 
 
@@ -213,16 +226,18 @@ def _line_symptom(line: PastedLine, lines: Sequence[PastedLine]) -> FoundSymptom
     """
     if line.writer in CLUSTER_DAEMONS:
         return None
-    found = symptom_in_messages(line.agent, [line.message], resource=line.writer)
-    if found is not None and (_is_long(found, line) or _is_agent_mentioned(found.symptom, lines)):
-        return found if found.symptom.breadth == BREADTH_ONE_AGENT or line.is_sure else None
+    symptom_match = symptom_in_messages(line.agent, [line.message], resource=line.writer)
+    if symptom_match is not None and (
+        _is_long_match(symptom_match, line) or _is_agent_mentioned(symptom_match.symptom, lines)
+    ):
+        return symptom_match if symptom_match.symptom.breadth == BREADTH_ONE_AGENT or line.is_sure else None
     general = symptom_in_messages(_ANY_AGENT, [line.message]) if line.is_sure else None
     return general if general and general.agent_known else None
 
 
-def _is_long(found: FoundSymptom, line: PastedLine) -> bool:
+def _is_long_match(symptom_match: FoundSymptom, line: PastedLine) -> bool:
     """Say whether the match is long enough to be specific to one program."""
-    match = found.symptom.search(line.message)
+    match = symptom_match.symptom.search(line.message)
     return match is not None and len(match[0]) >= _LONG_MATCH
 
 

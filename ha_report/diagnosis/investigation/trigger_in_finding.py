@@ -7,7 +7,7 @@ from ha_report.diagnosis.investigation.activities import edits_accounts, is_file
 from ha_report.diagnosis.investigation.error_classes import classify_message, error_class_symptom
 from ha_report.diagnosis.investigation.find_trigger import Trigger, trigger_of
 from ha_report.diagnosis.investigation.hypothesis import Basis
-from ha_report.diagnosis.investigation.preceding_events import job_before
+from ha_report.diagnosis.investigation.preceding_events import preceding_job_hypothesis
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE, shorten_title, with_trigger_clause
 from ha_report.incident.changes.model import FILE
@@ -32,17 +32,19 @@ def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Find
     trigger = trigger_of(incident, trouble, message, finding.claim.faulty)
     if trigger is None or _is_covered_by_cause(trigger, finding):
         return None
-    coincidence = job_before(incident, trouble)
+    coincidence = preceding_job_hypothesis(incident, trouble)
     parts = [part for part in finding.parts if not (coincidence and part in coincidence.parts)]
-    parts += [_part(incident, Trigger(trigger.within), trouble)] if trigger.within else []
-    touches_named_path = trigger.is_named and bool(classify_message(message).paths)
-    titles = (with_trigger_clause(finding.title, clause) for clause in _trigger_clauses(trigger) if trigger.is_named)
+    parts += [_trigger_part(incident, Trigger(trigger.parent), trouble)] if trigger.parent else []
+    touches_named_path = trigger.is_implicated and bool(classify_message(message).paths)
+    titles = (
+        with_trigger_clause(finding.title, clause) for clause in _trigger_clauses(trigger) if trigger.is_implicated
+    )
     return finding._replace(
         title=next(
             (title for title in titles if len(shorten_title(incident, title)) <= LONGEST_HEADLINE), finding.title
         ),
-        parts=(*parts, _part(incident, trigger, trouble)),
-        remedy=_steps(incident, finding, trouble, trigger),
+        parts=(*parts, _trigger_part(incident, trigger, trouble)),
+        remedy=_remedy_with_trigger_step(incident, finding, trouble, trigger),
         claim=finding.claim._replace(only_quotes=finding.claim.only_quotes and not touches_named_path),
     )
 
@@ -52,19 +54,19 @@ def _is_covered_by_cause(trigger: Trigger, finding: Finding) -> bool:
     change = trigger.activity.change
     if change and change.user and change.kind == FILE:
         return False
-    return trigger.within is None and (change.subject if change else trigger.activity.name) == finding.claim.faulty
+    return trigger.parent is None and (change.subject if change else trigger.activity.name) == finding.claim.faulty
 
 
 def _trigger_clauses(trigger: Trigger) -> Iterator[str]:
     """Yield the clauses for a headline, the fullest first."""
-    if trigger.within and is_file_change(trigger.activity):
-        yield Phrase("{user} changed {name}", user=trigger.within.name, name=trigger.activity.name)
-    if trigger.within:
-        yield trigger.within.clause
+    if trigger.parent and is_file_change(trigger.activity):
+        yield Phrase("{user} changed {name}", user=trigger.parent.name, name=trigger.activity.name)
+    if trigger.parent:
+        yield trigger.parent.clause
     yield trigger.activity.clause
 
 
-def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
+def _trigger_part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
     activity = trigger.activity
     words = {"node": trouble.node, "time": format_time(activity.begin_us)}
     if activity.change:
@@ -77,10 +79,10 @@ def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
         return Part(Aspect.CHANGED, sentence, quotes(incident, activity.change.sources), is_trigger=True)
     first = activity.texts[0][1]
     sentence = Phrase("On {node}, {occasion} at {time}.", occasion=activity.clause, **words)
-    if trigger.changed:
+    if trigger.changed_files:
         sentence = Phrase(
             "{files} changed on {node} while {name} ran, from {time}.",
-            files=trigger.changed,
+            files=trigger.changed_files,
             name=activity.name,
             **words,
         )
@@ -94,9 +96,11 @@ def _part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Part:
     return Part(Aspect.CHANGED, sentence, quotes(incident, (first, trigger.source)), is_trigger=True)
 
 
-def _steps(incident: Incident, finding: Finding, trouble: Trouble, trigger: Trigger) -> tuple[str, ...]:
+def _remedy_with_trigger_step(
+    incident: Incident, finding: Finding, trouble: Trouble, trigger: Trigger
+) -> tuple[str, ...]:
     """Add a step about the trigger to the remedy, since a job or tool would do the same again."""
-    steps, actor = finding.remedy, trigger.within or trigger.activity
+    steps, actor = finding.remedy, trigger.parent or trigger.activity
     words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}
     index = steps.index(CLEAN_UP) if CLEAN_UP in steps else len(steps)
     if was_ended_from_outside(incident, trouble) and not (finding.claim.faulty or "").startswith("/"):

@@ -35,7 +35,7 @@ def shorten_title(incident: Incident, title: str) -> str:
     if len(title) <= LONGEST_HEADLINE:
         return title
     quoted = [head for head in _setting_prefixes(incident) if head in title]
-    forms = [_without_end(title), *_shorter_forms(title)] if quoted else _shorter_forms(title)
+    forms = [_with_longest_value_truncated(title), *_shorter_forms(title)] if quoted else _shorter_forms(title)
     maskable = (form for form in forms if all(_is_still_maskable(head, title, form) for head in quoted))
     return next((form for form in maskable if len(form) <= LONGEST_HEADLINE), title)
 
@@ -61,7 +61,7 @@ def _is_still_maskable(head: str, title: str, shorter: str) -> bool:
     return original == rest or (bool(cut) and original.startswith(kept) and not after.startswith("/"))
 
 
-def _without_end(title: str) -> str:
+def _with_longest_value_truncated(title: str) -> str:
     longest, room = _longest_value(title)
     return with_words(title, lambda word: _truncate(word, room) if word == longest else word)
 
@@ -76,10 +76,10 @@ def _shorter_forms(title: str) -> Iterator[str]:
     short = with_words(title, lambda word: _DEEP_PATH.sub(r"…\1", word))
     yield short
     for form in (short, _without_preamble(short)):
-        yield _with_cut(form, *_longest_value(form))
+        yield _with_shortened_quotation(form, *_longest_value(form))
 
 
-def _with_cut(title: str, quotation: str, room: int) -> str:
+def _with_shortened_quotation(title: str, quotation: str, room: int) -> str:
     return with_words(title, lambda word: _cut_to_reason(word, room) if word == quotation else word)
 
 

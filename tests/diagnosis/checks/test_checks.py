@@ -7,7 +7,7 @@ import sys
 import pytest
 
 from ha_report.diagnosis.checks import measurements
-from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of, faults_of, results_of
+from ha_report.diagnosis.checks.run import SUBJECTS, checks_in, checks_of, results_of, violations_of
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.results.check_result import CheckLevel, CheckOutcome
 from ha_report.knowledge.checks import check_texts
@@ -35,7 +35,7 @@ def risks(folder, *changes):
 def test_a_fault_is_found_with_its_proof_and_its_near_miss_is_not(case, tmp_path):
     check, kind = case.fault.split(".")
     with incident_with(tmp_path / "fault", *case.changes) as (incident, _):
-        assert {fault.kind for fault in faults_of(incident, SUBJECT_OF[check], check)} == {kind}
+        assert {fault.kind for fault in violations_of(incident, SUBJECT_OF[check], check)} == {kind}
         result = next(results_of(incident, SUBJECT_OF[check], check))
     assert (result.outcome, result.level) == (CheckOutcome.FAILED, CheckLevel(case.level))
     assert case.said in result.sentence
@@ -44,7 +44,7 @@ def test_a_fault_is_found_with_its_proof_and_its_near_miss_is_not(case, tmp_path
     texts = check_texts(SUBJECT_OF[check])[check].faults[kind]
     assert [name for name in re.findall(r"\{(\w+)\}", str(texts)) if result.sentence.words.get(name) is None] == []
     with incident_with(tmp_path / "near", *case.changes, case.near_miss) as (incident, _):
-        assert [vars(fault) for fault in faults_of(incident, SUBJECT_OF[check], check)] == []
+        assert [vars(fault) for fault in violations_of(incident, SUBJECT_OF[check], check)] == []
 
 
 def test_each_check_has_texts_with_a_source_and_each_kind_of_fault_has_a_case():

@@ -12,7 +12,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, id
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.node_hypotheses import deciding_timeout
+from ha_report.diagnosis.investigation.node_hypotheses import token_timeout_parts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
@@ -160,7 +160,7 @@ def _lost_token(incident: Incident, silence: Silence) -> Finding:
         time=utc(event.time_us),
         evidence=merge_evidence(card.lines if card else (), quotes(incident, [event])),
         parts=(
-            *(() if card else deciding_timeout(incident, event.writer)),
+            *(() if card else token_timeout_parts(incident, event.writer)),
             *(fact_parts(incident, silence.fenced, Aspect.IMPACT) or [unknown]),
         ),
         remedy=(*(card.remedy if card else ()), Phrase("Check which nodes and links are up:"), LINKS),

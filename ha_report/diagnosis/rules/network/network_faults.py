@@ -7,12 +7,12 @@ the ping agent.
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch_attributes
-from ha_report.diagnosis.advice.absent_nodes import second_link, stall_steps
+from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, state_headline
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.node_hypotheses import WHY_FROZEN, deciding_timeout
+from ha_report.diagnosis.investigation.node_hypotheses import WHY_FROZEN, token_timeout_parts
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.network.cluster_links import links_down, planned_moves, watched_interfaces
@@ -112,7 +112,7 @@ def _cause_of_split(incident: Incident, partition: Partition, fact: Fact) -> Fin
         return Finding(
             title=headline(incident, fact, why),
             cause=WHY_FROZEN,
-            parts=deciding_timeout(incident, frozen),
+            parts=token_timeout_parts(incident, frozen),
             remedy=steps,
         )
     finding = _with_network_fault(incident, partition, fact)
@@ -139,7 +139,7 @@ def _with_network_fault(incident: Incident, partition: Partition, fact: Fact) ->
     return Finding(
         title=headline(incident, fact),
         cause=Phrase.joined(frozen_hosts(incident, partition)) or cause,
-        remedy=(step, LINKS, networking.INTERFACES, *second_link(incident)),
+        remedy=(step, LINKS, networking.INTERFACES, *second_link_advice(incident)),
     )
 
 
@@ -235,7 +235,7 @@ def _pauses(incident: Incident) -> Iterator[Finding]:
             node=node,
             time=utc(stalls[0].end.time_us if stalls[0].end else None),
             evidence=quotes(incident, [stall.sources[0] for stall in (longest, *stalls[:3])]),
-            parts=deciding_timeout(incident, node),
+            parts=token_timeout_parts(incident, node),
             remedy=tuple(stall_steps(incident, node or Phrase("the node"), stall_seconds(longest))),
             references=("corosync.conf(5): token",),
         )

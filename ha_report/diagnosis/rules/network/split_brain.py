@@ -17,7 +17,7 @@ from ha_report.diagnosis.advice import (
     turn_on_fencing,
     watch,
 )
-from ha_report.diagnosis.advice.absent_nodes import second_link
+from ha_report.diagnosis.advice.absent_nodes import second_link_advice
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
@@ -113,7 +113,7 @@ def _split(incident: Incident, partition: Partition) -> Finding:
         evidence=quotes(incident, _split_sources(incident, partition)),
         remedy=(
             *(_join_sides(incident, partition, names) if is_still_split else [Phrase("Repair the cluster network.")]),
-            *second_link(incident),
+            *second_link_advice(incident),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
             *(() if stops_without_quorum(incident) else require_quorum(incident)),
             Phrase("Then check the data of {names|the resources} for writes made on both sides.", names=listed(names)),

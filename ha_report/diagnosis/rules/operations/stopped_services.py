@@ -15,7 +15,7 @@ from ha_report.diagnosis.findings.from_explanation import quotation
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
 from ha_report.diagnosis.investigation.deciding_line import leads_of
-from ha_report.diagnosis.investigation.service_endings import request_to_end
+from ha_report.diagnosis.investigation.service_endings import shutdown_request_line
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
@@ -184,7 +184,7 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         line for line in nearby if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
     ]
     lines = (service_lines or [line for line in nearby if _OUT_OF_MEMORY.search(line.text)])[:3]
-    request = request_to_end(incident, trouble)
+    request = shutdown_request_line(incident, trouble)
     command = _stop_command(incident, trouble)
     how = _termination_clause(lines) or (_STOPPED_EXTERNALLY if request or command else None)
     was_stopped = how in (_STOPPED_BY_SYSTEMD, _STOPPED_EXTERNALLY)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import CHECK_CONFIGURATION
-from ha_report.diagnosis.checks.run import fault_result, faults_of
+from ha_report.diagnosis.checks.run import violation_result, violations_of
 from ha_report.diagnosis.checks.verdicts import Violation
 from ha_report.diagnosis.investigation.deciding_line import has_given_up
 from ha_report.diagnosis.rule_definition import rule
@@ -55,7 +55,7 @@ def risky_configuration(incident: Incident) -> Iterator[Finding]:
     ]
     for subject, check in checks:
         yield from (
-            _finding(fault_result(incident, subject, check, row)) for row in faults_of(incident, subject, check)
+            _finding(violation_result(incident, subject, check, row)) for row in violations_of(incident, subject, check)
         )
     yield from _on_failed_resources(incident)
 
@@ -77,8 +77,8 @@ def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
         return not failed.isdisjoint(primitives_in(incident, fault.resource or ""))
 
     for subject, check in (*(_AFTER_FAILURE if failed else ()), *(_AFTER_TIMEOUT if timed_out else ())):
-        faults = filter(is_relevant, faults_of(incident, subject, check))
-        yield from (_finding(fault_result(incident, subject, check, fault)) for fault in faults)
+        faults = filter(is_relevant, violations_of(incident, subject, check))
+        yield from (_finding(violation_result(incident, subject, check, fault)) for fault in faults)
 
 
 def _finding(result: CheckResult) -> Finding:

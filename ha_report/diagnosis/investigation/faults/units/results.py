@@ -14,7 +14,7 @@ from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
     is_drop_in,
     is_set_by_command,
 )
-from ha_report.diagnosis.investigation.preceding_events import job_before
+from ha_report.diagnosis.investigation.preceding_events import preceding_job_hypothesis
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.tolerances import UNIT_EXITS_AT_ONCE
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
@@ -86,7 +86,7 @@ def signal_fault(service: UnitInquiry) -> Fault | None:
         or service.search_log(r"^Stopping ")
     ):
         return None
-    if (job := job_before(incident, trouble)) and job.clause:
+    if (job := preceding_job_hypothesis(incident, trouble)) and job.clause:
         return None
     if log_match[0][1] == "dumped" or log_match[0][2] in _CRASH_SIGNALS:
         title = Phrase("its main process crashed with SIG{signal}", signal=log_match[0][2])
