@@ -15,7 +15,7 @@ from ha_report.commands.why_text import WhyText
 from ha_report.diagnosis.claims.subjects import affected_resources
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.failure_causes import with_failure_causes
-from ha_report.diagnosis.why.placement_answers import present_answers
+from ha_report.diagnosis.why.placement_answers import up_to_date_answers
 from ha_report.errors import UserError
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
@@ -160,7 +160,7 @@ class _Question(NamedTuple):
     def _answers(self, state: EvaluatedCib, resource: str) -> list[PlacementAnswer]:
         answers = _answers(state, resource, self.node)
         if self.at is None:
-            return self.mask(with_failure_causes(self.incident, present_answers(self.incident, answers), None))
+            return self.mask(with_failure_causes(self.incident, up_to_date_answers(self.incident, answers), None))
         return self.mask(with_failure_causes(self.incident, answers, state.time_us))
 
 

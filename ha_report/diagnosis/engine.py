@@ -19,7 +19,7 @@ from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time
 from ha_report.diagnosis.claims.subjects import affected_resources
-from ha_report.diagnosis.impact.past_troubles import as_of_now, with_restoring_steps
+from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.incident import Incident
@@ -39,9 +39,9 @@ class Diagnosis(NamedTuple):
 def _all_rules() -> tuple[Rule, ...]:
     """Return the rules of all modules below `rules/`, by id.  The earlier rule wins a tie, so general rules and advice come last."""
     package = ha_report.diagnosis.rules
-    modules = (found.name for found in pkgutil.walk_packages(package.__path__, f"{package.__name__}."))
-    found = (value for name in modules for value in vars(import_module(name)).values() if isinstance(value, Rule))
-    return tuple(sorted(dict.fromkeys(found), key=lambda rule: (rule.depth is Depth.ADVICE, rule.general, rule.id)))
+    modules = (module.name for module in pkgutil.walk_packages(package.__path__, f"{package.__name__}."))
+    declared = (value for name in modules for value in vars(import_module(name)).values() if isinstance(value, Rule))
+    return tuple(sorted(dict.fromkeys(declared), key=lambda rule: (rule.depth is Depth.ADVICE, rule.general, rule.id)))
 
 
 _RULES = _all_rules()
@@ -64,13 +64,15 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     edges: list[Edge] = []
     kept: dict[int, Finding] = {}
 
-    def add(found: Iterable[Finding]) -> None:
-        for finding in [with_outages(incident, as_of_now(with_recovery_time(incident, draft))) for draft in found]:
+    def add(drafts: Iterable[Finding]) -> None:
+        for finding in [
+            with_outages(incident, adjust_if_over(with_recovery_time(incident, draft))) for draft in drafts
+        ]:
             kept[len(claims)] = finding
             claims.append(finding)
 
-    def drop(found: Iterable[Edge]) -> None:
-        for edge in list(found):
+    def drop(new_edges: Iterable[Edge]) -> None:
+        for edge in list(new_edges):
             del kept[edge.target]
             edges.append(edge)
 

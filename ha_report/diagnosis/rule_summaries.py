@@ -59,5 +59,5 @@ def _rule_summaries() -> dict[str, str]:
 
 @cached_by_site()
 def _symptom_titles() -> dict[str, str]:
-    titles = {row.id: without_values(row.title) for row in symptoms()}
-    return titles | {row.id: without_values(row.title) for row in daemon_symptoms()}
+    titles = {symptom.id: without_values(symptom.title) for symptom in symptoms()}
+    return titles | {symptom.id: without_values(symptom.title) for symptom in daemon_symptoms()}

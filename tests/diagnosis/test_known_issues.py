@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ha_report.diagnosis.rules.setup.known_issues import SYMPTOMS, UNSPECIFIC
+from ha_report.diagnosis.rules.setup.known_issues import DETECTORS, ISSUES_WITH_WEAK_EVIDENCE
 from ha_report.fleet.report_page import known_bugs
 from ha_report.knowledge.affected_versions import best_release, is_package_version, issues_of, version_numbers
 from ha_report.knowledge.base import known_issues
@@ -41,8 +41,8 @@ def test_every_row_names_its_releases_in_order_and_links_to_upstream(issue):
 def test_ids_are_unique_security_flaws_come_first_and_symptoms_belong_to_rows():
     names = [issue.id for issue in known_issues()]
     assert len(set(names)) == len(names)
-    assert set(SYMPTOMS) <= set(names)
-    assert set(SYMPTOMS) >= UNSPECIFIC
+    assert set(DETECTORS) <= set(names)
+    assert set(DETECTORS) >= ISSUES_WITH_WEAK_EVIDENCE
     flaws = [issue.cve is not None for issue in known_issues()]
     assert flaws == sorted(flaws, reverse=True)
 

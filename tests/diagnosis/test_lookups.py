@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from ha_report.diagnosis.advice.fencing import is_online
-from ha_report.diagnosis.rules.setup.known_issues import SYMPTOMS
+from ha_report.diagnosis.rules.setup.known_issues import DETECTORS
 from ha_report.knowledge.affected_versions import best_release, issues_of
 from ha_report.knowledge.base import daemon_symptoms
 from tests.support.incidents import diagnosed, incident_of
@@ -32,7 +32,7 @@ def daemon_row(**changes):
 def test_the_sign_of_a_repeated_exit_reason_is_the_later_failure(tmp_path):
     (tmp_path / "status.txt").write_text(REPEATED_REASON)
     with incident_of(tmp_path) as incident:
-        assert [proof.line for proof in SYMPTOMS["K-8"](incident)] == [3]
+        assert [proof.line for proof in DETECTORS["K-8"](incident)] == [3]
 
 
 def test_a_node_that_is_pending_or_unclean_is_not_up(tmp_path):

@@ -2,12 +2,12 @@
 
 import pytest
 
-from ha_report.diagnosis.why.placement_answers import FEW_ANSWERS, answers_of
+from ha_report.diagnosis.why.placement_answers import MAX_ANSWERS_FOR_ALL_RESOURCES, answers_of
 from ha_report.reading import read_incident
 from tests.placement.cibs import NODES, ONLINE, cib, primitive, started, state
 
 BAN = '<rsc_location id="ban" rsc="{}" node="node03" score="-INFINITY"/>'
-MANY = [f"app{number}" for number in range(FEW_ANSWERS // len(NODES) + 1)]
+MANY = [f"app{number}" for number in range(MAX_ANSWERS_FOR_ALL_RESOURCES // len(NODES) + 1)]
 
 
 @pytest.fixture

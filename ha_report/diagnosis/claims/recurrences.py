@@ -21,10 +21,10 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
-Merged = tuple[Finding, list[Edge]]  # the merged claim, and an edge to each claim that it replaces
+MergedClaim = tuple[Finding, list[Edge]]  # the merged claim, and an edge to each claim that it replaces
 
 
-def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[Merged]:
+def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -> Iterator[MergedClaim]:
     """Yield a merged claim for each fault with several claims.
 
     The latest is kept, since it reflects the current state.
@@ -44,7 +44,7 @@ def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -
             group.append(number)
     for *earlier, latest in groups.values():
         if earlier:
-            merged = _merged(claims[latest], [claims[number] for number in earlier])
+            merged = _merge_claims(claims[latest], [claims[number] for number in earlier])
             merged_failures = [failure for number in (*earlier, latest) for failure in failed[number]]
             yield (
                 _with_cleanups(incident, merged, merged_failures),
@@ -87,7 +87,7 @@ def _fault_key(incident: Incident, finding: Finding, failed: Sequence[Failure], 
     return subject, lasts, finding.node, fact.kind, fact.how, fact.detail, fact.sides
 
 
-def _merged(latest: Finding, earlier: Sequence[Finding]) -> Finding:
+def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
     """Add the facts of the earlier claims to the latest, so that its impact shows how often the fault occurred."""
     facts = tuple(dict.fromkeys(fact for finding in (latest, *earlier) for fact in finding.claim.facts))
     nodes = [

@@ -40,11 +40,11 @@ def _is_repaired_probe(incident: Incident, finding: Finding) -> bool:
     if not (finding.claim.over_us and finding.resource):
         return False
     name = base_name(finding.resource)
-    failed = failures_of_resource(incident, name)
-    if not failed or not all(failure.is_probe for failure in failed):
+    resource_failures = failures_of_resource(incident, name)
+    if not resource_failures or not all(failure.is_probe for failure in resource_failures):
         return False
     runs = facts_of_resource(incident, name, FactKind.RAN)
-    return bool(runs) and all((failure.time_us or 0) < runs[0].span[0] for failure in failed)
+    return bool(runs) and all((failure.time_us or 0) < runs[0].span[0] for failure in resource_failures)
 
 
 def _is_noise(incident: Incident, finding: Finding) -> bool:

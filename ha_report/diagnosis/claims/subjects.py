@@ -74,7 +74,7 @@ def explained_failures(incident: Incident, findings: Sequence[Finding]) -> set[F
     return {all_failures[number] for numbers in failures_of_each(incident, findings) for number in numbers}
 
 
-def is_unanswered(incident: Incident, findings: Iterable[Finding]) -> bool:
+def has_only_notices(incident: Incident, findings: Iterable[Finding]) -> bool:
     """Say whether the findings are only notices. Without a status output, configuration risks count as notices too."""
     ignored = None if incident.snapshots else Topic.RISK
     return all(finding.severity == "notice" or finding.claim.topic == ignored for finding in findings)

@@ -17,7 +17,7 @@ MAX_SHORT_SERIES = 5  # shorter series are investigated in full, since one messa
 
 
 @per_incident
-def first_and_latest(incident: Incident) -> dict[Failure, tuple[Failure, Failure]]:
+def series_ends_by_failure(incident: Incident) -> dict[Failure, tuple[Failure, Failure]]:
     """Map each failure in the middle of a long series to the first and the latest failure of that series."""
     timed = (failure for failure in failures(incident) if failure.time_us is not None)
     return {

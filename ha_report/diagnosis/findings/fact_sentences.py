@@ -11,14 +11,18 @@ from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.incident.wording.statements import describe_end, describe_start, describe_state
 from ha_report.translation import Phrase
 
-_LONGEST_WITH_TIME = 120  # characters; a headline has at most 140, and the engine may add that the trouble is over
+_MAX_TITLE_LENGTH_WITH_TIME = (
+    120  # characters; a headline has at most 140, and the engine may add that the trouble is over
+)
 
 
 def headline(incident: Incident, fact: Fact, cause: str | None = None) -> Phrase:
     """Return a title that states a fact and its cause. The time is omitted if the title would be too long."""
     title = with_reason(describe_start(incident, [fact]).text, cause)
     return (
-        title if len(title) <= _LONGEST_WITH_TIME else with_reason(describe_start(incident, [fact], None).text, cause)
+        title
+        if len(title) <= _MAX_TITLE_LENGTH_WITH_TIME
+        else with_reason(describe_start(incident, [fact], None).text, cause)
     )
 
 
@@ -52,7 +56,7 @@ def ids_of(*facts: Fact | None) -> tuple[str, ...]:
     return tuple(dict.fromkeys(fact.id for fact in facts if fact and fact.id))
 
 
-def until_fenced(incident: Incident, node: str) -> Part:
+def awaiting_fencing_part(incident: Incident, node: str) -> Part:
     """Return the part that says which resources cannot be recovered until a node is fenced."""
     sentence = Phrase(
         "{resources|Its resources} cannot be recovered until {node} is fenced or comes back.",

@@ -37,24 +37,31 @@ def hypothesis_of(draft: Finding) -> Hypothesis:
 
 
 def investigate_draft(
-    incident: Incident, draft: Finding, trouble: Trouble, frame: FindingFrame, found: FoundSymptom | None = None
+    incident: Incident, draft: Finding, trouble: Trouble, frame: FindingFrame, symptom_match: FoundSymptom | None = None
 ) -> Finding:
-    """Investigate a trouble and complete the rule's draft. `found` is the symptom that triggered the rule."""
-    return apply_explanation(incident, draft, explain(incident, trouble, hypothesis_of(draft), found), frame)
+    """Investigate a trouble and complete the rule's draft. `symptom_match` is the symptom that triggered the rule."""
+    return apply_explanation(incident, draft, explain(incident, trouble, hypothesis_of(draft), symptom_match), frame)
 
 
 def apply_explanation(
-    incident: Incident, draft: Finding, explanation: Explanation, frame: FindingFrame, alike: Sequence[Explanation] = ()
+    incident: Incident,
+    draft: Finding,
+    explanation: Explanation,
+    frame: FindingFrame,
+    peer_explanations: Sequence[Explanation] = (),
 ) -> Finding:
     """Complete a rule's draft with an explanation.
 
     If the investigation chose another cause, it replaces the draft's cause and open questions; the other parts are
-    kept. `alike` holds the explanations of the same trouble on other nodes.
+    kept. `peer_explanations` holds the explanations of the same trouble on other nodes.
     """
-    cause, known = explanation.cause, explanation.known
+    cause, symptom_cause = explanation.cause, explanation.known
     is_rule_cause = cause.basis is Basis.RULE
-    row = known.row if known else None
-    sources = (*cause.sources, *(other.known.message.source for other in alike if other.known and other.known.message))
+    symptom = symptom_cause.row if symptom_cause else None
+    sources = (
+        *cause.sources,
+        *(other.known.message.source for other in peer_explanations if other.known and other.known.message),
+    )
     tested = (
         Tested(
             hypothesis.basis.value,
@@ -64,7 +71,7 @@ def apply_explanation(
         )
         for hypothesis in explanation.hypotheses
     )
-    quotations = [*_quotations(incident, explanation, alike)]
+    quotations = [*_quotations(incident, explanation, peer_explanations)]
     return draft._replace(
         confidence=cause.confidence,
         title=_title(draft, explanation, frame),
@@ -76,7 +83,7 @@ def apply_explanation(
                 for part in draft.parts
                 if is_rule_cause or cause.longer_timeout_may_help or part.aspect is not Aspect.OPEN
             ),
-            *_facts(explanation),
+            *_supporting_parts(explanation),
             Part(Aspect.OPEN, _caveat(explanation)),
             *_uncollected_files_note(incident, explanation),
         ),
@@ -85,10 +92,12 @@ def apply_explanation(
             *(line for part in quotations for line in part.proof),
             *(() if is_rule_cause else quotes(incident, sources)),
         ),
-        remedy=remedy_for(incident, explanation, frame, draft, alike),
-        verify=draft.verify if is_rule_cause else _verify(incident, draft, explanation),
-        references=(f"{row.id}: {row.versions}", *row.references) if row and not row.event else draft.references,
-        symptom=row.id if row and not row.event else draft.symptom,
+        remedy=remedy_for(incident, explanation, frame, draft, peer_explanations),
+        verify=draft.verify if is_rule_cause else _verify_steps(incident, draft, explanation),
+        references=(f"{symptom.id}: {symptom.versions}", *symptom.references)
+        if symptom and not symptom.event
+        else draft.references,
+        symptom=symptom.id if symptom and not symptom.event else draft.symptom,
         claim=draft.claim._replace(
             depth=draft.claim.depth if is_rule_cause else Depth.CAUSE,
             faulty=cause.culprit if cause.basis is Basis.FAULT else draft.claim.faulty,
@@ -120,12 +129,14 @@ def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str
     if cause.basis is Basis.RULE:
         title = draft.title
     elif (
-        (known := explanation.known)
-        and known is not cause
+        (symptom_cause := explanation.known)
+        and symptom_cause is not cause
         and explanation.trouble.agent is None
         and not explanation.trouble.failure
     ):
-        title = Phrase("{title}: {why}", title=known.clause, why=cause.clause)  # a daemon's symptom says what is down
+        title = Phrase(
+            "{title}: {why}", title=symptom_cause.clause, why=cause.clause
+        )  # a daemon's symptom says what is down
     elif cause.longer_timeout_may_help:
         title = Phrase("{title}: {why}", title=draft.title, why=cause.clause)
     else:
@@ -178,25 +189,34 @@ def _caveat(explanation: Explanation) -> str:
     return Phrase("The quoted error was logged on {node} at that time. It is a lead, not a proven cause.", node=node)
 
 
-def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Explanation]) -> Iterator[Part]:
+def _quotations(
+    incident: Incident, explanation: Explanation, peer_explanations: Sequence[Explanation]
+) -> Iterator[Part]:
     """Yield quotations of the programs' messages, the decisive one first, without repeats."""
-    trouble, known, fault = explanation.trouble, explanation.known, explanation.fault
-    message = known.message if known and known.row and not (known.row.restates or known.row.event) else None
-    reason = explanation.reason if known is None or (fault and message is None) else None
+    trouble, symptom_cause, fault = explanation.trouble, explanation.known, explanation.fault
+    message = (
+        symptom_cause.message
+        if symptom_cause and symptom_cause.row and not (symptom_cause.row.restates or symptom_cause.row.event)
+        else None
+    )
+    reason = explanation.reason if symptom_cause is None or (fault and message is None) else None
     sentences = {
         message: Phrase("The message: {words}.", words=message and message.words),
         reason: Phrase("The agent's message: {said}.", said=reason and reason.words),
     }
     lines = [(trouble, line) for line in (fault and fault.message, explanation.headline, message, reason) if line]
     lines = [(trouble, line) for _, line in lines if line.source or line in sentences]
-    lines += [*((trouble, line) for line in explanation.leads), *_messages_from_other_nodes(explanation, alike)]
+    lines += [
+        *((trouble, line) for line in explanation.leads),
+        *_messages_from_other_nodes(explanation, peer_explanations),
+    ]
     if reason and reason.clarity is Clarity.NOTHING:  # it gives no reason, so put more specific lines first
         lines.sort(key=lambda pair: pair[1] is not explanation.headline and pair[1].clarity is not Clarity.REASON)
     known_words: list[str] = []
     for line_trouble, line in lines:
         if not (known_words and is_mentioned(line.words, *known_words)):
             known_words.append(line.words)
-            yield quotation(incident, line_trouble, line, sentences.get(line))
+            yield quotation_part(incident, line_trouble, line, sentences.get(line))
             if line.hint and line_trouble is trouble:
                 yield Part(
                     Aspect.SAID, Phrase("Its hint: {words}.", words=line.hint), (), _speaker(trouble, line), line.hint
@@ -204,21 +224,21 @@ def _quotations(incident: Incident, explanation: Explanation, alike: Sequence[Ex
 
 
 def _messages_from_other_nodes(
-    explanation: Explanation, alike: Sequence[Explanation]
+    explanation: Explanation, peer_explanations: Sequence[Explanation]
 ) -> Iterator[tuple[Trouble, ProgramMessage]]:
     """Yield the best error message of each other node, if it differs from this node's messages."""
-    shapes = {without_varying_numbers(line.words) for line in explanation.leads}
-    for other in alike[:_MAX_NODES]:
+    seen_messages = {without_varying_numbers(line.words) for line in explanation.leads}
+    for other in peer_explanations[:_MAX_NODES]:
         for lead in other.leads[:1] if other.trouble.node != explanation.trouble.node else ():
             is_service_error = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
-            if (is_service_error or not shapes) and without_varying_numbers(lead.words) not in shapes:
+            if (is_service_error or not seen_messages) and without_varying_numbers(lead.words) not in seen_messages:
                 yield other.trouble, lead
 
 
-def quotation(incident: Incident, trouble: Trouble, line: ProgramMessage, sentence: str | None = None) -> Part:
+def quotation_part(incident: Incident, trouble: Trouble, line: ProgramMessage, sentence: str | None = None) -> Part:
     """Return the part that quotes a line of a trouble."""
     proof = quotes(incident, [line.source])
-    return Part(Aspect.SAID, sentence or _sentence(trouble, line), proof, _speaker(trouble, line), line.words)
+    return Part(Aspect.SAID, sentence or _quotation_sentence(trouble, line), proof, _speaker(trouble, line), line.words)
 
 
 def _speaker(trouble: Trouble, line: ProgramMessage) -> str | None:
@@ -238,7 +258,7 @@ def also_relevant(speaker: str | None, words: str, proof: tuple[Evidence, ...]) 
     return Part(Aspect.OPEN, sentence, proof)
 
 
-def _sentence(trouble: Trouble, line: ProgramMessage) -> str:
+def _quotation_sentence(trouble: Trouble, line: ProgramMessage) -> str:
     if line.origin is MessageOrigin.PASTE:
         return Phrase("The most relevant line around that time: {words}.", words=line.words)
     if line.origin is MessageOrigin.AGENT:
@@ -253,12 +273,14 @@ def _agent_name(trouble: Trouble) -> str | None:
     return None if trouble.agent == UNKNOWN_FENCE_AGENT else trouble.agent_type
 
 
-def _facts(explanation: Explanation) -> Iterator[Part]:
+def _supporting_parts(explanation: Explanation) -> Iterator[Part]:
     """Yield the facts that support the cause, and the candidate causes that are ruled out or still possible."""
     cause, fault = explanation.cause, explanation.fault
     yield from cause.parts
     yield from fault.parts if fault and fault is not cause else ()
-    yield from [part for other in explanation.other_faults for part in _beside_cause(other)][:_MAX_OTHER_FAULTS]
+    yield from [part for other in explanation.other_faults for part in _secondary_fault_parts(other)][
+        :_MAX_OTHER_FAULTS
+    ]
     candidates = [
         candidate
         for candidate in explanation.hypotheses
@@ -279,7 +301,7 @@ def _facts(explanation: Explanation) -> Iterator[Part]:
         yield from (fact for candidate in still_open for fact in candidate.parts)
 
 
-def _beside_cause(other: Hypothesis) -> Iterator[Part]:
+def _secondary_fault_parts(other: Hypothesis) -> Iterator[Part]:
     """Yield the facts of a further fault.  Unless a message proves that fault, they are not labelled as the cause."""
     for part in other.parts:
         is_unproved = part.aspect is Aspect.CAUSE and other.confidence != CERTAIN
@@ -300,9 +322,9 @@ def _uncollected_files_note(incident: Incident, explanation: Explanation) -> Ite
         yield Part(Aspect.OPEN, sentence, quotes(incident, (file.source for file in files)))
 
 
-def _verify(incident: Incident, draft: Finding, explanation: Explanation) -> tuple[str, ...]:
+def _verify_steps(incident: Incident, draft: Finding, explanation: Explanation) -> tuple[str, ...]:
     """Return the steps that verify the fix."""
     if explanation.trouble.kind is TroubleKind.MESSAGE:
         return draft.verify
-    then = (watch(incident),) if explanation.trouble.failure else draft.verify
-    return tuple(dict.fromkeys((*explanation.cause.verify, *then)))
+    final_checks = (watch(incident),) if explanation.trouble.failure else draft.verify
+    return tuple(dict.fromkeys((*explanation.cause.verify, *final_checks)))

@@ -8,11 +8,11 @@ from functools import partial
 from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
-from ha_report.diagnosis.findings.equal_failures import cause_key, first_and_latest
+from ha_report.diagnosis.findings.equal_failures import cause_key, series_ends_by_failure
 from ha_report.diagnosis.findings.from_explanation import apply_explanation, hypothesis_of
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.impact.from_facts import with_explained_facts
-from ha_report.diagnosis.impact.spare_nodes import failover_limits, workaround
+from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
 from ha_report.diagnosis.investigation.explain import explain
 from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
@@ -74,37 +74,37 @@ def findings_on(
     incident: Incident,
     failures: list[Failure],
     conclude: partial[Finding],
-    following: Callable[[list[Failure]], Iterable[Failure]] = lambda _failures: (),
+    consequences_of: Callable[[list[Failure]], Iterable[Failure]] = lambda _failures: (),
 ) -> Iterator[Finding]:
     """Yield one finding for each distinct cause of the failures.
 
-    `conclude` builds the rule's conclusion for a group of failures. `following` returns the failures that the group
+    `conclude` builds the rule's conclusion for a group of failures. `consequences_of` returns the failures that the group
     caused.
     """
-    if first := _reusable_finding(incident, failures, conclude, following):
-        yield _draft(incident, failures, _repeat_finding(incident, failures, first), following(failures))
+    if first := _reusable_finding(incident, failures, conclude, consequences_of):
+        yield _draft(incident, failures, _repeat_finding(incident, failures, first), consequences_of(failures))
     else:
-        yield from _investigate_failures(incident, failures, conclude, following)
+        yield from _investigate_failures(incident, failures, conclude, consequences_of)
 
 
 def _reusable_finding(
     incident: Incident,
     failures: list[Failure],
     conclude: partial[Finding],
-    following: Callable[[list[Failure]], Iterable[Failure]],
+    consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> Finding | None:
     """Return the finding for the first failure of a long series, if it can be reused for `failures`.
 
     It can if they are in the middle of the series, and the first and the latest failure have the same cause.
     """
-    ends_of = first_and_latest(incident)
+    ends_of = series_ends_by_failure(incident)
     if not all(failure in ends_of for failure in failures):
         return None
     ends = tuple(tuple(dict.fromkeys(end)) for end in zip(*(ends_of[failure] for failure in failures), strict=True))
     cache, key = _series_findings_cache(incident), (conclude.func, *conclude.keywords.items(), ends)
     if key not in cache:
         cache[key] = [
-            finding for end in ends for finding in _investigate_failures(incident, [*end], conclude, following)
+            finding for end in ends for finding in _investigate_failures(incident, [*end], conclude, consequences_of)
         ]
     findings = cache[key]
     have_one_cause = len({(finding.confidence, cause_key(finding)) for finding in findings}) == 1
@@ -130,7 +130,7 @@ def _repeat_finding(incident: Incident, failures: list[Failure], first: Finding)
         severity=first.severity,
         confidence=first.confidence,
         title=failure_title(failures, clause),
-        remedy=_still_needed(incident, failures, cleanup_steps(incident, failures)),
+        remedy=_steps_still_needed(incident, failures, cleanup_steps(incident, failures)),
         symptom=first.symptom,
         claim=first.claim._replace(tested=tested, facts=(), over_us=end_of_failures(incident, failures)),
         parts=tuple(Part(part.aspect, "", words=part.words) for part in first.parts if part.words),
@@ -141,9 +141,9 @@ def _investigate_failures(
     incident: Incident,
     failures: list[Failure],
     conclude: Callable[[list[Failure]], Finding],
-    following: Callable[[list[Failure]], Iterable[Failure]],
+    consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> Iterator[Finding]:
-    draft = _draft(incident, failures, conclude(failures), following(failures))
+    draft = _draft(incident, failures, conclude(failures), consequences_of(failures))
     explanations = [
         explain(incident, from_failures.trouble_of_failure(incident, failure), hypothesis_of(draft))
         for failure in failures
@@ -154,7 +154,7 @@ def _investigate_failures(
         group_draft = (
             draft
             if group_failures == failures
-            else _draft(incident, group_failures, conclude(group_failures), following(group_failures))
+            else _draft(incident, group_failures, conclude(group_failures), consequences_of(group_failures))
         )
         best = min(
             group,
@@ -240,7 +240,7 @@ def _draft(
     incident: Incident, failures: list[Failure], conclusion: Finding, consequences: Iterable[Failure] = ()
 ) -> Finding:
     """Add the resource, node, time and log lines of the failures to a rule's conclusion."""
-    lines = [line for failure in failures for line in _proof(incident, failure)]
+    lines = [line for failure in failures for line in _failure_evidence(incident, failure)]
     lines += [line for failure in consequences for line in result_lines(incident, failure)]
     return with_explained_facts(conclusion, (failed_facts(incident).get(failure) for failure in failures))._replace(
         resource=failures[0].first.resource,
@@ -257,20 +257,20 @@ def _with_consequences(
     """Add the consequences of the failures and a workaround. `also_on` lists other nodes with the same fault."""
     first, last_time = failures[0], failures[-1].operations[-1].time
     is_obsolete = last_time is not None and is_superseded(incident, first.resource, microseconds(last_time))
-    steps = () if is_obsolete else workaround(incident, first, tuple(also_on))
-    limits = () if is_obsolete else failover_limits(incident, first)
+    steps = () if is_obsolete else workaround_steps(incident, first, tuple(also_on))
+    limits = () if is_obsolete else failover_limit_parts(incident, first)
     unknown = () if first.has_result else (Part(Aspect.OPEN, NO_RESULT),)
     return finding._replace(
         title=finding.title + _fencing_suffix(incident, failures),
         evidence=merge_evidence(finding.evidence),
-        remedy=(*_still_needed(incident, failures, finding.remedy), *steps),
+        remedy=(*_steps_still_needed(incident, failures, finding.remedy), *steps),
         workaround=steps,
         parts=(*finding.parts, *unknown, *limits),
         claim=finding.claim._replace(over_us=end_of_failures(incident, failures)),
     )
 
 
-def _still_needed(incident: Incident, failures: list[Failure], steps: tuple[str, ...]) -> tuple[str, ...]:
+def _steps_still_needed(incident: Incident, failures: list[Failure], steps: tuple[str, ...]) -> tuple[str, ...]:
     """Return the steps that still apply, given that the resource may have been deleted, restarted or cleaned up."""
     if history_of(incident).disabled_or_removed(failures[0].resource) == REMOVED:
         return ()
@@ -302,7 +302,7 @@ def _fencing_suffix(incident: Incident, failures: list[Failure]) -> str:
     return Phrase("; {nodes} had to be fenced", nodes=listed(nodes)) if nodes else ""
 
 
-def _proof(incident: Incident, failure: Failure) -> Iterator[Evidence]:
+def _failure_evidence(incident: Incident, failure: Failure) -> Iterator[Evidence]:
     """Yield the agent's lines and the result of a failure."""
     yield from quotes(incident, lines_of_agent(incident, failure)[:_AGENT_LINES])
     yield from result_lines(incident, failure)

@@ -34,50 +34,61 @@ class FindingFrame(NamedTuple):
 
 
 def remedy_for(
-    incident: Incident, explanation: Explanation, frame: FindingFrame, draft: Finding, alike: Sequence[Explanation]
+    incident: Incident,
+    explanation: Explanation,
+    frame: FindingFrame,
+    draft: Finding,
+    peer_explanations: Sequence[Explanation],
 ) -> tuple[str, ...]:
     """Return the remedy.
 
     The fix for a confirmed fault replaces the diagnostic steps, except those of a known symptom.
     """
-    trouble, known, fault, headline = explanation.trouble, explanation.known, explanation.fault, explanation.headline
-    advice, rule_steps = _advice(explanation), draft.remedy
-    if fault and fault.fix and (fault is explanation.cause or known is None):
+    trouble, symptom_cause, fault, headline = (
+        explanation.trouble,
+        explanation.known,
+        explanation.fault,
+        explanation.headline,
+    )
+    advice, rule_steps = _program_advice_steps(explanation), draft.remedy
+    if fault and fault.fix and (fault is explanation.cause or symptom_cause is None):
         changes_something = any(isinstance(step, Command) and step.effect != "reads" for step in fault.fix)
         return *frame.before, *(fault.fix if changes_something else _with_advice(advice, fault)), *frame.after
     steps = (
-        (*frame.before, *known.fix, *(rule_steps if known.longer_timeout_may_help else frame.after))
-        if known
+        (*frame.before, *symptom_cause.fix, *(rule_steps if symptom_cause.longer_timeout_may_help else frame.after))
+        if symptom_cause
         else rule_steps
     )
-    message = headline or (known.message if known and known.row and not known.row.restates else None)
+    message = headline or (
+        symptom_cause.message if symptom_cause and symptom_cause.row and not symptom_cause.row.restates else None
+    )
     is_log_available = has_log(incident, trouble.node, trouble.time_us) or (
         message
         and (message.origin is MessageOrigin.SERVICE or (message.source and message.source.file in incident.gathered))
     )
     if trouble.resource and is_log_available:
         steps = _without_log_search(agent_log(incident, trouble.resource), steps)
-    first = (*advice, *(fault.fix if fault else ()), *_obstacle_steps(explanation))
+    first_steps = (*advice, *(fault.fix if fault else ()), *_obstacle_steps(explanation))
     reason = headline or explanation.reason
     if trouble.resource and reason and reason.origin <= MessageOrigin.AGENT and reason.clarity is Clarity.REASON:
-        if known is None:  # the files have the reason, so nobody needs to search for it
+        if symptom_cause is None:  # the files have the reason, so nobody needs to search for it
             searches = set(diagnostic_steps(incident, trouble.resource, trouble.node, trouble.time_us))
             steps = tuple(step for step in steps if step not in searches)
         elif (
-            known.row
-            and known.row.restates
+            symptom_cause.row
+            and symptom_cause.row.restates
             and reason.origin is MessageOrigin.SERVICE
-            and not known.longer_timeout_may_help
+            and not symptom_cause.longer_timeout_may_help
         ):
             steps = *frame.before, *frame.after
-        if (known is None and draft.claim.depth is not Depth.CAUSE) or steps == (*frame.before, *frame.after):
-            first = first or _correction_steps(incident, trouble, reason, alike)
+        if (symptom_cause is None and draft.claim.depth is not Depth.CAUSE) or steps == (*frame.before, *frame.after):
+            first_steps = first_steps or _correction_steps(incident, trouble, reason, peer_explanations)
     elif headline and steps == (*frame.before, *frame.after) and unit_name(trouble.agent):
-        first = first or _correction_steps(incident, trouble, headline, alike)
+        first_steps = first_steps or _correction_steps(incident, trouble, headline, peer_explanations)
     # The steps after a failed stop protect the data, and stay first.
-    kept = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
-    kept = kept or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
-    return *steps[:kept], *first, *steps[kept:]
+    insert_at = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
+    insert_at = insert_at or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
+    return *steps[:insert_at], *first_steps, *steps[insert_at:]
 
 
 def _obstacle_steps(explanation: Explanation) -> tuple[str, ...]:
@@ -95,10 +106,10 @@ def _with_advice(advice: tuple[str, ...], fault: Hypothesis) -> tuple[str, ...]:
     return advice if advice and is_data else (*advice, *fault.fix)
 
 
-def _advice(explanation: Explanation) -> tuple[str, ...]:
+def _program_advice_steps(explanation: Explanation) -> tuple[str, ...]:
     """Return a step that quotes the program's own advice, unless a known symptom provides a remedy."""
-    known, trouble = explanation.known, explanation.trouble
-    if trouble.failure is None or (known and known.row and not known.row.restates):
+    symptom_cause, trouble = explanation.known, explanation.trouble
+    if trouble.failure is None or (symptom_cause and symptom_cause.row and not symptom_cause.row.restates):
         return ()
     for line in filter(None, (explanation.headline, *explanation.leads, explanation.reason)):
         if line.origin <= MessageOrigin.AGENT and (words := advice_in(line.hint) or advice_in(line.words)):
@@ -114,11 +125,11 @@ def _advice(explanation: Explanation) -> tuple[str, ...]:
 
 
 def _correction_steps(
-    incident: Incident, trouble: Trouble, reason: ProgramMessage, alike: Sequence[Explanation]
+    incident: Incident, trouble: Trouble, reason: ProgramMessage, peer_explanations: Sequence[Explanation]
 ) -> tuple[str, ...]:
     """Return the step for an error message about which the files reveal nothing more."""
     files = [file.path for file in service_config_files(incident, trouble)]
-    nodes = listed(other.trouble.node for other in alike if other.trouble.node)
+    nodes = listed(other.trouble.node for other in peer_explanations if other.trouble.node)
     return generic_fix_steps(nodes or trouble.node or Phrase("the node"), reason.words.rstrip("!"), files)
 
 

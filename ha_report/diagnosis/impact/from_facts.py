@@ -46,22 +46,24 @@ def with_impact(incident: Incident, finding: Finding) -> Finding:
         Part(
             Aspect.IMPACT, statement.sentence, quotes(incident, statement.sources[:_MAX_QUOTED]), facts=statement.facts
         )
-        for statement in _statements(incident, causes)
+        for statement in _impact_statements(incident, causes)
     )
-    known = {part.sentence for part in finding.parts}
-    return finding._replace(parts=(*finding.parts, *(part for part in parts if part.sentence not in known)))
+    existing_sentences = {part.sentence for part in finding.parts}
+    return finding._replace(
+        parts=(*finding.parts, *(part for part in parts if part.sentence not in existing_sentences))
+    )
 
 
-def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statement]:
+def _impact_statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statement]:
     """Yield statements about recurrences, then past consequences in chronological order, then the final state."""
     subjects = dict.fromkeys(fact.resource for fact in causes if fact.resource)
-    effects = _latest(
+    effects = _latest_per_subject(
         fact
         for fact in with_effects(incident, causes)
         if fact.resource is None or fact.resource in subjects or is_user_service(incident, fact.resource)
     )
-    clock = time_formatter(incident)
-    yield from (describe_recurrence(group, clock) for group in _repeated(causes))
+    formatter = time_formatter(incident)
+    yield from (describe_recurrence(group, formatter) for group in _recurring_groups(causes))
     present = _current_facts(incident, causes, effects)
     ends = {fact.end for fact in effects if fact.kind in OUTAGES} - {
         fact.end for fact in effects if fact.kind in TRANSFERS
@@ -69,17 +71,20 @@ def _statements(incident: Incident, causes: Sequence[Fact]) -> Iterator[Statemen
     recoveries = [fact for fact in present if fact.how == "started" and fact.detail is None and fact.begin in ends]
     past = _past_effects(effects, {fact.id for fact in causes})
     yield from _in_order_of_time(incident, [*past, *recoveries], _notable_ends(incident, effects))
-    yield from describe_facts(incident, (fact for fact in present if fact not in recoveries), clock)
+    yield from describe_facts(incident, (fact for fact in present if fact not in recoveries), formatter)
 
 
-def _in_order_of_time(incident: Incident, begun: Iterable[Fact], over: Iterable[Fact]) -> Iterator[Statement]:
-    """Yield chronological statements that the facts `begun` began and the facts `over` ended; undated ones come last."""
-    clock = time_formatter(incident)
+def _in_order_of_time(incident: Incident, begun: Iterable[Fact], ended: Iterable[Fact]) -> Iterator[Statement]:
+    """Yield chronological statements that the facts `begun` began and the facts `ended` ended; undated ones come last."""
+    formatter = time_formatter(incident)
     timed: list[tuple[int | None, Statement | None]] = [
-        *((displayed_time(group[0]).time_us, describe_start(incident, group, clock)) for group in group_similar(begun)),
         *(
-            (group[0].end.time_us, describe_end(group, clock))
-            for group in group_similar(over, by_end=True)
+            (displayed_time(group[0]).time_us, describe_start(incident, group, formatter))
+            for group in group_similar(begun)
+        ),
+        *(
+            (group[0].end.time_us, describe_end(group, formatter))
+            for group in group_similar(ended, by_end=True)
             if group[0].end
         ),
     ]
@@ -91,7 +96,7 @@ def _current_facts(incident: Incident, causes: Sequence[Fact], effects: Sequence
     """Return the facts still in effect, outages first. If a resource is down, include the unavailable nodes."""
     present = [_with_possible_nodes(incident, fact) for fact in effects if fact.lasts]
     for name in dict.fromkeys(fact.resource for fact in causes if fact.resource):
-        present += _state_of(incident, name, effects)
+        present += _final_state_facts(incident, name, effects)
     held = {(fact.resource, fact.node) for fact in present if fact.kind is FactKind.HELD}
     present = [fact for fact in present if fact.kind is not FactKind.BANNED or (fact.resource, fact.node) not in held]
     if any(fact.kind is FactKind.DOWN for fact in present):
@@ -111,7 +116,7 @@ def _with_possible_nodes(incident: Incident, fact: Fact) -> Fact:
     return fact._replace(others=tuple(nodes))
 
 
-def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
+def _recurring_groups(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
     """Yield groups of facts that recurred, on the same node or after a long interval."""
     for group in grouped(causes, lambda fact: (fact.kind, fact.resource or fact.node, fact.how, fact.detail)).values():
         places = {(fact.node, fact.others if fact.kind is FactKind.LINK_DOWN else ()) for fact in group}
@@ -121,7 +126,7 @@ def _repeated(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
             yield group
 
 
-def _latest(facts: Iterable[Fact]) -> list[Fact]:
+def _latest_per_subject(facts: Iterable[Fact]) -> list[Fact]:
     """Keep the latest fact for each subject: a move replaces the outage, and a fencing result replaces the request."""
     ordered = sorted(facts, key=lambda fact: (fact.lasts, displayed_time(fact).time_us or 0, fact.kind in TRANSFERS))
     latest = {_subject_key(fact): fact for fact in ordered}
@@ -158,7 +163,7 @@ def _notable_ends(incident: Incident, effects: Sequence[Fact]) -> Iterator[Fact]
             yield fact
 
 
-def _state_of(incident: Incident, resource: str, effects: Sequence[Fact]) -> Iterator[Fact]:
+def _final_state_facts(incident: Incident, resource: str, effects: Sequence[Fact]) -> Iterator[Fact]:
     """Yield where a resource runs at the end, unless its last move says so, and what keeps the cluster from acting on it."""
     arrivals = {fact.end for fact in effects if fact.kind in TRANSFERS and fact.resource == resource}
     lasting = _ongoing_facts(incident, resource)

@@ -14,7 +14,7 @@ _STOPS = lazy_compile(r" (?:stop|disable|Stopped)\b")  # other commands that int
 _RESTARTS = lazy_compile(r" (?:--)?restart\b")
 
 
-def as_of_now(finding: Finding) -> Finding:
+def adjust_if_over(finding: Finding) -> Finding:
     """If the trouble is over, say so in the title and drop the disruptive steps."""
     end_us = finding.claim.over_us
     if end_us is None:

@@ -19,7 +19,7 @@ from ha_report.incident.results.finding import Aspect, Part
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
-_PASSIVE = ("standby", "maintenance")
+_PASSIVE_STATES = ("standby", "maintenance")
 _DATA_AGENTS = lazy_compile(  # agents of storage and databases (resource-agents, drbd-utils, PAF, SAPHanaSR)
     r"filesystem|lvm|zfs|raid|drbd|crypt|iscsi|nfs|sql|oracle|db2|galera|mariadb|redis|sap|sybase|informix|slapd|virtualdomain",
     re.IGNORECASE,
@@ -33,11 +33,11 @@ def active_nodes(incident: Incident) -> list[str]:
         for node in incident.nodes
         if "ping" not in node.roles
         and is_node_up(incident, node.name)
-        and not (node.state or "").lower().startswith(_PASSIVE)
+        and not (node.state or "").lower().startswith(_PASSIVE_STATES)
     ]
 
 
-def failover_limits(incident: Incident, failure: Failure) -> Iterator[Part]:
+def failover_limit_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
     """Yield what keeps a failed resource off the other nodes."""
     if failure.rc == OcfRc.NOT_CONFIGURED:
         yield Part(Aspect.MEANING, Phrase("The cluster treats this error as fatal, and tries no other node."))
@@ -47,7 +47,7 @@ def failover_limits(incident: Incident, failure: Failure) -> Iterator[Part]:
             yield Part(Aspect.MEANING, reason.text + ".", quotes(incident, blocking.sources([reason])))
 
 
-def workaround(incident: Incident, failure: Failure, faulty_nodes: Collection[str]) -> tuple[str, ...]:
+def workaround_steps(incident: Incident, failure: Failure, faulty_nodes: Collection[str]) -> tuple[str, ...]:
     """Return steps to start a stopped resource on a healthy node, by ending that node's standby or ban."""
     is_stopped = resource_location(incident, failure.resource).nowhere and failure.operation not in (
         "demote",
@@ -58,7 +58,7 @@ def workaround(incident: Incident, failure: Failure, faulty_nodes: Collection[st
     blocking = obstacles(incident).get(failure.resource)
     reasons = why_no_failover(blocking) if blocking else ()
     bans = [reason for reason in reasons if reason.kind == "left-by-move" and reason.node not in faulty_nodes]
-    return tuple(end_of_standby(incident, failure, standby)) or tuple(end_of_ban(incident, failure, bans))
+    return tuple(steps_to_end_standby(incident, failure, standby)) or tuple(steps_to_lift_ban(incident, failure, bans))
 
 
 def no_spare_warning(incident: Incident, failure: Failure) -> Iterator[str]:
@@ -77,23 +77,28 @@ def no_spare_warning(incident: Incident, failure: Failure) -> Iterator[str]:
         yield Phrase("No other node can take it over until the failure is fixed.")
 
 
-def end_of_standby(incident: Incident, failure: Failure, standby: list[str]) -> Iterator[str]:
+def steps_to_end_standby(incident: Incident, failure: Failure, standby: list[str]) -> Iterator[str]:
     """Yield the workaround of using a node that an administrator put in standby, unless the resource fails there, too."""
     node = next(
-        (name for name in standby if _may_start(incident, failure, name) and not _is_on_fail(incident, name)), None
+        (
+            name
+            for name in standby
+            if _may_start(incident, failure, name) and not _is_in_standby_after_failure(incident, name)
+        ),
+        None,
     )
     if node is None:
         return
     yield Phrase(
         "Take {node} out of standby if the work there is done{intact}. The cluster can then start {resource} there:",
         node=node,
-        intact=_if_intact(failure),
+        intact=_intact_data_clause(failure),
         resource=failure.resource,
     )
     yield from node_command(incident, "unstandby", node)
 
 
-def end_of_ban(incident: Incident, failure: Failure, bans: list[Reason]) -> Iterator[str]:
+def steps_to_lift_ban(incident: Incident, failure: Failure, bans: list[Reason]) -> Iterator[str]:
     """Yield the workaround of using a node from which a manual move banned the resource."""
     usable = (
         ban for ban in bans if ban.node in active_nodes(incident) and _may_start(incident, failure, ban.node or "")
@@ -102,7 +107,7 @@ def end_of_ban(incident: Incident, failure: Failure, bans: list[Reason]) -> Iter
         yield Phrase(
             "Remove the ban from {node} if its reason is gone{intact}. The cluster can then start {resource} there:",
             node=ban.node,
-            intact=_if_intact(failure),
+            intact=_intact_data_clause(failure),
             resource=failure.resource,
         )
         yield clear_bans(incident, ban.resource)
@@ -115,7 +120,7 @@ def _may_start(incident: Incident, failure: Failure, node: str) -> bool:
     return not (has_failed or is_fatal or any(fault.rc for fault in start_faults(incident, failure.resource, node)))
 
 
-def _if_intact(failure: Failure) -> str:
+def _intact_data_clause(failure: Failure) -> str:
     """Return a caveat for resources that may hold data, since damaged data follows them to other nodes."""
     return (
         Phrase(" and the data is intact")
@@ -124,6 +129,6 @@ def _if_intact(failure: Failure) -> str:
     )
 
 
-def _is_on_fail(incident: Incident, name: str) -> bool:
+def _is_in_standby_after_failure(incident: Incident, name: str) -> bool:
     """Say whether the cluster itself put a node in standby, because of on-fail=standby."""
     return any(node.name == name and "on-fail" in (node.state or "") for node in incident.nodes)

@@ -79,7 +79,9 @@ def symptom_hypotheses(
         row=symptom,
         key=(symptom.id, fill_sentence(symptom.title, symptom_match.groups)),
         also_on=tuple(cluster_nodes(incident)) if affects_all_nodes else (),
-        longer_timeout_may_help=trouble.timed_out and symptom.longer_timeout_may_help and not symptom_match.of_service,
+        longer_timeout_may_help=trouble.timed_out
+        and symptom.longer_timeout_may_help
+        and not symptom_match.is_from_service,
     )
     hypotheses = [
         symptom_hypothesis,

@@ -35,7 +35,7 @@ class FoundSymptom(NamedTuple):
     groups: Mapping[str, str]
     agent_known: bool  # if not, the message can be of another agent
     message: str
-    of_service: bool = False  # the service wrote the message, not its agent
+    is_from_service: bool = False  # the service wrote the message, not its agent
 
     @property
     def proof(self) -> str:
@@ -255,6 +255,6 @@ def _service_name(unit: str) -> str:
     return strip_trailing_punctuation(unit).strip("'\"").removesuffix(".service").partition("@")[0]
 
 
-def names_a_cause(symptom: str | None) -> bool:
+def names_a_cause(symptom_id: str | None) -> bool:
     """Say whether the symptom with this id gives a cause, rather than restating the failure."""
-    return symptom is not None and not any(row.restates for row in symptoms() if row.id == symptom)
+    return symptom_id is not None and not any(symptom.restates for symptom in symptoms() if symptom.id == symptom_id)

@@ -62,7 +62,10 @@ def symptom_for(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
         symptom_match = _pasted_symptom(incident, trouble) or symptom_match
     return (
         symptom_match
-        if symptom_match is None or symptom_match.symptom.waits or symptom_match.of_service or not trouble.timed_out
+        if symptom_match is None
+        or symptom_match.symptom.waits
+        or symptom_match.is_from_service
+        or not trouble.timed_out
         else None
     )
 
@@ -164,7 +167,7 @@ def _symptom_in_lines(incident: Incident, trouble: Trouble, lines: Iterable[Prog
         texts += [incident.fields_of(line.text).message, line.text] if has_header else [line.text]
     agents = dict.fromkeys((trouble.agent, trouble.agent_type))
     symptom_match = _first_with_cause(filter(None, (_match_messages(trouble, agent, texts) for agent in agents)))
-    return symptom_match and symptom_match._replace(of_service=True)
+    return symptom_match and symptom_match._replace(is_from_service=True)
 
 
 def _is_about_parameter(trouble: Trouble, symptom: Symptom) -> bool:

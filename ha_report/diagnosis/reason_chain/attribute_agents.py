@@ -4,7 +4,7 @@ Sources: the agents ping, ifspeed, attribute, SysInfo and Health* of Pacemaker, 
 """
 
 from ha_report.diagnosis.advice import networking, system, watch_attributes
-from ha_report.diagnosis.reason_chain.blocked_connections import blocked_pings
+from ha_report.diagnosis.reason_chain.blocked_connections import blocked_ping_reasons
 from ha_report.incident.cluster_config.lookups import agent_type, configured_resources
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
@@ -12,8 +12,8 @@ from ha_report.incident.wording.phrases import alternatives
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
-_PING = ("ping", "pingd")
-CONNECTIVITY_AGENTS = (*_PING, "ethmonitor", "ifspeed")
+_PING_AGENTS = ("ping", "pingd")
+CONNECTIVITY_AGENTS = (*_PING_AGENTS, "ethmonitor", "ifspeed")
 _DEFAULT_NAMES = {
     "ping": "pingd",
     "pingd": "pingd",
@@ -31,22 +31,22 @@ _MAX_TARGETS = 3
 @per_incident
 def attribute_setters(incident: Incident) -> dict[str | None, ConfiguredResource]:
     """Return the resource that sets each node attribute."""
-    found: dict[str | None, ConfiguredResource] = {}
+    setters: dict[str | None, ConfiguredResource] = {}
     for resource in configured_resources(incident):
         if default := _DEFAULT_NAMES.get(agent_type(resource.agent) or ""):
             default = default.format(interface=resource.parameters.get("interface", ""), id=resource.id)
-            found.setdefault(resource.parameters.get("name") or default, resource)
-    return found
+            setters.setdefault(resource.parameters.get("name") or default, resource)
+    return setters
 
 
-def measurement(incident: Incident, setter: ConfiguredResource, attribute: Reason) -> Reason:
+def reason_for_attribute_value(incident: Incident, setter: ConfiguredResource, attribute: Reason) -> Reason:
     """Return the condition on the node that made an agent set an attribute to its value."""
     agent, (file, line) = agent_type(setter.agent), setter.source
     text = Phrase("{resource} ({agent}) sets {name}", resource=setter.id, agent=agent, name=attribute.name)
     step = Phrase("Fix what {resource} reports. It then updates {name}:", resource=setter.id, name=attribute.name)
     steps = step, watch_attributes(incident)
     reason = Reason("set-by-agent", text, line, resource=setter.id, node=attribute.node, file=file, steps=steps)
-    if agent in _PING:
+    if agent in _PING_AGENTS:
         return _ping_reason(incident, setter, attribute.value, reason)
     if agent in CONNECTIVITY_AGENTS and attribute.value == "0":
         return _interface_reason(setter, reason)
@@ -66,7 +66,7 @@ def _ping_reason(incident: Incident, setter: ConfiguredResource, value: str | No
         return reason._replace(steps=(step,))
     else:
         clause = Phrase("{node} cannot reach all ping targets", **words)
-    if blocks := tuple(blocked_pings(incident, reason.node, hosts)):
+    if blocks := tuple(blocked_ping_reasons(incident, reason.node, hosts)):
         return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(), because=blocks)
     step = Phrase("Bring the ping target back, or correct the host_list of {resource}. Test it on each node:", **words)
     pings = (networking.REACHABLE.given(ip=host) for host in hosts[:_MAX_TARGETS] or ["ADDRESS"])

@@ -13,15 +13,15 @@ from ha_report.translation import Phrase
 _QNETD_PORT = "5403"
 
 
-def blocked_pings(incident: Incident, node: str | None, hosts: Sequence[str]) -> Iterator[Reason]:
+def blocked_ping_reasons(incident: Incident, node: str | None, hosts: Sequence[str]) -> Iterator[Reason]:
     """Yield the first rule that blocks a node's pings to any of `hosts`."""
     for host in hosts:
         if rule := _blocking_rule(incident, node, host, "icmp"):
-            yield _reason(rule, node, Phrase("pings to {host}", host=host))
+            yield _firewall_reason(rule, node, Phrase("pings to {host}", host=host))
             return
 
 
-def blocked_quorum_server(incident: Incident) -> Iterator[Reason]:
+def blocked_quorum_server_reasons(incident: Incident) -> Iterator[Reason]:
     """Yield for each node the rule that keeps it from the qnetd server that corosync.conf names."""
     settings = {setting.name: setting.value for facts in stack_facts(incident) for setting in facts.settings}
     host, port = settings.get("quorum.device.net.host"), settings.get("quorum.device.net.port", _QNETD_PORT)
@@ -29,7 +29,7 @@ def blocked_quorum_server(incident: Incident) -> Iterator[Reason]:
         return
     for node in known_nodes(incident):
         if rule := _blocking_rule(incident, node, host, "tcp", int(port[:9])):
-            yield _reason(rule, node, Phrase("connections to the quorum server {host}", host=host))
+            yield _firewall_reason(rule, node, Phrase("connections to the quorum server {host}", host=host))
 
 
 def _blocking_rule(
@@ -50,7 +50,7 @@ def _covers(rule: OutgoingBlock, host: str) -> bool:
     return ip is not None and network is not None and ip in network
 
 
-def _reason(rule: OutgoingBlock, node: str | None, traffic: str) -> Reason:
+def _firewall_reason(rule: OutgoingBlock, node: str | None, traffic: str) -> Reason:
     words = {"node": node, "traffic": traffic, "rule": rule.text}
     text = Phrase('The firewall rule "{rule}" on {node} blocks {traffic}', **words)
     clause = Phrase("the firewall on {node} blocks {traffic}", **words)

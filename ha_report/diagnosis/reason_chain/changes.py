@@ -14,7 +14,7 @@ from ha_report.incident.wording.statements import describe_start
 from ha_report.placement.reasons.reason import Reason
 
 CHANGE = "change"
-_SETTINGS = {
+_SETTING_BY_REASON_KIND = {
     "node-standby": "standby",
     "node-maintenance": "maintenance",
     "disabled": "target-role",
@@ -24,7 +24,7 @@ _CHANGES_FIREWALL = lazy_compile(
     r"nft (?:-f|--file|add|insert|replace) |iptables\S* (?:.* )?-[AIR] |iptables\S*-restore\b"
     r"|systemctl (?:start|restart|reload) (?:nftables|iptables|netfilter-persistent)\b"
 )
-_MEASURED = ("no-connectivity", "disk-space", "set-by-agent")
+_KINDS_SET_BY_AGENT = ("no-connectivity", "disk-space", "set-by-agent")
 
 
 def last_change(incident: Incident, reason: Reason) -> Iterator[Reason]:
@@ -55,13 +55,17 @@ def _concerns(incident: Incident, change: Change, reason: Reason) -> bool:
 
 def _changes_setting_of(change: Change, reason: Reason) -> bool:
     keyword, _, name = (change.name or "").partition(" ")
-    if reason.kind in _MEASURED:
+    if reason.kind in _KINDS_SET_BY_AGENT:
         return keyword == "params" and change.subject == reason.resource
     if reason.kind == "capacity":  # any resource may have used up the capacity
         return (keyword, name) == ("utilization", reason.name) or name == "placement-strategy"
     if reason.kind == "health" and name.startswith("node-health-"):
         return True
-    return name == _SETTINGS.get(reason.kind, reason.name) and change.subject in ("", reason.resource, reason.node)
+    return name == _SETTING_BY_REASON_KIND.get(reason.kind, reason.name) and change.subject in (
+        "",
+        reason.resource,
+        reason.node,
+    )
 
 
 def _is_edit_after_promotion(incident: Incident, change: Change, name: str) -> bool:

@@ -24,9 +24,9 @@ from ha_report.placement.reasons.without_cib import hidden_banned_resources, rea
 _MAX_RESOURCES = 100  # limits the cost: explaining one resource visits all others
 _PROMOTION_BLOCKERS = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")
 _MAX_LINKS = 6  # links of a chain that one finding shows
-MOST_REASONS = 4  # in one finding
-BANS = ("left-by-move", "location", "fail-count")
-_STATED = (*BANS, "health")  # the files state these; the others follow from the scheduler's calculation
+MAX_REASONS = 4  # in one finding
+BAN_KINDS = ("left-by-move", "location", "fail-count")
+_EXPLICIT_KINDS = (*BAN_KINDS, "health")  # the files state these; the others follow from the scheduler's calculation
 
 
 class Obstacles(NamedTuple):
@@ -45,7 +45,7 @@ class Obstacles(NamedTuple):
         """Return a part with evidence for each reason that is not already in the title."""
         chain = merge_across_nodes((*self.links, *(link for root in self.roots for link in links_of(root))))
         causes = [link for link in chain if link.kind != CHANGE and link.text not in title][:_MAX_LINKS]
-        changes = [link for link in chain if link.kind == CHANGE][:MOST_REASONS]
+        changes = [link for link in chain if link.kind == CHANGE][:MAX_REASONS]
         return tuple(
             Part(aspect, link.text + ".", quotes(incident, self.sources([link])), is_trigger=link.kind == CHANGE)
             for aspect, links in ((Aspect.CAUSE, causes), (Aspect.CHANGED, changes))
@@ -54,7 +54,7 @@ class Obstacles(NamedTuple):
 
     def proof(self, incident: Incident) -> tuple[Evidence, ...]:
         """Return the lines of the chain."""
-        chain = merge_across_nodes(link for root in self.roots[:MOST_REASONS] for link in links_of(root))
+        chain = merge_across_nodes(link for root in self.roots[:MAX_REASONS] for link in links_of(root))
         return quotes(incident, self.sources((*chain, *self.links)))
 
     def remedy(self, incident: Incident) -> tuple[str, ...]:
@@ -63,7 +63,7 @@ class Obstacles(NamedTuple):
         roots = [root for root in self.roots if not is_by_design(root)]
         if all(is_node_state(root) and not remedies(incident, root) for root in roots):
             roots = [*self.roots]
-        for remedy in dict.fromkeys(remedies(incident, root) for root in roots[:MOST_REASONS]):
+        for remedy in dict.fromkeys(remedies(incident, root) for root in roots[:MAX_REASONS]):
             has_same_introduction = (
                 steps[-len(remedy) :][:1] == [*remedy[:1]] and not remedy[2:]
             )  # one sentence introduces both commands
@@ -80,26 +80,26 @@ def unintended_outages(incident: Incident) -> frozenset[str]:
 @per_incident
 def outage_chains(incident: Incident) -> dict[str, list[Reason]]:
     """Map each resource with an outage to all its reasons and their causes in the newest CIB."""
-    found = {}
+    chains = {}
     for name in sorted(unintended_outages(incident))[:_MAX_RESOURCES]:
         main_reasons = (reason for answer in latest_answers(incident, name) for reason in answer.reasons[:1])
-        found[name] = [link for reason in main_reasons for link in links_of(with_origins(incident, reason))]
-    return found
+        chains[name] = [link for reason in main_reasons for link in links_of(with_origins(incident, reason))]
+    return chains
 
 
 @per_incident
 def obstacles(incident: Incident) -> dict[str, Obstacles]:
     """Return the stopped resources that the cluster may start on no node, with the reasons."""
     stopped = [name for name in stopped_everywhere(incident) if is_down_now(incident, name) is not False]
-    found = {}
+    by_resource = {}
     for name in [*stopped, *hidden_banned_resources(incident)][:_MAX_RESOURCES]:
         answers = latest_answers(incident, name)
         if answers and all(answer.verdict == NodeVerdict.MAY_NOT_RUN and answer.reasons for answer in answers):
-            found[name] = _obstacles_from(incident, answers)
-        elif shown := reasons_without_cib(incident, name):
-            roots = tuple(with_origins(incident, reason) for reason in shown)
-            found[name] = Obstacles("", roots, any(map(is_after_failure, shown)))
-    return found
+            by_resource[name] = _obstacles_from(incident, answers)
+        elif status_reasons := reasons_without_cib(incident, name):
+            roots = tuple(with_origins(incident, reason) for reason in status_reasons)
+            by_resource[name] = Obstacles("", roots, any(map(is_after_failure, status_reasons)))
+    return by_resource
 
 
 def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
@@ -119,10 +119,12 @@ def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
 def _obstacles_from(incident: Incident, answers: list[PlacementAnswer]) -> Obstacles:
     state, main_reasons = latest_evaluation(incident), [_deciding_reason(answer) for answer in answers]
     roots = dict.fromkeys(root for reason in main_reasons for root in without_dependencies(reason))
-    failed = any(is_after_failure(link) for answer in answers for reason in answer.reasons for link in links_of(reason))
+    follows_failure = any(
+        is_after_failure(link) for answer in answers for reason in answer.reasons for link in links_of(reason)
+    )
     links = tuple(reason for reason in main_reasons if reason not in roots)[:1]
-    chains = tuple(with_origins(incident, root) for root in sorted(roots, key=_rank))
-    return Obstacles(state.file if state else "", chains, failed, links)
+    chains = tuple(with_origins(incident, root) for root in sorted(roots, key=_reason_sort_key))
+    return Obstacles(state.file if state else "", chains, follows_failure, links)
 
 
 def _deciding_reason(answer: PlacementAnswer) -> Reason:
@@ -134,7 +136,7 @@ def _deciding_reason(answer: PlacementAnswer) -> Reason:
     return next(filter(is_by_design, answer.reasons), first) if first.node == answer.node else first
 
 
-def _rank(reason: Reason) -> tuple[bool, bool, bool]:
+def _reason_sort_key(reason: Reason) -> tuple[bool, bool, bool]:
     """Return a sort key: a limit of a clone is more often overlooked than a constraint of the resource itself."""
     return is_by_design(reason), is_node_state(reason), reason.kind != "clone-max"
 
@@ -146,7 +148,9 @@ def is_by_design(reason: Reason) -> bool:
 
 def banning_attributes(incident: Incident) -> set[str | None]:
     """Return the node attributes by which a rule keeps a resource down."""
-    roots = (root for found in obstacles(incident).values() if not found.is_after_failure for root in found.roots)
+    roots = (
+        root for blocking in obstacles(incident).values() if not blocking.is_after_failure for root in blocking.roots
+    )
     return {link.name for root in roots for link in links_of(root) if link.kind == "node-attribute"}
 
 
@@ -157,28 +161,30 @@ def is_node_state(reason: Reason) -> bool:
 
 def is_held_by_setting(incident: Incident, name: str) -> bool:
     """Say whether a resource would stay down even if none of its operations had failed."""
-    found = obstacles(incident).get(name)
-    return found is not None and not found.is_after_failure and can_be_changed(incident, found)
+    blocking = obstacles(incident).get(name)
+    return blocking is not None and not blocking.is_after_failure and all_have_remedies(incident, blocking)
 
 
-def can_be_changed(incident: Incident, found: Obstacles) -> bool:
+def all_have_remedies(incident: Incident, blocking: Obstacles) -> bool:
     """Say whether each reason has a remedy, unlike a clone with more instances than nodes, or an unknown reason."""
     return all(
         root.kind in ("node-away", "remote-node", "remote-offline", "guest-offline") or remedies(incident, root)
-        for root in found.roots
+        for root in blocking.roots
     )
 
 
-def is_stated(found: Obstacles) -> bool:
+def are_reasons_explicit(blocking: Obstacles) -> bool:
     """Say whether the reason on every online node is explicit in the files, rather than calculated."""
-    return found.roots[0].kind in _STATED and all(root.kind in _STATED or is_node_state(root) for root in found.roots)
+    return blocking.roots[0].kind in _EXPLICIT_KINDS and all(
+        root.kind in _EXPLICIT_KINDS or is_node_state(root) for root in blocking.roots
+    )
 
 
-def why_no_failover(found: Obstacles) -> list[Reason]:
+def why_no_failover(blocking: Obstacles) -> list[Reason]:
     """Return the reasons that a failure does not imply, and that no status shows: constraints, capacity, on-fail."""
     roots = [
         root
-        for root in found.roots[:MOST_REASONS]
+        for root in blocking.roots[:MAX_REASONS]
         if root.kind == "stopped-after-failure"
         or not (
             is_after_failure(root)

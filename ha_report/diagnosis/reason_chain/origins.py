@@ -5,8 +5,8 @@ from collections.abc import Callable, Iterator
 from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
-from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, measurement
-from ha_report.diagnosis.reason_chain.blocked_connections import blocked_quorum_server
+from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, reason_for_attribute_value
+from ha_report.diagnosis.reason_chain.blocked_connections import blocked_quorum_server_reasons
 from ha_report.diagnosis.reason_chain.changes import last_change, last_promotion_us
 from ha_report.diagnosis.reason_chain.for_all_nodes import merge_across_nodes
 from ha_report.diagnosis.why.remedies import is_after_failure, remedies
@@ -67,15 +67,15 @@ def _attribute_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
         return
     is_stopped = reason.node in resource_location(incident, setter.id).stopped
     if reason.kind == "health":
-        measured = measurement(incident, setter, reason)
-        yield _stale_health(incident, reason, measured) if is_stopped else measured
+        measured = reason_for_attribute_value(incident, setter, reason)
+        yield _stale_health_reason(incident, reason, measured) if is_stopped else measured
     elif is_stopped or reason.value is None:
-        yield _not_measured(incident, setter.id, reason, is_stopped=is_stopped)
+        yield _not_measured_reason(incident, setter.id, reason, is_stopped=is_stopped)
     else:
-        yield measurement(incident, setter, reason)
+        yield reason_for_attribute_value(incident, setter, reason)
 
 
-def _stale_health(incident: Incident, health: Reason, measured: Reason) -> Reason:
+def _stale_health_reason(incident: Incident, health: Reason, measured: Reason) -> Reason:
     """Mark a health value as stale: without allow-unhealthy-nodes, bad health also stops the agent that measures it."""
     words = {"resource": measured.resource, "node": health.node}
     text = Phrase("{resource} is stopped on {node}, so it cannot report a recovery", **words)
@@ -87,7 +87,7 @@ def _stale_health(incident: Incident, health: Reason, measured: Reason) -> Reaso
     return measured._replace(because=because, steps=(step, *remedies(incident, health)[1:]))
 
 
-def _not_measured(incident: Incident, setter: str, reason: Reason, *, is_stopped: bool) -> Reason:
+def _not_measured_reason(incident: Incident, setter: str, reason: Reason, *, is_stopped: bool) -> Reason:
     words = {"resource": setter, "name": reason.name, "node": reason.node}
     if is_stopped:
         clause = Phrase("{resource}, which sets {name}, is not running on {node}", **words)
@@ -109,8 +109,8 @@ def _promotion_score_origins(incident: Incident, reason: Reason) -> Iterator[Rea
     since_us = max([last_promotion_us(incident, name), *starts])
     warnings = events_about(incident, [name], "agent-warning", "agent-error")
     recent = [event for event in warnings if time_or_end(event) >= since_us]
-    naming = [event for event in recent if has_name(event.text, node, of_node=True)]
-    for event in (naming or [event for event in recent if event.writer == node])[-1:]:
+    warnings_about_node = [event for event in recent if has_name(event.text, node, of_node=True)]
+    for event in (warnings_about_node or [event for event in recent if event.writer == node])[-1:]:
         text = Phrase("The agent reported: {reason}", reason=shortened(bare_message(event.text)))
         yield Reason("agent-message", text, event.line, file=event.file)
 
@@ -126,7 +126,7 @@ def _ticket_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
             cluster_daemons.ACTIVATE_TICKET.given(ticket=ticket),
         )
         yield Reason("ticket-standby", Phrase("The ticket is granted, but in standby"), clause=clause, steps=steps)
-    elif problems := list(daemon_reports(incident, "boothd", max(grant_times, default=0))):
+    elif problems := list(daemon_problem_reasons(incident, "boothd", max(grant_times, default=0))):
         yield problems[0]._replace(clause=problems[0].text)
     elif recorded.get("owner") in NO_OWNER:
         clause = Phrase("booth has granted the ticket {ticket} to no site", ticket=ticket)
@@ -136,21 +136,21 @@ def _ticket_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
         yield Reason("ticket-owned", Phrase("booth has granted the ticket, and decides where it goes"), steps=steps)
 
 
-def daemon_reports(incident: Incident, program: str, since_us: int) -> Iterator[Reason]:
+def daemon_problem_reasons(incident: Incident, program: str, since_us: int) -> Iterator[Reason]:
     """Yield the problems that a daemon has reported since `since_us`: errors first, and newest first."""
     problems = (problem for problem in daemon_problems(incident) if program in problem.symptom.programs)
     recent = (problem for problem in problems if time_or_end(problem.events[-1]) >= since_us)
     for problem in sorted(recent, key=lambda problem: (problem.severity != "error", -(problem.last_us or 0))):
-        yield _report(incident, problem)
+        yield _reason_from_problem(incident, problem)
 
 
-def _report(incident: Incident, problem: DaemonProblem) -> Reason:
+def _reason_from_problem(incident: Incident, problem: DaemonProblem) -> Reason:
     names, event = {"node": problem.node or Phrase("this node"), **problem.names}, problem.events[-1]
     steps = tuple(expand_steps(incident, problem.symptom.remedy, names))
     return Reason("daemon-problem", Phrase(problem.symptom.title, **names), event.line, file=event.file, steps=steps)
 
 
-def missing_votes(incident: Incident) -> Iterator[Reason]:
+def missing_vote_reasons(incident: Incident) -> Iterator[Reason]:
     """Yield the nodes and the quorum device whose votes a partition lacks."""
     for node in known_nodes(incident):
         if is_node_up(incident, node) is not True and node not in remote_nodes(incident):
@@ -167,11 +167,13 @@ def missing_votes(incident: Incident) -> Iterator[Reason]:
 
 def why_no_device_vote(incident: Incident) -> Iterator[Reason]:
     """Yield the firewall rules that cut off the quorum server, and then what corosync-qdevice reports."""
-    yield from (with_origins(incident, reason) for reason in merge_across_nodes(blocked_quorum_server(incident)))
-    yield from daemon_reports(incident, "corosync-qdevice", 0)
+    yield from (
+        with_origins(incident, reason) for reason in merge_across_nodes(blocked_quorum_server_reasons(incident))
+    )
+    yield from daemon_problem_reasons(incident, "corosync-qdevice", 0)
 
 
-def _capacity_users(incident: Incident, reason: Reason) -> Iterator[Reason]:
+def _capacity_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the resource that takes most of the capacity which another one lacks on a node."""
     state, name = latest_evaluation(incident), reason.name or ""
     resources = [part for top in state.placement.cluster.resources for part in top.walk()] if state else []
@@ -191,7 +193,7 @@ def _capacity_users(incident: Incident, reason: Reason) -> Iterator[Reason]:
     yield Reason("capacity-taken", text, user.element.line, configured_id(user), configured_id(user), reason.node)
 
 
-def _pending_fencing(incident: Incident, reason: Reason) -> Iterator[Reason]:
+def _pending_fencing_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the nodes that have to be fenced before a planned start (`requires` in Pacemaker Explained)."""
     state = latest_evaluation(incident)
     for node in state.placement.cluster.nodes if state and reason.name == "requires" else ():
@@ -208,7 +210,11 @@ def _connection_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     since_us = max((fact.span[0] for fact in facts_of_resource(incident, name, FactKind.RAN)), default=0)
     problems = [problem for problem in daemon_problems(incident) if remote_node_of(incident, problem) == name]
     if not causes or any(map(is_after_failure, causes)):
-        yield from (_report(incident, problem) for problem in problems if time_or_end(problem.events[-1]) >= since_us)
+        yield from (
+            _reason_from_problem(incident, problem)
+            for problem in problems
+            if time_or_end(problem.events[-1]) >= since_us
+        )
     yield from causes
 
 
@@ -224,10 +230,10 @@ _ORIGINS: dict[str, Callable[[Incident, Reason], Iterator[Reason]]] = {
     "node-attribute": _attribute_origins,
     "health": _attribute_origins,
     "no-promotion-score": _promotion_score_origins,
-    "capacity": _capacity_users,
+    "capacity": _capacity_origins,
     "ticket": _ticket_origins,
-    "no-quorum": lambda incident, _reason: missing_votes(incident),
+    "no-quorum": lambda incident, _reason: missing_vote_reasons(incident),
     "remote-offline": _connection_origins,
     "guest-offline": _connection_origins,
-    "starts": _pending_fencing,
+    "starts": _pending_fencing_origins,
 }

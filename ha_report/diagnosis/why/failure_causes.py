@@ -42,14 +42,14 @@ def _cause(incident: Incident, reason: Reason, until_us: int | None) -> str | No
     if not matching:
         return None
     _, number = max(matching)
-    if number in _titles(incident):
-        return _titles(incident)[number]
+    if number in _titles_by_failure(incident):
+        return _titles_by_failure(incident)[number]
     reported = reported_reason(incident, failures(incident)[number])
     return Phrase("The agent reported: {reason}", reason=reported) if reported else None
 
 
 @per_incident
-def _titles(incident: Incident) -> dict[int, str]:
+def _titles_by_failure(incident: Incident) -> dict[int, str]:
     """Map the index of each failure to the title of the first finding that explains it."""
     findings = findings_of(incident)
     explained = list(zip(findings, failures_of_each(incident, findings), strict=True))

@@ -22,8 +22,8 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 # Limits on the resource-node pairs that are explained. A hundred pairs add ten milliseconds to the page.
-FEW_ANSWERS = 300  # above this, only resources that are held back are explained
-MOST_ANSWERS = 800
+MAX_ANSWERS_FOR_ALL_RESOURCES = 300  # above this, only resources that are held back are explained
+MAX_ANSWERS = 800
 
 
 def answers_of(incident: Incident) -> ClusterAnswers | None:
@@ -33,11 +33,11 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
         return None
     from ha_report.placement.held_back import instances_by_name, is_held_back  # noqa: PLC0415 - a report without a CIB needs no scheduler
 
-    moment, explainer = state.placement.cluster, state.explainer()
-    instances, nodes = instances_by_name(moment), len(moment.nodes)
-    held_back = [name for name, found in instances.items() if is_held_back(moment, found)]
-    fits = len(instances) * nodes <= FEW_ANSWERS
-    chosen = list(instances) if fits else held_back[: max(MOST_ANSWERS // nodes, 1)]
+    model, explainer = state.placement.cluster, state.explainer()
+    instances, nodes = instances_by_name(model), len(model.nodes)
+    held_back = [name for name, resource_instances in instances.items() if is_held_back(model, resource_instances)]
+    fits = len(instances) * nodes <= MAX_ANSWERS_FOR_ALL_RESOURCES
+    chosen = list(instances) if fits else held_back[: max(MAX_ANSWERS // nodes, 1)]
     rows = [
         ResourceAnswers(
             name,
@@ -45,7 +45,7 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
             name in held_back,
             tuple(
                 _node_answer(incident, state.file, answer)
-                for answer in present_answers(incident, explainer.answers(name))
+                for answer in up_to_date_answers(incident, explainer.answers(name))
             ),
         )
         for name in chosen
@@ -53,7 +53,7 @@ def answers_of(incident: Incident) -> ClusterAnswers | None:
     return ClusterAnswers(utc(state.time_us), tuple(row for row in rows if row.nodes), len(instances) - len(chosen))
 
 
-def present_answers(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
+def up_to_date_answers(incident: Incident, answers: Iterable[PlacementAnswer]) -> list[PlacementAnswer]:
     """Update the answers to the end of the files, and add faults that would prevent a start on an allowed node."""
     present = (
         answer._replace(reasons=tuple(with_origins(incident, reason) for reason in answer.reasons))

@@ -51,7 +51,7 @@ def remedies(incident: Incident, reason: Reason) -> tuple[str, ...]:
 
 def is_after_failure(reason: Reason) -> bool:
     """Say whether a reason is the cluster's reaction to a failure."""
-    return _REMEDIES.get(reason.kind) is _after_failure or reason.kind == "node-standby-after-failure"
+    return _REMEDIES.get(reason.kind) is _cleanup_steps or reason.kind == "node-standby-after-failure"
 
 
 def _resource(reason: Reason) -> str:
@@ -62,15 +62,15 @@ def _node(reason: Reason) -> str:
     return reason.node or "NODE"
 
 
-def _after_failure(incident: Incident, reason: Reason) -> Iterable[str]:
+def _cleanup_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     return CLEAN_UP, cleanup(incident, _resource(reason), reason.node)
 
 
-def _left_by_move(incident: Incident, reason: Reason) -> Iterable[str]:
+def _clear_move_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     return Phrase("When the node may run it again, remove the constraint:"), clear_bans(incident, _resource(reason))
 
 
-def _constraint(incident: Incident, reason: Reason) -> Iterable[str]:
+def _constraint_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     return (
         Phrase(
             "Change the constraint unless it is intended. List all constraints of {resource}:",
@@ -80,7 +80,7 @@ def _constraint(incident: Incident, reason: Reason) -> Iterable[str]:
     )
 
 
-def _without_quorum(incident: Incident, _reason: Reason) -> Iterable[str]:
+def _quorum_steps(incident: Incident, _reason: Reason) -> Iterable[str]:
     facts = [file.facts for file in incident.facts if isinstance(file.facts, StackFacts)]
     if any(stack.wait_for_all and stack.quorate is False for stack in facts):
         missing = [node.name for node in incident.nodes if "online" not in (node.state or "").lower()]
@@ -96,27 +96,27 @@ def _without_quorum(incident: Incident, _reason: Reason) -> Iterable[str]:
         yield QUORUM
 
 
-def _unfenced_node(incident: Incident, reason: Reason) -> Iterable[str]:
+def _unfenced_node_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     if incident.cluster.quorum is False:
-        return _without_quorum(incident, reason)
+        return _quorum_steps(incident, reason)
     return confirm_off(incident, _node(reason))
 
 
-def _start_node(incident: Incident, reason: Reason) -> Iterable[str]:
+def _start_node_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     return Phrase("Start the cluster on {nodes}:", nodes=_node(reason)), start_cluster(incident).on(reason.node)
 
 
-def _end_standby(incident: Incident, reason: Reason) -> Iterable[str]:
+def _end_standby_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     yield Phrase("Take {node} out of standby when it is ready:", node=_node(reason))
     yield from node_command(incident, "unstandby", _node(reason))
 
 
-def _health(incident: Incident, reason: Reason) -> Iterable[str]:
+def _health_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     yield Phrase("Fix the problem that the attribute reports, and its agent will update it. Or delete the attribute:")
     yield delete_attribute(incident, _node(reason), reason.name or "#health")
 
 
-def _capacity(incident: Incident, reason: Reason) -> Iterable[str]:
+def _capacity_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     yield Phrase(
         "Move other resources away, lower the requirements of {resource}, or raise a node's {name} if it"
         " has more. Check the current utilization:",
@@ -126,13 +126,13 @@ def _capacity(incident: Incident, reason: Reason) -> Iterable[str]:
     yield show_utilization(incident)
 
 
-def _more_instances(incident: Incident, reason: Reason) -> Iterable[str]:
+def _clone_max_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     if reason.name == "clone-max" and (nodes := cluster_nodes(incident)):
         yield Phrase("If {clone} should run on every node, allow that many instances:", clone=_resource(reason))
         yield from set_meta(incident, _resource(reason), "clone-max", str(len(nodes)))
 
 
-def _opt_in(incident: Incident, _reason: Reason) -> Iterable[str]:
+def _opt_in_steps(incident: Incident, _reason: Reason) -> Iterable[str]:
     yield Phrase(
         "Add a location constraint for each node that may run it. Or allow all resources on all nodes, if that is what"
         " you want. Resources may then move:"
@@ -140,7 +140,7 @@ def _opt_in(incident: Incident, _reason: Reason) -> Iterable[str]:
     yield from set_property(incident, "symmetric-cluster", "true")
 
 
-def _shutdown_lock(incident: Incident, reason: Reason) -> Iterable[str]:
+def _shutdown_lock_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     """Yield the steps to end a shutdown lock (Pacemaker Explained, "shutdown-lock")."""
     yield Phrase(
         "If {node} will not be back soon, release the lock. The cluster then uses another node:", node=_node(reason)
@@ -148,12 +148,12 @@ def _shutdown_lock(incident: Incident, reason: Reason) -> Iterable[str]:
     yield reprobe_command(incident, _resource(reason), reason.node)
 
 
-def _allow_promotion(incident: Incident, reason: Reason) -> Iterable[str]:
+def _allow_promotion_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     yield Phrase("Find out why this was set. If the data is current, let the cluster promote an instance:")
     yield from set_meta(incident, _resource(reason), "target-role", "Started")
 
 
-def _promotion_ban(incident: Incident, reason: Reason) -> Iterable[str]:
+def _promotion_ban_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     """Yield what to do about a ban of the promoted role; crm-fence-peer.sh of drbd-utils sets one to protect data."""
     if (reason.element or "").startswith(DRBD_CONSTRAINT_PREFIX):
         yield Phrase(
@@ -162,39 +162,39 @@ def _promotion_ban(incident: Incident, reason: Reason) -> Iterable[str]:
             node=_node(reason),
         )
     elif (reason.element or "").startswith(MOVE_CONSTRAINT_PREFIXES):
-        yield from _left_by_move(incident, reason)
+        yield from _clear_move_steps(incident, reason)
     else:
-        yield from _constraint(incident, reason)
+        yield from _constraint_steps(incident, reason)
 
 
-def _node_attribute(incident: Incident, reason: Reason) -> Iterable[str]:
+def _node_attribute_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     yield Phrase(
         "Give {name} the value that the rule expects, on a node that is ready. Check the values:", name=reason.name
     )
     yield watch_attributes(incident)
 
 
-def _order_loop(incident: Incident, _reason: Reason) -> Iterable[str]:
+def _order_loop_steps(incident: Incident, _reason: Reason) -> Iterable[str]:
     yield Phrase("Remove or reverse the wrong order constraint. List them all:")
     yield from show_configuration(incident)
 
 
-def _start_fault(incident: Incident, reason: Reason) -> Iterable[str]:
+def _start_fault_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     faults = start_obstacles(incident, _resource(reason), _node(reason))
     return next((fault.fix for fault in faults if fault.culprit == reason.name), ())
 
 
 _REMEDIES: dict[str, _Remedy] = {
-    "start-fault": _start_fault,
-    "node-offline": _start_node,
-    "node-standby": _end_standby,
+    "start-fault": _start_fault_steps,
+    "node-offline": _start_node_steps,
+    "node-standby": _end_standby_steps,
     "node-maintenance": lambda incident, reason: node_command(incident, "unmaintenance", _node(reason)),
     "node-lost": lambda incident, _reason: (
         Phrase("Check that the last fencing succeeded:"),
         fencing_history(incident),
     ),
-    "node-lost-for-good": _unfenced_node,
-    "waits-for-fencing": _unfenced_node,
+    "node-lost-for-good": _unfenced_node_steps,
+    "waits-for-fencing": _unfenced_node_steps,
     "disabled": lambda incident, reason: start(incident, _resource(reason)),
     "stop-all": lambda incident, _reason: set_property(incident, "stop-all-resources", "false"),
     "maintenance-mode": lambda incident, _reason: set_property(incident, "maintenance-mode", "false"),
@@ -202,28 +202,28 @@ _REMEDIES: dict[str, _Remedy] = {
     "resource-maintenance": lambda incident, reason: set_meta(incident, _resource(reason), "maintenance", "false"),
     "unmanaged": lambda incident, reason: manage(incident, _resource(reason)),
     "ticket": lambda incident, reason: grant_ticket(incident, reason.name or ""),
-    "no-quorum": _without_quorum,
-    "left-by-move": _left_by_move,
-    "node-attribute": _node_attribute,
-    "location": _constraint,
-    "discovery": _constraint,
-    "anti-colocation": _constraint,
-    "not-to-be-promoted": _allow_promotion,
-    "promotion-ban": _promotion_ban,
-    "clone-max": _more_instances,
-    "opt-in": _opt_in,
-    "shutdown-lock": _shutdown_lock,
-    "order-loop": _order_loop,
-    "health": _health,
-    "capacity": _capacity,
-    "fail-count": _after_failure,
-    "stop-failed": _after_failure,
-    "hard-error": _after_failure,
-    "fatal-error": _after_failure,
-    "probe-failed": _after_failure,
-    "banned-after-failure": _after_failure,
-    "stopped-after-failure": _after_failure,
-    "blocked-after-failure": _after_failure,
-    "multiply-active": _after_failure,
-    "left-multiply-active": _after_failure,
+    "no-quorum": _quorum_steps,
+    "left-by-move": _clear_move_steps,
+    "node-attribute": _node_attribute_steps,
+    "location": _constraint_steps,
+    "discovery": _constraint_steps,
+    "anti-colocation": _constraint_steps,
+    "not-to-be-promoted": _allow_promotion_steps,
+    "promotion-ban": _promotion_ban_steps,
+    "clone-max": _clone_max_steps,
+    "opt-in": _opt_in_steps,
+    "shutdown-lock": _shutdown_lock_steps,
+    "order-loop": _order_loop_steps,
+    "health": _health_steps,
+    "capacity": _capacity_steps,
+    "fail-count": _cleanup_steps,
+    "stop-failed": _cleanup_steps,
+    "hard-error": _cleanup_steps,
+    "fatal-error": _cleanup_steps,
+    "probe-failed": _cleanup_steps,
+    "banned-after-failure": _cleanup_steps,
+    "stopped-after-failure": _cleanup_steps,
+    "blocked-after-failure": _cleanup_steps,
+    "multiply-active": _cleanup_steps,
+    "left-multiply-active": _cleanup_steps,
 }

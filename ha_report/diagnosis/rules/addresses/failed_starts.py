@@ -84,24 +84,24 @@ def no_route(incident: Incident) -> Iterator[Finding]:
             yield from findings_on(incident, part, partial(_no_route_finding, incident))
         if not confirmed and (unclear := [attempt for attempt in attempts if _has_only_result(attempt)]):
             yield _possible_no_route_finding(incident, unclear)
-    yield from _predicted_failures(incident)
+    yield from _predicted_failure_findings(incident)
 
 
 def _no_route_confidence(attempt: Attempt) -> str | None:
     """Return the confidence that the node has no route to the address; None if the failure has another reason."""
     if attempt.is_misconfigured or attempt.missing_nic or attempt.kind == "no-interface":
         return None
-    is_shown, depends_on_route = (
+    has_route_fault, depends_on_route = (
         attempt.kind in ROUTE_FAULT_KINDS,
         attempt.parameters is not None and needs_route(attempt.parameters),
     )
     if NO_ROUTE.search(attempt.messages):
-        return CERTAIN if is_shown or depends_on_route else LIKELY
+        return CERTAIN if has_route_fault or depends_on_route else LIKELY
     if attempt.failure.rc in (OcfRc.NOT_CONFIGURED, OcfRc.INVALID_PARAM) or not needs_route(attempt.parameters or {}):
         return None
     if FINDIF_FAILED.search(attempt.messages):
-        return CERTAIN if is_shown else LIKELY
-    return LIKELY if is_shown else None
+        return CERTAIN if has_route_fault else LIKELY
+    return LIKELY if has_route_fault else None
 
 
 def _has_only_result(attempt: Attempt) -> bool:
@@ -149,7 +149,7 @@ def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
         parts=parts,
         evidence=quotes(incident, sources),
         remedy=remedy,
-        verify=_no_route_verify(first.node, first.address),
+        verify=_no_route_verify_steps(first.node, first.address),
         references=(
             "findif.sh of resource-agents: nic and netmask come from `ip route list match ADDRESS scope link`",
             "Pacemaker Explained: start-failure-is-fatal",
@@ -183,7 +183,7 @@ def _no_route_cause(attempts: list[Attempt]) -> Iterator[str]:
             )
 
 
-def _no_route_verify(node: str, address: str | None) -> tuple[str, ...]:
+def _no_route_verify_steps(node: str, address: str | None) -> tuple[str, ...]:
     step = Phrase(
         "Check that {node} has an interface in this network. No output means that the start will fail:", node=node
     )
@@ -220,13 +220,13 @@ def _possible_no_route_finding(incident: Incident, attempts: list[Attempt]) -> F
             networking.ROUTES,
             *show_configuration(incident),
         ),
-        verify=_no_route_verify(node, first.address),
+        verify=_no_route_verify_steps(node, first.address),
         references=("findif.sh of resource-agents: the same failure is rc 1 before 4.17 and rc 5 from then on",),
     )
     return finding_from(incident, failures, conclusion)
 
 
-def _predicted_failures(incident: Incident) -> Iterator[Finding]:
+def _predicted_failure_findings(incident: Incident) -> Iterator[Finding]:
     """Yield warnings for addresses that would fail to start on an untried node, although another node can run them."""
     tried = {(failure.resource, failure.node) for failure in all_failures(incident)}
     for resource, address in address_resources(incident):
@@ -256,7 +256,7 @@ def _predicted_failures(incident: Incident) -> Iterator[Finding]:
                 node=next(iter(by_node)),
                 evidence=(*quotes(incident, [resource.parameter_sources["ip"]]), *proof),
                 remedy=_fixes(faults),
-                verify=_no_route_verify(nodes, address),
+                verify=_no_route_verify_steps(nodes, address),
             )
 
 
@@ -274,25 +274,25 @@ def no_nic(incident: Incident) -> Iterator[Finding]:
 
 def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
     first, failures = attempts[0], [attempt.failure for attempt in attempts]
-    lost = [
+    failed_monitors = [
         other
         for other in all_failures(incident)
         if monitor_found_stopped(other) and start_without_nic(incident, other) in failures
     ]
     nic = first.missing_nic or first.nic or "nic"
-    shown = [attempt for attempt in attempts if attempt.kind == "no-interface"]
-    parts, sources = _evidence(incident, shown or [first._replace(fault=None)], "nic")
-    fix = _fixes([attempt.fault for attempt in shown if attempt.fault]) or rename_or_unset_nic_steps(
+    confirmed_attempts = [attempt for attempt in attempts if attempt.kind == "no-interface"]
+    parts, sources = _evidence(incident, confirmed_attempts or [first._replace(fault=None)], "nic")
+    fix = _fixes([attempt.fault for attempt in confirmed_attempts if attempt.fault]) or rename_or_unset_nic_steps(
         incident, first.failure.resource, nic
     )
-    if lost:
+    if failed_monitors:
         sentence = Phrase("The interface existed earlier. The address was lost with it.")
         parts += (
             Part(Aspect.CHANGED, sentence),
-            *fact_parts(incident, [failed_facts(incident)[lost[0]]], Aspect.CHANGED),
+            *fact_parts(incident, [failed_facts(incident)[failed_monitors[0]]], Aspect.CHANGED),
         )
         restore = Phrase("Restore {nic} on {node}, and check the log for what removed it:", nic=nic, node=first.node)
-        fix = restore, networking.INTERFACES, journal(incident, lost[0].time_us, words=(nic,))
+        fix = restore, networking.INTERFACES, journal(incident, failed_monitors[0].time_us, words=(nic,))
     problem = Phrase.counted(
         "{nodes} has no interface {nic}, which the parameter nic names",
         "{nodes} have no interface {nic}, which is set as nic",
@@ -310,4 +310,4 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.given(nic=nic)),
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )
-    return finding_from(incident, [*lost, *failures], conclusion)
+    return finding_from(incident, [*failed_monitors, *failures], conclusion)

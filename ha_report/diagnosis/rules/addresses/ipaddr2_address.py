@@ -46,17 +46,19 @@ def no_static_address(incident: Incident) -> Iterator[Finding]:
     """
     configured = address_resources(incident)
     networks = [network for last in last_networks(incident) for network in networks_of(incident, last.node)]
-    cluster = {ip_of(other) for _, other in configured}
+    cluster_addresses = {ip_of(other) for _, other in configured}
     for resource, address in configured:
-        alone = [
-            found for network in networks if (found := _without_other_address(network, address, cluster)) is not None
+        locations = [
+            location
+            for network in networks
+            if (location := _location_if_only_address(network, address, cluster_addresses)) is not None
         ]
-        if alone:
-            yield _only_address_finding(incident, resource, address, alone)
+        if locations:
+            yield _only_address_finding(incident, resource, address, locations)
 
 
-def _without_other_address(
-    network: NodeNetwork, address: str, cluster: set[Ip | None]
+def _location_if_only_address(
+    network: NodeNetwork, address: str, cluster_addresses: set[Ip | None]
 ) -> tuple[str, str, Source] | None:
     """Return node, interface and source if `address` is the only address on its interface besides other cluster addresses."""
     assigned = network.find_address(address)
@@ -67,15 +69,15 @@ def _without_other_address(
         other
         for other in network.addresses
         if other.interface.partition(":")[0] == device and other.family == assigned.family and other.scope in ("global", None)
-        and ip_of(other.address) not in cluster
+        and ip_of(other.address) not in cluster_addresses
     ]  # fmt: skip
     return None if others else (network.node, device, assigned.source)
 
 
 def _only_address_finding(
-    incident: Incident, resource: ConfiguredResource, address: str, alone: list[tuple[str, str, Source]]
+    incident: Incident, resource: ConfiguredResource, address: str, locations: list[tuple[str, str, Source]]
 ) -> Finding:
-    places = listed(Phrase("{device} of {node}", device=device, node=node) for node, device, _ in alone)
+    places = listed(Phrase("{device} of {node}", device=device, node=node) for node, device, _ in locations)
     return Finding(
         severity="warning",
         confidence=CERTAIN,
@@ -92,8 +94,8 @@ def _only_address_finding(
             " does not run the address has no route into its segment."
         ),
         resource=resource.id,
-        node=alone[0][0],
-        evidence=quotes(incident, [*(source for _, _, source in alone), resource.parameter_sources["ip"]]),
+        node=locations[0][0],
+        evidence=quotes(incident, [*(source for _, _, source in locations), resource.parameter_sources["ip"]]),
         remedy=(
             Phrase(
                 "Give the interface a static address in the same segment on each node. Otherwise, keep secondary addresses:"
@@ -102,7 +104,7 @@ def _only_address_finding(
         ),
         verify=(
             Phrase("On each node, the interface must have another address besides the cluster's:"),
-            networking.ADDRESSES_OF_INTERFACE.given(nic=alone[0][1]),
+            networking.ADDRESSES_OF_INTERFACE.given(nic=locations[0][1]),
         ),
         references=(
             'IPaddr2, meta-data: "There must be at least one static IP address, which is not managed by the cluster"',
@@ -144,12 +146,12 @@ def _compare_with_network(
             None,
         )
         if interface and (interface.up is False or interface.carrier is False):
-            yield _unreachable(incident, snapshot, node, resource, assigned, interface)
+            yield _interface_down_finding(incident, snapshot, node, resource, assigned, interface)
     elif network.is_whole and network.addresses:
-        yield _disagreement(incident, snapshot, network, resource, address)
+        yield _missing_address_finding(incident, snapshot, network, resource, address)
 
 
-def _unreachable(
+def _interface_down_finding(
     incident: Incident,
     snapshot: Snapshot,
     node: str,
@@ -201,19 +203,19 @@ def _network_at_snapshot(incident: Incident, snapshot: Snapshot, node: str) -> N
     return None
 
 
-def _disagreement(
+def _missing_address_finding(
     incident: Incident, snapshot: Snapshot, network: NodeNetwork, resource: ConfiguredResource, address: str
 ) -> Finding:
     node = network.node
     elsewhere = [other.node for other in last_networks(incident) if other.find_address(address) and other.node != node]
-    shown = status_line_of(incident, resource.id, node)
+    status_lines = status_line_of(incident, resource.id, node)
     lines = quotes(
         incident, [assigned.source for assigned in network.addresses if assigned.scope in ("global", None)][:3]
     )
     # A single file may lack a line, but two files that agree are a proof.
     files = {assigned.source.file for assigned in network.addresses}
     return Finding(
-        confidence=CERTAIN if shown and len(files) > 1 else LIKELY,
+        confidence=CERTAIN if status_lines and len(files) > 1 else LIKELY,
         title=Phrase(
             "crm_mon shows {resource} started on {node}, but {node} does not have {address}",
             resource=resource.id,
@@ -230,7 +232,7 @@ def _disagreement(
         resource=resource.id,
         node=node,
         time=utc(snapshot.time_us),
-        evidence=(*shown, *lines, *quotes(incident, [resource.parameter_sources["ip"]])),
+        evidence=(*status_lines, *lines, *quotes(incident, [resource.parameter_sources["ip"]])),
         remedy=(Phrase("Let the cluster check the resource again:"), reprobe_command(incident, resource.id)),
         verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.given(ip=address), watch(incident)),
     )
@@ -245,12 +247,12 @@ def not_announced(incident: Incident) -> Iterator[Finding]:
     seen: set[tuple[str | None, str | None]] = set()
     errors = (event for event in events_of(incident, "agent-error") if "Could not send" in event.text)
     for event in distinct_events(errors):
-        if (found := _NOT_ANNOUNCED.search(event.text)) and (event.resource, event.node) not in seen:
+        if (match := _NOT_ANNOUNCED.search(event.text)) and (event.resource, event.node) not in seen:
             seen.add((event.resource, event.node))
-            yield _unannounced(incident, event, found["rc"])
+            yield _unannounced_finding(incident, event, match["rc"])
 
 
-def _unannounced(incident: Incident, event: Event, rc: str) -> Finding:
+def _unannounced_finding(incident: Incident, event: Event, rc: str) -> Finding:
     resource = base_name(event.resource) if event.resource else Phrase("A service")
     names = {name: value for name, value in (parameters_of(incident, resource) or {}).items() if value}
     switch_steps = (

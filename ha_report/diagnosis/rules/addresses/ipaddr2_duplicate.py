@@ -57,8 +57,8 @@ def duplicate_address(incident: Incident) -> Iterator[Finding]:
             yield _collision_finding(incident, collided)
     for resource, address in address_resources(incident):
         holders = _holders(incident, address)
-        is_twice = _is_up_twice(incident, holders) and _are_simultaneous([network for network, _ in holders])
-        if is_twice and resource.id not in shared and resource.id not in multi_node_resources(incident):
+        is_up_twice = _is_up_twice(incident, holders) and _are_simultaneous([network for network, _ in holders])
+        if is_up_twice and resource.id not in shared and resource.id not in multi_node_resources(incident):
             yield _up_twice_finding(incident, resource, address, holders)
 
 
@@ -76,7 +76,7 @@ def _shared_address_findings(
         yield finding_from(incident, related, _shared_address_conclusion(incident, address, resources, related))
     latest = next(configurations(incident), None)
     if not groups and latest is not None and names <= {resource.id for resource in latest.resources}:
-        yield _will_fail(incident, address, resources)
+        yield _shared_address_risk_finding(incident, address, resources)
 
 
 def _fits_shared_address(incident: Incident, failure: Failure) -> bool:
@@ -100,12 +100,12 @@ def _shared_address_conclusion(
         title=failure_title(
             failures, Phrase("{others} is configured with the same address {address}", others=others, address=address)
         ),
-        cause=Phrase.joined([*(_removed(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
+        cause=Phrase.joined([*(_removal_sentence(stop, address) for stop in stops[:1]), _SHARED_ADDRESS]),
         evidence=quotes(
             incident, (*stops, *_ip_sources(resources), *(source for _, source in _holders(incident, address)))
         ),
         remedy=(*_change_address_steps(incident, resources), *cleanup_steps(incident, failures)),
-        verify=(*_verify(address), watch(incident)),
+        verify=(*_verify_steps(address), watch(incident)),
         references=(_REFERENCE,),
     )
 
@@ -116,7 +116,7 @@ _SHARED_ADDRESS = Phrase(
 )
 
 
-def _removed(stop: Event, address: str) -> Phrase:
+def _removal_sentence(stop: Event, address: str) -> Phrase:
     return Phrase(
         "When the cluster stopped {other} on {node}, {address} was removed with it.",
         other=stop.resource,
@@ -147,31 +147,31 @@ def _change_address_steps(incident: Incident, resources: list[ConfiguredResource
     )
 
 
-def _verify(address: str) -> tuple[str, ...]:
+def _verify_steps(address: str) -> tuple[str, ...]:
     return (
         Phrase("Check on each node; only one of them should have the address:"),
         networking.ADDRESS_HELD.given(ip=address),
     )
 
 
-def _will_fail(incident: Incident, address: str, resources: list[ConfiguredResource]) -> Finding:
+def _shared_address_risk_finding(incident: Incident, address: str, resources: list[ConfiguredResource]) -> Finding:
     """Return the finding about a shared address without a failure; it is an error if two nodes have the address now."""
     holders = _holders(incident, address)
-    twice, nodes = _is_up_twice(incident, holders), listed(network.node for network, _ in holders)
+    is_up_twice, nodes = _is_up_twice(incident, holders), listed(network.node for network, _ in holders)
     held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=nodes)
     return Finding(
-        severity="error" if twice else "warning",
+        severity="error" if is_up_twice else "warning",
         confidence=CERTAIN,
         title=Phrase(
             "{resources} are configured with the same address {address}",
             resources=listed(resource.id for resource in resources),
             address=address,
         ),
-        cause=Phrase.joined([*([held] if twice else []), _SHARED_ADDRESS]),
+        cause=Phrase.joined([*([held] if is_up_twice else []), _SHARED_ADDRESS]),
         resource=resources[0].id,
         evidence=quotes(incident, [*_ip_sources(resources), *(source for _, source in holders)]),
         remedy=_change_address_steps(incident, resources),
-        verify=_verify(address),
+        verify=_verify_steps(address),
         references=(_REFERENCE,),
     )
 
@@ -224,9 +224,9 @@ def _are_simultaneous(networks: list[NodeNetwork]) -> bool:
 
 
 def _up_twice_finding(
-    incident: Incident, resource: ConfiguredResource, address: str, places: list[tuple[NodeNetwork, Source]]
+    incident: Incident, resource: ConfiguredResource, address: str, holders: list[tuple[NodeNetwork, Source]]
 ) -> Finding:
-    nodes = listed(network.node for network, _ in places)
+    nodes = listed(network.node for network, _ in holders)
     return Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase(
@@ -237,9 +237,9 @@ def _up_twice_finding(
             " node has it from a failed stop, or from its own network configuration."
         ),
         resource=resource.id,
-        node=places[0][0].node,
-        time=utc(places[0][0].time_us),
-        evidence=quotes(incident, [source for _, source in places]),
+        node=holders[0][0].node,
+        time=utc(holders[0][0].time_us),
+        evidence=quotes(incident, [source for _, source in holders]),
         remedy=(
             Phrase(
                 "Check where the cluster runs {resource}. Do not remove the address from that node:",
@@ -249,5 +249,5 @@ def _up_twice_finding(
             Phrase("On the other node, remove it. This interrupts connections to that node:"),
             networking.REMOVE_ADDRESS.given(ip=address, cidr_netmask="PREFIX", nic="INTERFACE"),
         ),
-        verify=_verify(address),
+        verify=_verify_steps(address),
     )

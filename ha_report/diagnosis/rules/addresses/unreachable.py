@@ -16,7 +16,7 @@ from ha_report.incident.wording.phrases import listed, plural
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase
 
-_SINGLE_HOST = {4: 32, 6: 128}  # the prefix of an address that is routed to the node
+_HOST_PREFIX_LENGTH = {4: 32, 6: 128}  # the prefix of an address that is routed to the node
 _USUAL_INTERVAL_S = 1.0  # of ping, if it is not known
 
 
@@ -28,10 +28,12 @@ def ping_outage(incident: Incident) -> Iterator[Finding]:
     """
     for file in incident.facts:
         if isinstance(file.facts, NetworkFacts):
-            yield from (_outage(incident, file.node, ping) for ping in file.facts.pings if ping.lost_sequence)
+            yield from (
+                _ping_outage_finding(incident, file.node, ping) for ping in file.facts.pings if ping.lost_sequence
+            )
 
 
-def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
+def _ping_outage_finding(incident: Incident, node: str | None, ping: Ping) -> Finding:
     interval = ping.interval_s or _USUAL_INTERVAL_S
     owner = next(
         (resource.id for resource, address in address_resources(incident) if ip_of(address) == ip_of(ping.target)), None
@@ -61,7 +63,7 @@ def _outage(incident: Incident, node: str | None, ping: Ping) -> Finding:
         ),
         resource=owner,
         node=node,
-        evidence=_lines(incident, ping),
+        evidence=_ping_evidence(incident, ping),
         remedy=(
             Phrase(
                 "If such an outage is acceptable, there is nothing to do. Sessions may break when MAC and ARP tables change."
@@ -79,7 +81,7 @@ def _longest_loss(ping: Ping) -> int:
     return max(Counter(number - index for index, number in enumerate(sorted(set(ping.lost_sequence)))).values())
 
 
-def _lines(incident: Incident, ping: Ping) -> tuple[Evidence, ...]:
+def _ping_evidence(incident: Incident, ping: Ping) -> tuple[Evidence, ...]:
     """Return the replies around the lost pings, the late replies, and the first line of the series."""
     neighbours = {number + step for number in ping.lost_sequence[:4] for step in (-1, 1)}
     sources: list[Source] = [reply.source for reply in ping.replies if reply.sequence in neighbours]
@@ -96,7 +98,7 @@ def address_outside_network(incident: Incident) -> Iterator[Finding]:
     for resource, address in address_resources(incident):
         for network in last_networks(incident):
             assigned = network.find_address(address)
-            if assigned is None or assigned.prefix is None or assigned.prefix >= _SINGLE_HOST[assigned.family]:
+            if assigned is None or assigned.prefix is None or assigned.prefix >= _HOST_PREFIX_LENGTH[assigned.family]:
                 continue
             static_addresses = [
                 other
@@ -166,12 +168,12 @@ def _typo_candidates(address: str) -> list[str]:
     """Return the addresses that differ from an IPv4 address by one missing, added or changed digit."""
     if ":" in address:
         return []
-    cuts = range(len(address) + 1)
-    found = [address[:cut] + digit + address[cut:] for cut in cuts for digit in "0123456789"]
-    found += [
-        address[:cut] + digit + address[cut + 1 :]
-        for cut in cuts[:-1]
-        if address[cut] != "."
+    offsets = range(len(address) + 1)
+    variants = [address[:offset] + digit + address[offset:] for offset in offsets for digit in "0123456789"]
+    variants += [
+        address[:offset] + digit + address[offset + 1 :]
+        for offset in offsets[:-1]
+        if address[offset] != "."
         for digit in ("", *"0123456789")
     ]
-    return [text for text in dict.fromkeys(found) if ip_of(text) is not None]
+    return [text for text in dict.fromkeys(variants) if ip_of(text) is not None]

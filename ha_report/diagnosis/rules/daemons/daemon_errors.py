@@ -49,10 +49,10 @@ def daemon_error(incident: Incident) -> Iterator[Finding]:
     """
     set_up_us = end_of_set_up(incident)
     for problem in daemon_problems(incident):
-        if not _is_explained(incident, problem.names.get("resource")):
+        if not _is_explained_by_other_rule(incident, problem.names.get("resource")):
             finding = _finding(incident, problem)
-            is_past = problem.symptom.down != FAULT and is_during_set_up(problem.last_us, set_up_us)
-            yield _as_setup_notice(finding) if is_past else _adjust_for_membership(incident, problem, finding)
+            was_during_setup = problem.symptom.down != FAULT and is_during_set_up(problem.last_us, set_up_us)
+            yield _as_setup_notice(finding) if was_during_setup else _adjust_for_membership(incident, problem, finding)
 
 
 def _adjust_for_membership(incident: Incident, problem: DaemonProblem, finding: Finding) -> Finding:
@@ -79,30 +79,30 @@ def _as_setup_notice(finding: Finding) -> Finding:
     )
 
 
-def _is_explained(incident: Incident, resource: str | None) -> bool:
+def _is_explained_by_other_rule(incident: Incident, resource: str | None) -> bool:
     """Say whether other rules explain the problem of a resource better, by its failed operations or by where it ran."""
     if resource is None:
         return False
     return (
         bool(partitions(incident))
         or any(base_name(failure.resource) == base_name(resource) for failure in failures(incident))
-        or any(found.resource == base_name(resource) for found in found_running(incident))
+        or any(running.resource == base_name(resource) for running in found_running(incident))
     )
 
 
 def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
-    row, first = problem.symptom, problem.events[0]
+    symptom, first = problem.symptom, problem.events[0]
     node = problem.node or Phrase("this node")
     names = {"node": node, "writer": first.program or ""}
-    watchdog = _watchdog_verdict(incident, problem)
+    watchdog = _watchdog_clause_and_line(incident, problem)
     names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
-    found = FoundSymptom(row, problem.names, agent_known=True, message=first.text)
-    card = card_fault(incident, problem.node, problem.first_us) if row.needs_network else None
-    concurrent_errors = [] if found.proof == CERTAIN else [*_concurrent_error(incident, problem)]
+    symptom_match = FoundSymptom(symptom, problem.names, agent_known=True, message=first.text)
+    card = card_fault(incident, problem.node, problem.first_us) if symptom.needs_network else None
+    concurrent_errors = [] if symptom_match.proof == CERTAIN else [*_concurrent_error_parts(incident, problem)]
     proof = (*problem.events[:_MAX_QUOTED], problem.events[-1], *problem.consequences[:_MAX_QUOTED], problem.restarted)
     draft = Finding(
         severity=problem.severity,
-        confidence=found.proof,
+        confidence=symptom_match.proof,
         parts=(
             *(
                 [
@@ -134,11 +134,11 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
         for error in concurrent_errors
     )
     return investigate_draft(
-        incident, draft, trouble, FindingFrame(before=card.remedy if card else tuple(first_steps)), found
+        incident, draft, trouble, FindingFrame(before=card.remedy if card else tuple(first_steps)), symptom_match
     )
 
 
-def _concurrent_error(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
+def _concurrent_error_parts(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
     """Yield another program's error that began and ended together with the problem."""
     if line := concurrent_error(incident, problem.node, problem.first_us, problem.last_us):
         words = {"program": line.speaker, "words": line.words}
@@ -155,7 +155,7 @@ def _history_parts(incident: Incident, problem: DaemonProblem) -> Iterator[Part]
         yield from end_parts([absent_facts(incident)[absence]] if absence else [])
 
 
-def _watchdog_verdict(incident: Incident, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:
+def _watchdog_clause_and_line(incident: Incident, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:
     """Compare sbd's longest disk latency with the watchdog timeout.
 
     Return the clause and the timeout's line, or None.

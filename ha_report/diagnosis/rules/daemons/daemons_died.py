@@ -36,7 +36,12 @@ from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
 _EXECUTORS = ("pacemaker-execd", "lrmd")
-_NOT_EXECUTED = ("Internal communication failure", "Not connected", "No executor connection", "Cannot execute now")
+_NO_EXECUTOR_STATUSES = (
+    "Internal communication failure",
+    "Not connected",
+    "No executor connection",
+    "Cannot execute now",
+)
 # `crm_ipc_read()`, `mainloop_gio_callback()`, `cluster_connect_cfg()`, `pcmk_cpg_dispatch()`.
 _BROKEN_CONNECTION = lazy_compile(
     r"IPC|Could not connect to|[Cc]onnection to .*(?:failed|closed|lost|terminated)|[Dd]isconnected"
@@ -80,10 +85,10 @@ def _exited_with_known_error(incident: Incident, daemon: str, exits: list[Event]
 
 
 def _finding(incident: Incident, node: str | None, daemon: str, events: list[Event]) -> Finding:
-    first, died = events[0], [death_facts(incident)[event] for event in events]
+    first, deaths = events[0], [death_facts(incident)[event] for event in events]
     related_events = [event for event in distinct_events(events_of(incident, "daemon-respawned", "daemon-given-up", "segfault", "oom-kill"))
              if event.writer == node and daemon in (event.value or event.text)]  # fmt: skip
-    hung, failed = _hang_reports(incident, daemon, first), _not_executed(incident, daemon, first)
+    hang_reports, failed = _hang_reports(incident, daemon, first), _failures_without_executor(incident, daemon, first)
     losses = [episodes(incident)[departure] for departure in departures_caused_by(incident, events)][-1:]
     effects = [
         *(failed_facts(incident)[failure] for failure in failed),
@@ -91,24 +96,30 @@ def _finding(incident: Incident, node: str | None, daemon: str, events: list[Eve
     ]
     return Finding(
         confidence=CERTAIN if any(event.kind == "oom-kill" for event in related_events) else CAUSE_UNKNOWN,
-        title=headline(incident, died[-1]),
-        cause=Phrase.joined(_cause(node, daemon, related_events, hung)),
+        title=headline(incident, deaths[-1]),
+        cause=Phrase.joined(_cause_sentences(node, daemon, related_events, hang_reports)),
         parts=(
             *fact_parts(incident, effects, Aspect.IMPACT),
-            Part(Aspect.MEANING, Phrase.joined(_response(daemon, related_events))),
+            Part(Aspect.MEANING, Phrase.joined(_respawn_sentences(daemon, related_events))),
         ),
         node=node,
         time=utc(first.time_us),
         evidence=merge_evidence(
             quotes(
                 incident,
-                [*events[:3], *related_events[:3], *hung[:1], *hung[-1:], *_broken_connections(incident, first)],
+                [
+                    *events[:3],
+                    *related_events[:3],
+                    *hang_reports[:1],
+                    *hang_reports[-1:],
+                    *_broken_connections(incident, first),
+                ],
             ),
             *(result_lines(incident, failure) for failure in failed),
             quotes(incident, (loss.departure.reports[0] for loss in losses)),
         ),
         remedy=_diagnostic_steps(incident, node, daemon, first.time_us),
-        claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us), facts=ids_of(*died, *effects)),
+        claim=Claim(over_us=rejoined_after_boot(incident, node, events[-1].time_us), facts=ids_of(*deaths, *effects)),
     )
 
 
@@ -122,7 +133,9 @@ def _diagnostic_steps(incident: Incident, node: str | None, daemon: str, time_us
     return step, system.CORE_FILES, kernel_log(incident, "", time_us)
 
 
-def _cause(node: str | None, daemon: str, related_events: list[Event], hung: list[Event]) -> Iterator[str]:
+def _cause_sentences(
+    node: str | None, daemon: str, related_events: list[Event], hang_reports: list[Event]
+) -> Iterator[str]:
     if daemon == COROSYNC:
         yield Phrase(
             "Pacemaker on {node} lost its connection to corosync. The log shows no clean"
@@ -131,13 +144,13 @@ def _cause(node: str | None, daemon: str, related_events: list[Event], hung: lis
         )
     if any(event.kind == "oom-kill" for event in related_events):
         yield Phrase("The kernel killed it because the machine ran out of memory.")
-    if hung:
+    if hang_reports:
         yield Phrase(
             "{daemon} had not responded, so pacemakerd killed it. It hung, or the machine was frozen.", daemon=daemon
         )
 
 
-def _response(daemon: str, related_events: list[Event]) -> Iterator[str]:
+def _respawn_sentences(daemon: str, related_events: list[Event]) -> Iterator[str]:
     if any(event.kind == "daemon-given-up" for event in related_events):
         yield Phrase("{daemon} exited too often, so the cluster stopped restarting it.", daemon=daemon)
     elif any(event.kind == "daemon-respawned" for event in related_events):
@@ -157,7 +170,7 @@ def _broken_connections(incident: Incident, death: Event) -> list[Event]:
     return [*lines.values()][:_MAX_QUOTED]
 
 
-def _not_executed(incident: Incident, daemon: str, death: Event) -> list[Failure]:
+def _failures_without_executor(incident: Incident, daemon: str, death: Event) -> list[Failure]:
     """Return the operations that failed because the executor was not running."""
     if daemon not in _EXECUTORS or death.time_us is None:
         return []
@@ -167,7 +180,7 @@ def _not_executed(incident: Incident, daemon: str, death: Event) -> list[Failure
         if fact.node == death.writer
     }
     failed = (failure for failure, fact in failed_facts(incident).items() if fact.id in meanwhile)
-    return [failure for failure in failed if failure.first.status in _NOT_EXECUTED]
+    return [failure for failure in failed if failure.first.status in _NO_EXECUTOR_STATUSES]
 
 
 @rule("daemon-killed-by-agent")
@@ -177,7 +190,7 @@ def killed_by_agent(incident: Incident) -> Iterator[Finding]:
     hits = [(event, daemon, proof) for event in signals for daemon, proof in _signalled_daemons(incident, event)]
     for resource, node in dict.fromkeys((event.resource or "", event.writer) for event, _, _ in hits):
         hits_of_agent = [hit for hit in hits if (hit[0].resource, hit[0].writer) == (resource, node)]
-        yield _killed(incident, resource, hits_of_agent)
+        yield _killed_by_agent_finding(incident, resource, hits_of_agent)
 
 
 def _signalled_daemons(incident: Incident, signal: Event) -> Iterator[tuple[str, Event | None]]:
@@ -188,15 +201,15 @@ def _signalled_daemons(incident: Incident, signal: Event) -> Iterator[tuple[str,
     numbers = {int(number) for number in re.findall(r"\d+", signal.value or "")}
     caught = logged_during(incident, signal.writer, outage_of_daemon(signal), "signal-caught")
     nearby = incident.event_rows if signal.time_us is None else caught
-    found = {
+    events_by_daemon = {
         event.program: event
         for event in nearby
         if event.pid in numbers and event.writer == signal.writer and event.program in _DAEMONS
     }
-    yield from ((name or "", event) for name, event in found.items())
+    yield from ((name or "", event) for name, event in events_by_daemon.items())
 
 
-def _killed(incident: Incident, resource: str, hits: list[tuple[Event, str, Event | None]]) -> Finding:
+def _killed_by_agent_finding(incident: Incident, resource: str, hits: list[tuple[Event, str, Event | None]]) -> Finding:
     signal = hits[0][0]
     node = signal.writer or Phrase("the node")
     name = base_name(resource)

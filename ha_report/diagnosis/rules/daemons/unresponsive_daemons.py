@@ -19,7 +19,7 @@ from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase
 
 # For each daemon, the name prefixes of the collected items whose commands need it to respond.
-_ITEMS = {
+_ITEMS_BY_DAEMON = {
     "pacemaker-based": ("cib", "crm_mon", "crm_configure", "crm_verify", "crm_simulate"),
     "pacemaker-fenced": ("fence_",),
     "corosync": ("corosync", "quorum", "members", "qdevice"),
@@ -29,12 +29,12 @@ _ITEMS = {
 @rule("daemon-unanswering")
 def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
     """Say that a cluster daemon is frozen, or did not respond on a node while the logs were being collected."""
-    frozen = list(_frozen_daemons(incident))
+    frozen = list(_frozen_daemon_findings(incident))
     yield from frozen
     for node in collected_nodes(incident):
         if any(finding.node == node.name for finding in frozen):
             continue  # the other daemons wait for it
-        pacemaker_items = _ITEMS["pacemaker-based"] + _ITEMS["pacemaker-fenced"]
+        pacemaker_items = _ITEMS_BY_DAEMON["pacemaker-based"] + _ITEMS_BY_DAEMON["pacemaker-fenced"]
         if has_stopped_cluster(incident, node.name) and any(
             name.startswith(pacemaker_items) for name in node.unanswered
         ):
@@ -44,13 +44,13 @@ def daemon_unanswering(incident: Incident) -> Iterator[Finding]:
             continue  # a command that timed out still produced output, so the host is just slow
         hung = {
             daemon: [name for name in node.unanswered if name.startswith(prefixes)]
-            for daemon, prefixes in _ITEMS.items()
+            for daemon, prefixes in _ITEMS_BY_DAEMON.items()
         }
         if daemons := [daemon for daemon, items in hung.items() if items]:
             yield _unresponsive_finding(incident, node, daemons, [name for items in hung.values() for name in items])
 
 
-def _frozen_daemons(incident: Incident) -> Iterator[Finding]:
+def _frozen_daemon_findings(incident: Incident) -> Iterator[Finding]:
     """Report the daemons that a list of processes shows in the state T (ps(1))."""
     for node, facts in machine_facts(incident):
         for process in facts.processes:

@@ -18,8 +18,8 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_MAP = "pcmk_host_map"
-_RESULTS = ("fencing-device-result", "fencing-result")
+_HOST_MAP = "pcmk_host_map"
+_RESULT_KINDS = ("fencing-device-result", "fencing-result")
 
 
 @rule("wrong-node-fenced", topic=Topic.FENCING)
@@ -33,9 +33,11 @@ def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
 
 def _misdirected_fencings(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[tuple[Event, Departure]]:
     """Yield each successful fencing after which a different node was lost, together with that loss."""
-    writers = dict.fromkeys(event.writer for event in events_of(incident, *_RESULTS)) if plugs else {}
+    writers = dict.fromkeys(event.writer for event in events_of(incident, *_RESULT_KINDS)) if plugs else {}
     for victim, episode in episodes(incident).items() if writers else ():
-        results = (event for node in writers for event in logged_during(incident, node, reset_span(episode), *_RESULTS))
+        results = (
+            event for node in writers for event in logged_during(incident, node, reset_span(episode), *_RESULT_KINDS)
+        )
         successes = [
             result for result in results if fencing_succeeded(result) or (result.rc == 0 and result.value == device)
         ]
@@ -60,10 +62,12 @@ def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event
         node=victim,
         time=utc(min(result.time_us or 0, loss.time_us)),
         claim=Claim(nodes=(victim, target)),
-        evidence=quotes(incident, [device.parameter_sources.get(_MAP) if device else None, result, loss.reports[0]]),
+        evidence=quotes(
+            incident, [device.parameter_sources.get(_HOST_MAP) if device else None, result, loss.reports[0]]
+        ),
         remedy=(
             Phrase("Make sure that {target} is really off, or that it runs no resources.", target=target),
-            *_correction(incident, name, plugs),
+            *_correction_steps(incident, name, plugs),
         ),
         verify=(
             Phrase("Each node must be mapped to the plug of its own machine."),
@@ -72,13 +76,13 @@ def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event
     )
 
 
-def _correction(incident: Incident, name: str, plugs: dict[str, str]) -> Iterator[str]:
+def _correction_steps(incident: Incident, name: str, plugs: dict[str, str]) -> Iterator[str]:
     """Yield the steps to correct the map, with the exact value if the plugs are just the node names mixed up."""
     if set(plugs) == set(plugs.values()):
         yield Phrase(
             "Give each node the plug that matches its name. The cluster can then fence an unclean node at once:"
         )
-        yield from set_parameter(incident, name, _MAP, ";".join(f"{node}:{node}" for node in plugs))
+        yield from set_parameter(incident, name, _HOST_MAP, ";".join(f"{node}:{node}" for node in plugs))
     else:
         yield Phrase("Correct pcmk_host_map of {device}. These are its plugs:", device=name)
         yield from list_fence_plugs(incident, name)

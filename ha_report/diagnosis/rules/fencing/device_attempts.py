@@ -49,7 +49,7 @@ class DeviceAttempt(NamedTuple):
     timed_out: bool
 
     @property
-    def failed_before(self) -> Failure | None:
+    def earlier_failure(self) -> Failure | None:
         """The first failure of the device before the fencing."""
         return next(
             (failure for failure in self.failures if (failure.time_us or END_OF_TIME) < self.fencing.begin_us), None
@@ -59,8 +59,10 @@ class DeviceAttempt(NamedTuple):
 def device_attempts(incident: Incident, fencing: Fencing) -> list[DeviceAttempt]:
     """Return an attempt for each device that failed, in the order in which they were tried; one if no line names any."""
     device_failures = [failure for failure in failures(incident) if failure.is_fence_device]
-    only_broken = device_failures[0].resource if len({failure.resource for failure in device_failures}) == 1 else None
-    devices = fencing.devices or [device_for(incident, fencing.node) or only_broken]
+    only_failed_device = (
+        device_failures[0].resource if len({failure.resource for failure in device_failures}) == 1 else None
+    )
+    devices = fencing.devices or [device_for(incident, fencing.node) or only_failed_device]
     return [
         _attempt(
             incident,
@@ -97,13 +99,15 @@ def _attempt(
 def _device_of_line(incident: Incident, fencing: Fencing, line: Event) -> str | None:
     """Return the device whose agent wrote a line.  Of several with the same agent, it is the one that answered next."""
     program = agent_or_device_of(line)
-    named = [name for name in fencing.devices if program and program in (name, agent_type(agent_of(incident, name)))]
-    if len(named) == 1:
-        return named[0]
+    matching_devices = [
+        name for name in fencing.devices if program and program in (name, agent_type(agent_of(incident, name)))
+    ]
+    if len(matching_devices) == 1:
+        return matching_devices[0]
     answers = [
         result
         for result in fencing.device_lines
-        if result.value in (named or fencing.devices) and result.writer == line.writer
+        if result.value in (matching_devices or fencing.devices) and result.writer == line.writer
     ]
     same_process = (result for result in answers if line.pid and f"[{line.pid}]" in result.text)
     later = (
@@ -138,7 +142,7 @@ def stated_reason(incident: Incident, attempt: DeviceAttempt) -> str | None:
             "a fence device of type {agent} is meant for testing, and cannot fence a node that is down",
             agent=test_agent,
         )
-    earlier_failure = attempt.failed_before
+    earlier_failure = attempt.earlier_failure
     if device and earlier_failure is not None and not device_has_worked(incident, device):
         return Phrase(
             "the {operation} of its fence device {device} had already failed",

@@ -9,12 +9,12 @@ from functools import partial
 from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, try_fence_device, watch
 from ha_report.diagnosis.advice import fence_devices as of_devices
 from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, until_fenced
+from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
 from ha_report.diagnosis.findings.from_explanation import investigate_draft
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.symptom_search import symptom_for
-from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, steps_in_pacemaker
+from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, cman_relay_steps
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
@@ -51,7 +51,7 @@ _MESSAGE_PREFIX = lazy_compile(
 )
 _MAX_MESSAGE_LENGTH = 240  # characters of an agent's words in a title
 # Return codes of cluster-glue's plugins (include/stonith/stonith.h); fence_legacy prints nothing else.
-_PLUGIN_ANSWERS = {
+_PLUGIN_RC_MEANINGS = {
     1: Phrase("its configuration is wrong"),
     2: Phrase("the device cannot be reached, or refuses the login"),
     3: Phrase("a parameter is not valid"),
@@ -62,7 +62,7 @@ _PLUGIN_ANSWERS = {
 }
 
 
-def broken_devices(incident: Incident, covered: Collection[int]) -> Iterator[Finding]:
+def broken_device_findings(incident: Incident, covered: Collection[int]) -> Iterator[Finding]:
     """Yield a finding for each fence device whose start or monitor failed, except the failures in `covered`."""
     for related in related_failures(
         incident, lambda failure: failure.is_fence_device and id(failure) not in covered, whole=True
@@ -110,7 +110,7 @@ def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Findi
         parts=(Part(Aspect.MEANING, risk),) if _may_be_broken(incident, failures) else (),
         evidence=quotes(incident, trouble.reports[:3]),
         remedy=(
-            *(_sbd_disk_steps(incident, first) if slow_disk else repair(incident, first.resource)),
+            *(_sbd_disk_steps(incident, first) if slow_disk else device_repair_steps(incident, first.resource)),
             *(_sbd_disk_steps(incident, first) if first.timed_out and not first.agent else ()),
             *cleanup_steps(incident, failures),
         ),
@@ -144,26 +144,26 @@ def _sbd_disk_steps(incident: Incident, failure: Failure) -> Iterator[str]:
     yield system.DISK_PATHS
 
 
-def errors_without_failure(incident: Incident) -> Iterator[Finding]:
+def standalone_error_findings(incident: Incident) -> Iterator[Finding]:
     """Yield a finding for each fence agent that reports an error without a known failed operation of its device."""
-    known = {failure.agent_type for failure in failures(incident) if failure.is_fence_device}
-    if None in known:
+    failed_agents = {failure.agent_type for failure in failures(incident) if failure.is_fence_device}
+    if None in failed_agents:
         return
     groups: dict[tuple[str | None, str | None], list[Event]] = {}
-    for event in (_with_command(incident, event) for event in fence_agent_messages(incident)):
-        if agent_or_device_of(event) not in known and not _worked_later(incident, event):
+    for event in (_with_agent_name(incident, event) for event in fence_agent_messages(incident)):
+        if agent_or_device_of(event) not in failed_agents and not _worked_later(incident, event):
             groups.setdefault((agent_or_device_of(event), event.writer), []).append(event)
     for (program, node), lines in groups.items():
         yield from _agent_error_findings(incident, program, node, lines)
 
 
-def _with_command(incident: Incident, statement: Event) -> Event:
+def _with_agent_name(incident: Incident, statement: Event) -> Event:
     """Add the agent's name to terminal output, taken from the command a few lines above."""
     if statement.kind != "fence-agent-output" or agent_or_device_of(statement) is not None:
         return statement
     above = incident.quotes.around(Source(statement.file, statement.line), _COMMAND_SEARCH_LINES, 0)
-    found = [match[0] for line in above if (match := _AGENT.search(line.text))]
-    return statement._replace(value=found[-1]) if found else statement
+    agent_names = [match[0] for line in above if (match := _AGENT.search(line.text))]
+    return statement._replace(value=agent_names[-1]) if agent_names else statement
 
 
 def _worked_later(incident: Incident, statement: Event) -> bool:
@@ -180,14 +180,14 @@ def _worked_later(incident: Incident, statement: Event) -> bool:
 def _agent_error_findings(
     incident: Incident, program: str | None, node: str | None, lines: list[Event]
 ) -> Iterator[Finding]:
-    device, request = _device_of(incident, program), _open_request(incident)
+    device, request = _device_of(incident, program), _pending_request(incident)
     trouble, target = from_failures.trouble_of_fencing(incident, lines, device, node), request and request.node
     if not has_device_error(incident, trouble):
         return
     summary = (
         Phrase("{node} most likely could not be fenced", node=target)
         if request
-        else _reporter(incident, device, program)
+        else _error_title(incident, device, program)
     )
     where = Phrase(" on {nodes}", nodes=node) if node and not request else ""
 
@@ -195,41 +195,41 @@ def _agent_error_findings(
         return Phrase("{title}{where}: {why}", title=summary, where=where, why=why)
 
     # A log with results of operations would also have the failure.
-    complete = any(event.writer == node for event in events_of(incident, "operation-result"))
+    has_operation_results = any(event.writer == node for event in events_of(incident, "operation-result"))
     confirm = tuple(confirm_off(incident, target)) if target else ()
     draft = Finding(
-        severity="warning" if complete else "error",
+        severity="warning" if has_operation_results else "error",
         confidence=LIKELY,
         title=title_for(device_error(trouble)),
-        parts=tuple(_without_result(incident, target)),
+        parts=tuple(_unknown_result_parts(incident, target)),
         resource=device,
         node=target or node,
         time=utc((request or lines[0]).time_us),
         evidence=quotes(incident, [*trouble.reports[:3], request]),
-        remedy=(*repair(incident, device, target), *confirm),
+        remedy=(*device_repair_steps(incident, device, target), *confirm),
         verify=(fence_devices_now(incident), watch(incident)),
     )
     yield with_explanation(incident, draft, trouble, title_for, confirm)._replace(confidence=LIKELY)
 
 
-def _reporter(incident: Incident, device: str | None, program: str | None) -> str:
+def _error_title(incident: Incident, device: str | None, program: str | None) -> str:
     if device:
         agent = agent_type(agent_of(incident, device)) or program
         return Phrase("The fence device {device} ({agent|a fence agent}) reports an error", device=device, agent=agent)
     return Phrase("The fence agent {agent|} reports an error", agent=program)
 
 
-def _without_result(incident: Incident, target: str | None) -> Iterator[Part]:
+def _unknown_result_parts(incident: Incident, target: str | None) -> Iterator[Part]:
     if target is None:
         sentence = Phrase("These files do not show which operation failed, or whether the device has worked since.")
         yield Part(Aspect.MEANING, sentence)
         return
     yield from fact_parts(incident, facts_of_node(incident, target, FactKind.FENCING_REQUESTED)[:1], Aspect.IMPACT)
     yield Part(Aspect.MEANING, Phrase("These files do not show the result of the fencing."))
-    yield until_fenced(incident, target)
+    yield awaiting_fencing_part(incident, target)
 
 
-def _open_request(incident: Incident) -> Event | None:
+def _pending_request(incident: Incident) -> Event | None:
     """Return the first fencing request, if all requests are for one node and no result is known."""
     requests = [event for event in events_of(incident, "fencing-requested", "fencing-delegated") if event.node]
     if len({event.node for event in requests}) != 1 or fencings(incident):
@@ -246,7 +246,7 @@ def _device_of(incident: Incident, program: str | None) -> str | None:
     return matching[0] if len(matching) == 1 else None
 
 
-def not_unfenced(incident: Incident) -> Iterator[Finding]:
+def failed_unfencing_findings(incident: Incident) -> Iterator[Finding]:
     """Report the nodes without access to the shared disks: devices such as fence_scsi grant it when a node joins."""
     for event in distinct_events(events_of(incident, "unfencing-failed")):
         reports = (line for line in fence_agent_messages_before(incident, event) if line.writer in (event.node, None))
@@ -276,14 +276,14 @@ def _unfencing_finding(incident: Incident, event: Event, trouble: Trouble) -> Fi
 
 def device_error(trouble: Trouble) -> str | None:
     """Return the agent's clearest message, or the meaning of a plugin's return code."""
-    found: list[str] = []
+    messages: list[str] = []
     for event in trouble.reports:
         if event.kind == "fencing-plugin-failed" and event.pid is not None:
-            return _PLUGIN_ANSWERS.get(event.rc or 0, Phrase("the plugin reports an internal error"))
+            return _PLUGIN_RC_MEANINGS.get(event.rc or 0, Phrase("the plugin reports an internal error"))
         text = _MESSAGE_PREFIX.sub("", fence_agent_text(event)).rstrip(".")
         if text and not text.isdigit():
-            found.append(text if len(text) <= _MAX_MESSAGE_LENGTH else f"{text[:_MAX_MESSAGE_LENGTH]}...")
-    return clearest_message(found)
+            messages.append(text if len(text) <= _MAX_MESSAGE_LENGTH else f"{text[:_MAX_MESSAGE_LENGTH]}...")
+    return clearest_message(messages)
 
 
 def has_device_error(incident: Incident, trouble: Trouble) -> bool:
@@ -291,10 +291,10 @@ def has_device_error(incident: Incident, trouble: Trouble) -> bool:
     return bool(device_error(trouble) or symptom_for(incident, trouble))
 
 
-def repair(incident: Incident, device: str | None, target: str | None = None) -> tuple[str, ...]:
+def device_repair_steps(incident: Incident, device: str | None, target: str | None = None) -> tuple[str, ...]:
     """Return generic repair steps for a device whose error matches no symptom, read-only steps first."""
     if device == CMAN_RELAY_AGENT:
-        return steps_in_pacemaker(incident)
+        return cman_relay_steps(incident)
     if device is None:
         first = Phrase(
             "Check the address and credentials of the fence device, and the network to it. List the devices:"

@@ -45,11 +45,13 @@ def fenced_alive(incident: Incident) -> Iterator[Finding]:
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
     for notice, fact in notice_facts(incident).items():
-        finding = _back_too_early(incident, notice.line, notice.boot) if notice.boot else _finding(incident, notice)
+        finding = (
+            _early_rejoin_finding(incident, notice.line, notice.boot) if notice.boot else _finding(incident, notice)
+        )
         yield finding._replace(title=headline(incident, fact), claim=Claim(facts=ids_of(fact)))
 
 
-def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
+def _early_rejoin_finding(incident: Incident, event: Event, boot: Boot) -> Finding:
     words = {"node": boot.node, "by": event.value or Phrase("another node")}
     return Finding(
         confidence=CERTAIN,
@@ -60,8 +62,8 @@ def _back_too_early(incident: Incident, event: Event, boot: Boot) -> Finding:
         evidence=quotes(incident, [event, boot.source]),
         remedy=(
             *_restart_steps(incident, boot.node),
-            *_end_standby(incident, boot.node),
-            *_delay_corosync(incident),
+            *_steps_to_end_standby(incident, boot.node),
+            *_steps_to_delay_corosync(incident),
         ),
     )
 
@@ -72,13 +74,13 @@ def _restart_steps(incident: Incident, node: str | None) -> Iterator[str]:
         yield start_cluster(incident).on(node)
 
 
-def _end_standby(incident: Incident, node: str) -> Iterator[str]:
+def _steps_to_end_standby(incident: Incident, node: str) -> Iterator[str]:
     if any(member.name == node and "standby" in (member.state or "").lower() for member in incident.nodes):
         yield Phrase("Take {node} out of standby when it is ready:", node=node)
         yield from node_command(incident, "unstandby", node)
 
 
-def _delay_corosync(incident: Incident) -> Iterator[str]:
+def _steps_to_delay_corosync(incident: Incident) -> Iterator[str]:
     """Yield the steps for a delay that outlasts both timeouts; by default, consensus is 1.2 times token."""
     from ha_report.diagnosis.checks.cluster import corosync_number, token_ms  # noqa: PLC0415 - logs alone need no checks
 
@@ -114,27 +116,29 @@ def _storage_device(incident: Incident, event: Event, activity: Event) -> str | 
 def _finding(incident: Incident, notice: FencingNotice) -> Finding:
     event, fencing, activity = notice.line, notice.fencing, notice.activity
     node = event.writer or Phrase("a node")
-    storage = _storage_device(incident, event, activity) if activity else None
+    storage_device = _storage_device(incident, event, activity) if activity else None
     start = tuple(_restart_steps(incident, event.writer))
     uptime = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME
     return Finding(
-        confidence=CERTAIN if storage else CAUSE_UNKNOWN,
+        confidence=CERTAIN if storage_device else CAUSE_UNKNOWN,
         cause=Phrase(
             "The notification says that {by} fenced it.",
             by=event.value or Phrase("another node"),
         ),
-        parts=tuple(_parts(fencing, storage, kept_running=activity is not None)),
+        parts=tuple(_parts(fencing, storage_device, kept_running=activity is not None)),
         node=event.writer,
         time=utc(event.time_us),
         evidence=quotes(
             incident, [activity, event, next(filter(fencing_succeeded, fencing.results), None) if fencing else None]
         ),
-        remedy=(*_remedy(incident, node, storage), *start) if activity else (*start, *_prevention_steps(incident)),
+        remedy=(*_remedy(incident, node, storage_device), *start)
+        if activity
+        else (*start, *_prevention_steps(incident)),
         verify=(*(uptime if activity else ()), watch(incident)),
     )
 
 
-def _parts(fencing: Fencing | None, storage: str | None, *, kept_running: bool) -> Iterator[Part]:
+def _parts(fencing: Fencing | None, storage_device: str | None, *, kept_running: bool) -> Iterator[Part]:
     yield _STAYS_STOPPED
     if not kept_running:
         yield Part(
@@ -145,11 +149,11 @@ def _parts(fencing: Fencing | None, storage: str | None, *, kept_running: bool) 
         )
         return
     yield Part(Aspect.CAUSE, Phrase("The fence device reported success without powering it off."))
-    if storage:
+    if storage_device:
         sentence = Phrase(
             "{device} cuts a node off from the shared disks, but does not power it off. Only a watchdog on the node"
             " makes it reboot.",
-            device=storage,
+            device=storage_device,
         )
         yield Part(Aspect.CAUSE, sentence)
     else:
@@ -163,13 +167,13 @@ def _parts(fencing: Fencing | None, storage: str | None, *, kept_running: bool) 
         yield Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=fencing.client))
 
 
-def _remedy(incident: Incident, node: str, storage: str | None) -> Iterator[str]:
+def _remedy(incident: Incident, node: str, storage_device: str | None) -> Iterator[str]:
     device = device_for(incident, node)
-    if not storage:
+    if not storage_device:
         yield Phrase("Check which device fenced it, and whether the device's plug belongs to {node}:", node=node)
         yield fencing_history(incident)
         yield from try_fence_device(incident, device, node) if device else ()
-    if storage or not (device and agent_of(incident, device)):
+    if storage_device or not (device and agent_of(incident, device)):
         yield Phrase(
             "If a node should reboot when it is fenced, use a device that controls its power, or let the watchdog"
             " daemon run fence_scsi_check_hardreboot (fence_mpath_check_hardreboot) on each node. Check what is"
@@ -187,4 +191,4 @@ def _prevention_steps(incident: Incident) -> Iterator[str]:
         " its disks."
     )
     yield Phrase("If it was rebooted, corosync started too early.")
-    yield from _delay_corosync(incident)
+    yield from _steps_to_delay_corosync(incident)

@@ -19,10 +19,10 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 CMAN_RELAY_AGENT = "fence_pcmk"  # the agent with which cman asks Pacemaker to fence
-_NOT_FOUND = "127"
+_EXIT_NOT_FOUND = "127"
 
 
-def steps_in_pacemaker(incident: Incident) -> tuple[str, ...]:
+def cman_relay_steps(incident: Incident) -> tuple[str, ...]:
     """Return the steps to find out why Pacemaker did not fence a node for cman."""
     return (
         Phrase(
@@ -34,18 +34,18 @@ def steps_in_pacemaker(incident: Incident) -> tuple[str, ...]:
     )
 
 
-def broken_handlers(incident: Incident) -> list[Event]:
+def broken_handler_events(incident: Incident) -> list[Event]:
     """Return the reports of DRBD that it could not run its handler fence-peer, one for each node."""
-    found: dict[str | None, Event] = {}
+    by_node: dict[str | None, Event] = {}
     for event in distinct_events(events_of(incident, "drbd-handler-broken")):
         if event.reason == "fence-peer":
-            found.setdefault(event.writer, event)
-    return list(found.values())
+            by_node.setdefault(event.writer, event)
+    return list(by_node.values())
 
 
-def why_broken(event: Event) -> Phrase:
+def broken_handler_sentence(event: Event) -> Phrase:
     """Return the sentence that explains why a handler could not run."""
-    if event.value == _NOT_FOUND:
+    if event.value == _EXIT_NOT_FOUND:
         return Phrase(
             "DRBD on {node} could not run its fence-peer handler because the program was not found (exit code 127).",
             node=event.writer,
@@ -56,7 +56,7 @@ def why_broken(event: Event) -> Phrase:
     )
 
 
-def repair_handler() -> Iterator[str]:
+def steps_to_repair_handler() -> Iterator[str]:
     """Yield the steps to repair the handler."""
     yield Phrase("Check the path and permissions of the fence-peer script in the DRBD configuration:")
     yield storage.DRBD_CONFIGURATION.given()
@@ -65,19 +65,19 @@ def repair_handler() -> Iterator[str]:
 def broken_handler_findings(incident: Incident) -> Iterator[Finding]:
     """Yield findings for broken fence-peer handlers that are not part of a failed fencing."""
     impact = Phrase("Until the peer is fenced or outdated, DRBD may stop all writes, or refuse to become primary.")
-    for event in broken_handlers(incident):
+    for event in broken_handler_events(incident):
         yield Finding(
             confidence=CERTAIN,
             title=Phrase(
                 "DRBD on {node} could not fence its peer: its fence-peer handler cannot be run",
                 node=event.writer,
             ),
-            cause=why_broken(event),
+            cause=broken_handler_sentence(event),
             parts=(Part(Aspect.MEANING, impact),),
             node=event.writer,
             time=utc(event.time_us),
             evidence=quotes(incident, [event]),
-            remedy=tuple(repair_handler()),
+            remedy=tuple(steps_to_repair_handler()),
             verify=(Phrase("Both nodes must be connected, and both disks UpToDate:"), storage.DRBD_STATE),
         )
 
@@ -93,7 +93,7 @@ def targets_unknown_node(incident: Incident, fencing: Fencing) -> bool:
     )
 
 
-def no_such_node(incident: Incident, fencing: Fencing) -> Finding:
+def unknown_node_finding(incident: Incident, fencing: Fencing) -> Finding:
     """Return the finding for an attempt to fence a nonexistent node."""
     return Finding(
         severity="warning",

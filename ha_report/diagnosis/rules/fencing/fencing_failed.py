@@ -14,10 +14,10 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.fencing import is_online
 from ha_report.diagnosis.findings.fact_sentences import (
+    awaiting_fencing_part,
     fact_parts,
     ids_of,
     state_headline,
-    until_fenced,
     with_reason,
 )
 from ha_report.diagnosis.findings.from_failures import merge_evidence
@@ -29,22 +29,22 @@ from ha_report.diagnosis.rules.fencing.device_attempts import (
     stated_reason,
 )
 from ha_report.diagnosis.rules.fencing.fence_device_failures import (
-    broken_devices,
-    errors_without_failure,
+    broken_device_findings,
+    device_repair_steps,
+    failed_unfencing_findings,
     has_device_error,
-    not_unfenced,
-    repair,
+    standalone_error_findings,
     test_only_agent_type,
     with_explanation,
 )
 from ha_report.diagnosis.rules.fencing.fencing_by_others import (
     CMAN_RELAY_AGENT,
+    broken_handler_events,
     broken_handler_findings,
-    broken_handlers,
-    no_such_node,
-    repair_handler,
+    broken_handler_sentence,
+    steps_to_repair_handler,
     targets_unknown_node,
-    why_broken,
+    unknown_node_finding,
 )
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, fencing_option
 from ha_report.incident.event_lookups import events_of, quotes
@@ -72,7 +72,7 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 # Agents for a first fencing level that is expected to fail, unless a crash dump is being saved or a heuristic passes.
-_MAY_FAIL = ("fence_kdump", "external/kdumpcheck", "fence_heuristics_ping")
+_AGENTS_EXPECTED_TO_FAIL = ("fence_kdump", "external/kdumpcheck", "fence_heuristics_ping")
 
 
 @rule("fencing-failed", topic=Topic.FENCING, until_node_returns=True, repeats=True)
@@ -85,30 +85,30 @@ def fencing_failed(incident: Incident) -> Iterator[Finding]:
     failed_fencings = [
         fencing
         for fencing in fencings(incident)
-        if _failure(incident, fencing) and (fencing.succeeded or not fencing.no_device)
+        if _failure_fact(incident, fencing) and (fencing.succeeded or not fencing.no_device)
     ]
     unknown_targets = [fencing for fencing in failed_fencings if targets_unknown_node(incident, fencing)]
-    yield from (no_such_node(incident, fencing) for fencing in unknown_targets)
+    yield from (unknown_node_finding(incident, fencing) for fencing in unknown_targets)
     for fencing in [fencing for fencing in failed_fencings if fencing not in unknown_targets]:
         attempts = device_attempts(incident, fencing)
-        finding = _not_fenced(incident, attempts)
+        finding = _failed_fencing_finding(incident, attempts)
         if finding.claim.over_us is None:
             covered.update(map(id, _device_failures(incident, attempts)))
         yield finding
-    yield from broken_devices(incident, covered)
-    yield from _still_off(incident)
-    yield from not_unfenced(incident)
+    yield from broken_device_findings(incident, covered)
+    yield from _still_off_findings(incident)
+    yield from failed_unfencing_findings(incident)
     if not any(_is_unresolved(fencing) for fencing in failed_fencings):
         yield from broken_handler_findings(incident)
     if not (failed_fencings or events_of(incident, "unfencing-failed")):
-        yield from errors_without_failure(incident)
+        yield from standalone_error_findings(incident)
 
 
 def _is_unresolved(fencing: Fencing) -> bool:
     return not fencing.succeeded and not fencing.is_from_status_only
 
 
-def _still_off(incident: Incident) -> Iterator[Finding]:
+def _still_off_findings(incident: Incident) -> Iterator[Finding]:
     """Report the nodes that were fenced but not switched on again.
 
     For a reboot, fence agents report that as a success (`fence_action()` of lib/fencing.py), as the node is safely off.
@@ -133,7 +133,7 @@ def _still_off(incident: Incident) -> Iterator[Finding]:
             )
 
 
-def _failure(incident: Incident, fencing: Fencing) -> Fact | None:
+def _failure_fact(incident: Incident, fencing: Fencing) -> Fact | None:
     """Return the fact that a fencing failed, or that one of its levels did before the next one succeeded."""
     if failed := failure_of_fencing(incident, fencing):
         return failed
@@ -141,7 +141,7 @@ def _failure(incident: Incident, fencing: Fencing) -> Fact | None:
         agents = {agent_type(agent_of(incident, answer.value or "")), *map(agent_or_device_of, fencing.agent_lines)} - {
             None
         }
-        if agents and agents.isdisjoint(_MAY_FAIL):
+        if agents and agents.isdisjoint(_AGENTS_EXPECTED_TO_FAIL):
             tried = facts_during(incident, (answer.time_us or 0, answer.time_us or 0), FactKind.DEVICE_TRIED)
             return next((fact for fact in tried if fact.node == fencing.node and fact.how == "failed"), None)
     return None
@@ -156,12 +156,12 @@ def _device_failures(incident: Incident, attempts: list[DeviceAttempt]) -> list[
     return list(dict.fromkeys((*tried_failures, *others)))
 
 
-def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
+def _failed_fencing_finding(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
     """Return the finding about a failed fencing: the verdict on each device, and what the node is waiting for."""
     fencing = attempts[0].fencing
-    failed = _failure(incident, fencing) or fact_of_fencing(incident, fencing)
-    verdicts = [_device_finding(incident, attempt) for attempt in attempts]
-    finding = verdicts[0] if len(verdicts) == 1 else _combine_levels(verdicts)
+    failed = _failure_fact(incident, fencing) or fact_of_fencing(incident, fencing)
+    device_findings = [_device_finding(incident, attempt) for attempt in attempts]
+    finding = device_findings[0] if len(device_findings) == 1 else _combine_levels(device_findings)
     absence = absence_at(incident, fencing.node, fencing.begin_us)
     loss = absence.departure if absence and absence.onset is not Onset.REQUEST else None
     sources = [
@@ -175,7 +175,7 @@ def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
         title=with_reason(describe_start(incident, [failed._replace(occurrences=1)], None).text, finding.title),
         parts=(
             *finding.parts,
-            *_circumstances(incident, attempts, failed),
+            *_circumstance_parts(incident, attempts, failed),
             *fact_parts(incident, [episodes(incident)[loss].fact] if loss else []),
         ),
         node=fencing.node,
@@ -183,7 +183,7 @@ def _not_fenced(incident: Incident, attempts: list[DeviceAttempt]) -> Finding:
         evidence=(*merge_evidence(finding.evidence, quotes(incident, sources)), *merge_evidence(broken)),
         remedy=(
             *finding.remedy,
-            *(step for step in _after_repair(incident, fencing, failed) if step not in finding.remedy),
+            *(step for step in _steps_after_repair(incident, fencing, failed) if step not in finding.remedy),
         ),
         claim=finding.claim._replace(facts=ids_of(failed), over_us=fencing_wait_end_us(incident, fencing)),
     )
@@ -203,11 +203,15 @@ def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
     draft = Finding(
         confidence=confidence,
         title=why or "",
-        parts=tuple(_history_of_device(incident, attempt)),
+        parts=tuple(_earlier_failure_parts(incident, attempt)),
         resource=device,
         evidence=quotes(incident, [*trouble.reports[:2], *attempt.answers[:1]]),
         remedy=(
-            *(add_fence_devices(incident) if is_for_tests else repair(incident, device, attempt.fencing.node)),
+            *(
+                add_fence_devices(incident)
+                if is_for_tests
+                else device_repair_steps(incident, device, attempt.fencing.node)
+            ),
             *after,
         ),
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
@@ -219,27 +223,31 @@ def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
     def title_for(clause: str) -> str:
         return Phrase("{why} ({device})", device=device, why=clause) if device else clause
 
-    verdict = with_explanation(incident, draft, trouble, title_for, after)
-    return verdict._replace(remedy=tuple(dict.fromkeys(verdict.remedy)))
+    device_finding = with_explanation(incident, draft, trouble, title_for, after)
+    return device_finding._replace(remedy=tuple(dict.fromkeys(device_finding.remedy)))
 
 
-def _combine_levels(verdicts: list[Finding]) -> Finding:
+def _combine_levels(device_findings: list[Finding]) -> Finding:
     """Combine the findings for several devices into one, keeping each device's cause, message and steps."""
-    first, devices = verdicts[0], tuple(verdict.resource or "" for verdict in verdicts)
+    first, devices = device_findings[0], tuple(device_finding.resource or "" for device_finding in device_findings)
     causes = [
         Phrase("First, {why}.", why=first.title),
-        *(Phrase("Then {why}.", why=verdict.title) for verdict in verdicts[1:]),
+        *(Phrase("Then {why}.", why=device_finding.title) for device_finding in device_findings[1:]),
     ]
     return first._replace(
         confidence=max(
-            (verdict.confidence for verdict in verdicts),
+            (device_finding.confidence for device_finding in device_findings),
             key=lambda confidence: (finding_rank(confidence), confidence == CAUSE_UNKNOWN),
         ),
         title=Phrase("the devices {devices} failed one after the other", devices=listed(devices)),
         cause=Phrase.joined(causes),
-        parts=tuple(_attributed_to(part, verdict.resource) for verdict in verdicts for part in verdict.parts),
-        evidence=tuple(line for verdict in verdicts for line in verdict.evidence),
-        remedy=tuple(step for verdict in verdicts for step in _for_device(verdict)),
+        parts=tuple(
+            _attributed_to(part, device_finding.resource)
+            for device_finding in device_findings
+            for part in device_finding.parts
+        ),
+        evidence=tuple(line for device_finding in device_findings for line in device_finding.evidence),
+        remedy=tuple(step for device_finding in device_findings for step in _remedy_naming_device(device_finding)),
         claim=first.claim._replace(resources=devices),
     )
 
@@ -252,9 +260,9 @@ def _attributed_to(part: Part, device: str | None) -> Part:
     )
 
 
-def _for_device(verdict: Finding) -> tuple[str, ...]:
-    first, *others = verdict.remedy
-    return Phrase("Repair {device}. {step}", device=verdict.resource, step=first), *others
+def _remedy_naming_device(device_finding: Finding) -> tuple[str, ...]:
+    first, *others = device_finding.remedy
+    return Phrase("Repair {device}. {step}", device=device_finding.resource, step=first), *others
 
 
 def _severity(incident: Incident, fencing: Fencing, failed: Fact) -> str:
@@ -272,27 +280,29 @@ def _is_state_known(incident: Incident, name: str) -> bool:
     return any(node.name == name and node.state for node in incident.nodes)
 
 
-def _history_of_device(incident: Incident, attempt: DeviceAttempt) -> Iterator[Part]:
-    if attempt.failed_before is not None and not device_has_worked(incident, attempt.device or ""):
-        yield from fact_parts(incident, [failed_facts(incident)[attempt.failed_before]])
+def _earlier_failure_parts(incident: Incident, attempt: DeviceAttempt) -> Iterator[Part]:
+    if attempt.earlier_failure is not None and not device_has_worked(incident, attempt.device or ""):
+        yield from fact_parts(incident, [failed_facts(incident)[attempt.earlier_failure]])
 
 
-def _circumstances(incident: Incident, attempts: list[DeviceAttempt], failed: Fact) -> Iterator[Part]:
+def _circumstance_parts(incident: Incident, attempts: list[DeviceAttempt], failed: Fact) -> Iterator[Part]:
     """Yield the other failed devices, who requested the fencing, and what is blocked until it succeeds."""
     fencing, tried = attempts[0].fencing, {failure for attempt in attempts for failure in attempt.failures}
     if others := listed(failure.resource for failure in _device_failures(incident, attempts) if failure not in tried):
         yield Part(Aspect.CAUSE, Phrase("These fence devices also failed: {devices}.", devices=others))
     if fencing.client:
         yield Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=fencing.client))
-    for handler in broken_handlers(incident) if _is_unresolved(fencing) else ():
-        yield Part(Aspect.CAUSE, why_broken(handler), quotes(incident, [handler]))
+    for handler in broken_handler_events(incident) if _is_unresolved(fencing) else ():
+        yield Part(Aspect.CAUSE, broken_handler_sentence(handler), quotes(incident, [handler]))
     if failed.occurrences == 1:  # else the impact says how often, and when
         yield from fact_parts(incident, [failed], Aspect.IMPACT)
     if failed.kind is FactKind.DEVICE_TRIED:
         yield from fact_parts(incident, [fact_of_fencing(incident, fencing)], Aspect.IMPACT)
     elif failed.lasts and not is_online(incident, fencing.node):
-        is_needed = lasting_absence(incident, fencing.node) or not (fencing.client or fencing.is_from_status_only)
-        yield from [until_fenced(incident, fencing.node)] if is_needed else []
+        is_fencing_needed = lasting_absence(incident, fencing.node) or not (
+            fencing.client or fencing.is_from_status_only
+        )
+        yield from [awaiting_fencing_part(incident, fencing.node)] if is_fencing_needed else []
 
 
 def _longer_timeout_steps(incident: Incident, attempt: DeviceAttempt) -> Iterator[str]:
@@ -302,9 +312,9 @@ def _longer_timeout_steps(incident: Incident, attempt: DeviceAttempt) -> Iterato
         yield from allow_more_time(incident, attempt.device, "pcmk_reboot_timeout", "120s", waited)
 
 
-def _after_repair(incident: Incident, fencing: Fencing, failed: Fact) -> Iterator[str]:
-    if _is_unresolved(fencing) and broken_handlers(incident):
-        yield from repair_handler()
+def _steps_after_repair(incident: Incident, fencing: Fencing, failed: Fact) -> Iterator[str]:
+    if _is_unresolved(fencing) and broken_handler_events(incident):
+        yield from steps_to_repair_handler()
     if failed.lasts:
         yield from fence_again(incident, fencing.node)
         yield from confirm_off(incident, fencing.node)

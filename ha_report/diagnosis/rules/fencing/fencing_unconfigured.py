@@ -19,7 +19,7 @@ from ha_report.diagnosis.advice import (
     show_resource,
     turn_on_fencing,
 )
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, until_fenced
+from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, ids_of
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.lock_manager import lock_manager_findings
@@ -79,35 +79,39 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
 
     The rule also reports nodes that were lost while fencing was off, and clusters that start nothing without a fence device.
     """
-    proof = _no_devices(incident)
+    proof = _no_device_evidence(incident)
     yield from lock_manager_findings(incident, proof)
     lost = [departure for departure in departures(incident) if departure.kind == "lost"]
     if fencing_is_off(incident):
         if lost:
-            yield _nothing_fenced(incident, lost)
+            yield _fencing_off_finding(incident, lost)
         return
     latest = {fencing.node: fencing for fencing in fencings(incident) if fencing.no_device and not fencing.succeeded}
     refused = {node: fencing for node, fencing in latest.items() if fencing_wait_end_us(incident, fencing) is None}
-    yield from (_found_no_device(incident, fencing, proof) for node, fencing in latest.items() if node not in refused)
+    yield from (
+        _past_failure_finding(incident, fencing, proof) for node, fencing in latest.items() if node not in refused
+    )
     unclean = [node.name for node in unclean_nodes(incident)]
     waiting = [*refused, *(name for name in unclean if proof is not None and name not in refused)]
     for node in waiting:
-        yield _cannot_fence(incident, node, refused.get(node), proof)
+        yield _cannot_fence_finding(incident, node, refused.get(node), proof)
     if not waiting and proof is not None and not _has_started_any(incident):
         tried = {failure.resource for failure in failures(incident) if not failure.is_probe}
         stopped = [name for name in stopped_everywhere(incident) if name not in tried]
-        is_all = set(stopped) == {base_name(instance.id) for instance in incident.resources}
-        if stopped and is_all and not any(is_disabled_or_unmanaged(incident, name) for name in stopped):
-            yield _nothing_starts(incident, stopped, proof)
+        are_all_stopped = set(stopped) == {base_name(instance.id) for instance in incident.resources}
+        if stopped and are_all_stopped and not any(is_disabled_or_unmanaged(incident, name) for name in stopped):
+            yield _nothing_starts_finding(incident, stopped, proof)
 
 
-def _no_devices(incident: Incident) -> tuple[Evidence, ...] | None:
+def _no_device_evidence(incident: Incident) -> tuple[Evidence, ...] | None:
     """Return the lines that prove that no fence device is configured; None if there is one, or if it is not known."""
     if fence_devices(incident) or fences_by_watchdog(incident):
         return None
     proof = (*pcs_no_device_warning(incident), *quotes(incident, events_of(incident, "setup-no-fencing")[-1:]))
-    is_known = any(configuration.is_whole and configuration.resources for configuration in configurations(incident))
-    return proof if proof or is_known else None
+    has_full_configuration = any(
+        configuration.is_whole and configuration.resources for configuration in configurations(incident)
+    )
+    return proof if proof or has_full_configuration else None
 
 
 def _has_started_any(incident: Incident) -> bool:
@@ -116,7 +120,7 @@ def _has_started_any(incident: Incident) -> bool:
     return tried or any(event.operation == "start" for event in events_of(incident, "operation-result"))
 
 
-def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence, ...] | None) -> Finding:
+def _past_failure_finding(incident: Incident, fencing: Fencing, proof: tuple[Evidence, ...] | None) -> Finding:
     """Return the finding for a failed fencing that is no longer pending.
 
     It is a warning only if the next would fail too.
@@ -128,7 +132,7 @@ def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence
         severity="warning" if would_fail else "notice",
         confidence=CERTAIN if would_fail else CAUSE_UNKNOWN,
         title=headline(incident, failed, Phrase("no fence device was available")),
-        cause=Phrase.joined(_cause([], unusable)),
+        cause=Phrase.joined(_cause_sentences([], unusable)),
         node=fencing.node,
         time=utc(fencing.begin_us),
         evidence=merge_evidence(
@@ -139,7 +143,7 @@ def _found_no_device(incident: Incident, fencing: Fencing, proof: tuple[Evidence
     )
 
 
-def _cannot_fence(
+def _cannot_fence_finding(
     incident: Incident, node: str, refused: Fencing | None, proof: tuple[Evidence, ...] | None
 ) -> Finding:
     has_no_devices = proof is not None
@@ -169,13 +173,13 @@ def _cannot_fence(
         confidence=confidence,
         title=_title(node, has_no_devices=has_no_devices),
         claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(incident, node))),
-        cause=Phrase.joined(_cause(ineligible, unusable)),
+        cause=Phrase.joined(_cause_sentences(ineligible, unusable)),
         parts=(
             *(() if has_no_devices or unusable else [_possible_causes(node)]),
             *fact_parts(incident, [failed] if failed and failed.occurrences == 1 else [], Aspect.IMPACT),
             Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=tested_with))
             if tested_with
-            else until_fenced(incident, node),
+            else awaiting_fencing_part(incident, node),
         ),
         node=node,
         time=utc(time_us),
@@ -201,7 +205,7 @@ def _title(node: str, *, has_no_devices: bool) -> Phrase:
     return Phrase("{node} cannot be fenced: the cluster has no fence device for it", node=node)
 
 
-def _cause(ineligible: list[Event], unusable: list[UnusableDevice]) -> Iterator[str]:
+def _cause_sentences(ineligible: list[Event], unusable: list[UnusableDevice]) -> Iterator[str]:
     yield from (device.why + "." for device in unusable)
     for event in ineligible[:2]:
         yield Phrase("{device} was not used for it: {why}.", device=event.value, why=event.reason)
@@ -225,7 +229,7 @@ def _remedy(incident: Incident, *, has_no_devices: bool) -> Iterator[str]:
     yield from set_parameter(incident, "DEVICE", "pcmk_host_map", "NODE:PLUG")
 
 
-def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
+def _fencing_off_finding(incident: Incident, lost: list[Departure]) -> Finding:
     absences = [episodes(incident)[departure].fact for departure in lost]
     loss = describe_start(incident, [fact._replace(how=Onset.LOST.value, others=()) for fact in absences], None).text
     return Finding(
@@ -248,7 +252,7 @@ def _nothing_fenced(incident: Incident, lost: list[Departure]) -> Finding:
     )
 
 
-def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
+def _nothing_starts_finding(incident: Incident, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
     source = property_source(incident, "fencing-enabled", "stonith-enabled")
     return Finding(
         confidence=LIKELY,
@@ -272,13 +276,14 @@ def _nothing_starts(incident: Incident, stopped: list[str], proof: tuple[Evidenc
 
 def _unusable_devices(incident: Incident, node: str) -> list[UnusableDevice]:
     """Return why each device cannot fence `node`, those to be corrected first; nothing if any may be able to."""
-    found = [
-        _excludes_node(incident, name, node) or _disabled(incident, name, node) for name in fence_devices(incident)
+    devices = [
+        _unusable_if_node_unlisted(incident, name, node) or _unusable_if_disabled(incident, name, node)
+        for name in fence_devices(incident)
     ]
-    return sorted(filter(None, found), key=lambda device: not device.remedy) if all(found) else []
+    return sorted(filter(None, devices), key=lambda device: not device.remedy) if all(devices) else []
 
 
-def _disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None:
+def _unusable_if_disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None:
     if not is_disabled(incident, name) and history_of(incident).disabled_or_removed(name) != DISABLED:
         return None
     device = resource_of(incident, name)
@@ -294,7 +299,7 @@ def _disabled(incident: Incident, name: str, node: str) -> UnusableDevice | None
     )
 
 
-def _excludes_node(incident: Incident, name: str, node: str) -> UnusableDevice | None:
+def _unusable_if_node_unlisted(incident: Incident, name: str, node: str) -> UnusableDevice | None:
     device = resource_of(incident, name)
     if device is None or device.parameters.get("pcmk_host_check", "static-list") != "static-list":
         return None

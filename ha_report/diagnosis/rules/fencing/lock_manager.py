@@ -42,7 +42,7 @@ _DLM_WAIT_SYMPTOMS = ("dlm-fencing-failed", "dlm-space-waits")  # messages of dl
 _DLM_FENCING_SYMPTOM = "dlm-needs-fencing"
 
 
-def lock_manager_findings(incident: Incident, no_devices: tuple[Evidence, ...] | None) -> Iterator[Finding]:
+def lock_manager_findings(incident: Incident, no_device_evidence: tuple[Evidence, ...] | None) -> Iterator[Finding]:
     """Yield a finding if the lock manager failed because fencing is off."""
     failed = [
         failure
@@ -52,8 +52,8 @@ def lock_manager_findings(incident: Incident, no_devices: tuple[Evidence, ...] |
     waiting = [problem for problem in daemon_problems(incident) if problem.symptom.id in _DLM_WAIT_SYMPTOMS]
     refused = any(failure.rc == OcfRc.NOT_CONFIGURED and failure.operation == "start" for failure in failed)
     # Its agent has no other reason to refuse a start, if no configuration says otherwise.
-    is_implied = refused and not (no_devices or properties_of(incident))
-    is_off = fencing_is_off(incident) or is_implied
+    is_fencing_implied_off = refused and not (no_device_evidence or properties_of(incident))
+    is_off = fencing_is_off(incident) or is_fencing_implied_off
     if not failed or not is_off:
         return
     client_failures = [
@@ -67,7 +67,7 @@ def lock_manager_findings(incident: Incident, no_devices: tuple[Evidence, ...] |
         resources=listed(names),
         where=on_nodes_phrase(failed),
     )
-    if is_implied:
+    if is_fencing_implied_off:
         confidence = CAUSE_UNKNOWN
     elif refused:
         confidence = CERTAIN
@@ -107,5 +107,5 @@ def _requires_fencing(incident: Incident, failure: Failure) -> bool:
 
 def _has_no_other_reason(incident: Incident, failure: Failure) -> bool:
     """Say whether missing fencing can explain a failure: the agent reports no other reason."""
-    found = symptom_of_failure(incident, failure)
-    return found is None or found.symptom.restates or found.symptom.id == _DLM_FENCING_SYMPTOM
+    symptom_match = symptom_of_failure(incident, failure)
+    return symptom_match is None or symptom_match.symptom.restates or symptom_match.symptom.id == _DLM_FENCING_SYMPTOM

@@ -40,19 +40,19 @@ def slot_not_clear(incident: Incident) -> Iterator[Finding]:
 
 def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
     settings = sbd_settings(incident, node)
-    refuses = sbd_refuses_to_start(incident, node)
+    sbd_refuses = sbd_refuses_to_start(incident, node)
     title = (
         Phrase(
             "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",
             node=node,
             message=slots[0].message,
         )
-        if refuses
+        if sbd_refuses
         else Phrase("The slot of {node} on the sbd disk still holds the message that fenced it", node=node)
     )
     mode = (
         Phrase("sbd clears the slot when it starts, so it has not started there since.")
-        if refuses is False
+        if sbd_refuses is False
         else Phrase(
             "With SBD_STARTMODE=clean, neither sbd nor the cluster starts on a node whose slot holds a message. An"
             " administrator must check the node first."
@@ -66,18 +66,18 @@ def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
         cause=Phrase.joined([Phrase("{sender|Another node} fenced it.", sender=slots[0].sender), mode]),
         node=node,
         evidence=quotes(incident, [*(slot.source for slot in slots), *modes]),
-        remedy=tuple(_remedy(incident, node, slots[0].sender, refuses=refuses)),
+        remedy=tuple(_remedy(incident, node, slots[0].sender, sbd_refuses=sbd_refuses)),
         references=("sbd(8): SBD_STARTMODE",),
     )
 
 
-def _remedy(incident: Incident, node: str, sender: str | None, *, refuses: bool | None) -> Iterator[str]:
-    if refuses is False:
+def _remedy(incident: Incident, node: str, sender: str | None, *, sbd_refuses: bool | None) -> Iterator[str]:
+    if sbd_refuses is False:
         yield from lost_node_steps(incident, node, sender, fenced=True)
         return
     yield Phrase("Find out why {node} was fenced, and fix the cause:", node=node)
     yield boot_history(incident)
-    if refuses is None:
+    if sbd_refuses is None:
         yield Phrase("Check whether {node} has SBD_STARTMODE=clean. Otherwise sbd clears the slot itself:", node=node)
         yield cluster_daemons.SBD_SETTINGS
     yield Phrase("Then clear its slot on each disk listed in SBD_DEVICE, and start the cluster on {node}:", node=node)

@@ -18,15 +18,15 @@ from ha_report.diagnosis.advice import (
 from ha_report.diagnosis.findings.fact_sentences import ids_of, state_headline
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import (
-    BANS,
+    BAN_KINDS,
     Obstacles,
-    can_be_changed,
+    all_have_remedies,
+    are_reasons_explicit,
     is_by_design,
     is_node_state,
-    is_stated,
     obstacles,
 )
-from ha_report.diagnosis.rules.held_back.start_refused import not_started
+from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.diagnosis.why.remedies import is_after_failure
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import (
@@ -65,23 +65,23 @@ _LONGEST_REASONS = 100  # characters in a headline
 _PROMOTED_ONLY = lazy_compile(r"\b(?:Master|Promoted)\b")
 
 
-def kept_from_all_nodes(incident: Incident, stopped: list[str], explained: set[str]) -> Iterator[Finding]:
+def no_allowed_node_findings(incident: Incident, stopped: list[str], explained: set[str]) -> Iterator[Finding]:
     """Yield findings for stopped resources that may run on no node, grouping those with the same reasons.
 
     For resources that are already `explained`, only bans and bad node health are reported.
     """
-    known, failed = obstacles(incident), {failure.resource for failure in failures(incident)}
+    obstacles_by_name, failed = obstacles(incident), {failure.resource for failure in failures(incident)}
     groups: dict[tuple[object, ...], tuple[Obstacles, list[str]]] = {}
     for first, waiting in blocking_roots(incident, stopped).items():
-        for name in (first, *(tie.dependent for tie in waiting)):
-            blocking = known.get(first) or known.get(name)
-            if blocking is None or not can_be_changed(incident, blocking):
+        for name in (first, *(edge.dependent for edge in waiting)):
+            blocking = obstacles_by_name.get(first) or obstacles_by_name.get(name)
+            if blocking is None or not all_have_remedies(incident, blocking):
                 continue
             links = (link for root in blocking.roots for link in links_of(root))
             if any(is_after_failure(link) and link.resource in failed for link in links):
                 continue  # the finding for that failure covers it
             is_cause = is_user_service(incident, name) and not (blocking.is_after_failure and failed)
-            if (is_cause and name not in explained) or (is_stated(blocking) and not blocking.links):
+            if (is_cause and name not in explained) or (are_reasons_explicit(blocking) and not blocking.links):
                 key = tuple((root.kind, root.line, root.node) for root in blocking.roots)
                 groups.setdefault(key, (blocking, []))[1].append(name)
     for blocking, names in groups.values():
@@ -90,13 +90,13 @@ def kept_from_all_nodes(incident: Incident, stopped: list[str], explained: set[s
 
 def finding_on_obstacles(incident: Incident, names: list[str], blocking: Obstacles) -> Finding:
     """Return a finding whose title names the stopped resources and the root cause."""
-    why, confidence = _summary(incident, blocking), CERTAIN if is_stated(blocking) else LIKELY
+    why, confidence = _reasons_clause(incident, blocking), CERTAIN if are_reasons_explicit(blocking) else LIKELY
     sources: list[Source | None] = []
     if blocking.roots[0].kind == "health":
         sources.append(property_source(incident, "node-health-strategy"))
         if not properties_of(incident):  # without node-health-strategy, health has no effect
             why, confidence = Phrase("most likely because {why}", why=why), LIKELY
-    finding = not_started(
+    finding = not_started_finding(
         incident,
         names,
         why,
@@ -108,7 +108,7 @@ def finding_on_obstacles(incident: Incident, names: list[str], blocking: Obstacl
     return finding._replace(parts=blocking.parts(incident, why))
 
 
-def _summary(incident: Incident, blocking: Obstacles) -> str:
+def _reasons_clause(incident: Incident, blocking: Obstacles) -> str:
     """Return the reasons as the end of a title."""
     first, main_roots = (
         blocking.roots[0],
@@ -119,7 +119,7 @@ def _summary(incident: Incident, blocking: Obstacles) -> str:
         why: str = listed(clauses) if len(listed(clauses)) <= _LONGEST_REASONS else clauses[0]
     elif kinds == {"opt-in"}:
         why = Phrase("the cluster is opt-in (symmetric-cluster=false), and no location constraint allows a node")
-    elif kinds and kinds <= {*BANS} and not blocking.links:
+    elif kinds and kinds <= {*BAN_KINDS} and not blocking.links:
         why = Phrase("banned from {nodes}", nodes=nodes)
     else:
         return first.text
@@ -136,27 +136,33 @@ def _summary(incident: Incident, blocking: Obstacles) -> str:
     )
 
 
-def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Finding]:
+def leftover_constraint_findings(incident: Incident, explained: set[str | None]) -> Iterator[Finding]:
     """Yield a finding for each resource with constraints left by a manual move, except for the `explained` resources."""
     holders = {holder for name in explained if name for holder in name_and_parent_names(incident, name)}
     leftovers: dict[str, list[Constraint]] = {}
-    for row in constraints(incident, "location"):
+    for constraint in constraints(incident, "location"):
         if (
-            (row.id or "").startswith(MOVE_CONSTRAINT_PREFIXES)
-            and row.node
-            and row.resources
-            and row.resources[0] not in holders
+            (constraint.id or "").startswith(MOVE_CONSTRAINT_PREFIXES)
+            and constraint.node
+            and constraint.resources
+            and constraint.resources[0] not in holders
         ):
-            leftovers.setdefault(row.resources[0], []).append(row)
-    for name, rows in leftovers.items():
-        banned_from = listed(row.node or "" for row in rows if row.score in MINUS_INFINITY)
-        pinned_to = listed(row.node or "" for row in rows if row.score not in MINUS_INFINITY)
+            leftovers.setdefault(constraint.resources[0], []).append(constraint)
+    for name, move_constraints in leftovers.items():
+        banned_from = listed(
+            constraint.node or "" for constraint in move_constraints if constraint.score in MINUS_INFINITY
+        )
+        pinned_to = listed(
+            constraint.node or "" for constraint in move_constraints if constraint.score not in MINUS_INFINITY
+        )
         clauses = [
             *([Phrase("is banned from {nodes}", nodes=banned_from)] if banned_from else []),
             *([Phrase("is pinned to {nodes}", nodes=pinned_to)] if pinned_to else []),
         ]
         yield Finding(
-            severity="warning" if any(_bans_where_it_runs(incident, name, row) for row in rows) else "notice",
+            severity="warning"
+            if any(_bans_where_it_runs(incident, name, constraint) for constraint in move_constraints)
+            else "notice",
             confidence=CERTAIN,
             title=Phrase(
                 "{name} {what}, because of constraints that an earlier move left behind",
@@ -168,9 +174,9 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
                     *(ban for ban in facts_of_resource(incident, name, FactKind.BANNED) if ban.lasts and ban.detail)
                 )
             ),
-            cause=_effect_of(name, rows, is_banned=bool(banned_from)),
+            cause=_effect_sentence(name, move_constraints, is_banned=bool(banned_from)),
             resource=name,
-            evidence=quotes(incident, [row.source for row in rows]),
+            evidence=quotes(incident, [constraint.source for constraint in move_constraints]),
             remedy=(
                 Phrase(
                     "Remove the constraint that the move of {name} left behind, unless you still need it:", name=name
@@ -181,34 +187,36 @@ def left_by_moves(incident: Incident, explained: set[str | None]) -> Iterator[Fi
         )
 
 
-def _bans_where_it_runs(incident: Incident, name: str, row: Constraint) -> bool:
+def _bans_where_it_runs(incident: Incident, name: str, constraint: Constraint) -> bool:
     """Say whether a constraint bans a resource, and not just its promoted role, from a node where a status shows it."""
-    if row.score not in MINUS_INFINITY or _PROMOTED_ONLY.search(row.text) or not statuses(incident):
+    if constraint.score not in MINUS_INFINITY or _PROMOTED_ONLY.search(constraint.text) or not statuses(incident):
         return False
-    running = (state for state in incident.resources if state.runs and not state.failed and state.node == row.node)
+    running = (
+        state for state in incident.resources if state.runs and not state.failed and state.node == constraint.node
+    )
     return any(name in name_and_parent_names(incident, base_name(state.id)) for state in running)
 
 
-def _effect_of(name: str, rows: list[Constraint], *, is_banned: bool) -> str:
+def _effect_sentence(name: str, move_constraints: list[Constraint], *, is_banned: bool) -> str:
     """Describe the future effect of the constraints. Unlike a ban, a preference excludes no node."""
-    words = {"constraints": listed(row.id or row.text for row in rows), "name": name}
+    words = {"constraints": listed(constraint.id or constraint.text for constraint in move_constraints), "name": name}
     if is_banned:
         return Phrase.counted(
             "{constraints} remains until someone removes it. If no other node can run {name}, it stays stopped.",
             "{constraints} remain until someone removes them. If no other node can run {name}, it stays stopped.",
-            len(rows),
+            len(move_constraints),
             **words,
         )
     return Phrase("Until someone removes {constraints}, {name} moves back there whenever it can.", **words)
 
 
-def banned_by_failures(incident: Incident) -> Iterator[Finding]:
+def failure_ban_findings(incident: Incident) -> Iterator[Finding]:
     """Report the resources that the scheduler bans from a node for failures that are in no file."""
     failed = {failure.resource for failure in failures(incident)}
-    known = failed | {holder.id for name in failed for holder in parents_of(incident, name)}
+    explained = failed | {holder.id for name in failed for holder in parents_of(incident, name)}
     for ban in facts_at_end(incident, FactKind.BANNED) if events_of(incident, "banned-by-failures") else ():
         name = ban.resource or ""
-        if ban.how != "failures" or name in known or states_of(incident, name):
+        if ban.how != "failures" or name in explained or states_of(incident, name):
             continue
         yield Finding(
             severity="warning",
@@ -225,9 +233,9 @@ def banned_by_failures(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def drbd_fence_constraints(incident: Incident, found: Sequence[Finding]) -> Iterator[Finding]:
-    """Yield the constraints with which DRBD forbids a promotion, unless one of the findings `found` quotes them."""
-    quoted = {Source(line.file, line.line) for other in found for line in other.evidence}
+def drbd_constraint_findings(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
+    """Yield a finding for each DRBD constraint that forbids a promotion, unless one of `findings` quotes it."""
+    quoted = {Source(line.file, line.line) for other in findings for line in other.evidence}
     for constraint in constraints(incident, "location"):
         name = constraint.id or ""
         if not name.startswith(DRBD_CONSTRAINT_PREFIX) or constraint.source in quoted:

@@ -8,8 +8,8 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
-from ha_report.diagnosis.reason_chain.origins import missing_votes
-from ha_report.diagnosis.rules.held_back.start_refused import not_started, stop_all_evidence
+from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
+from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding, stop_all_evidence
 from ha_report.incident.cluster_config.lookups import is_user_service, known_nodes, property_source, stack_facts
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of
@@ -38,12 +38,12 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _MAX_VOTERS = 3  # missing voters named in a title
-_LOST = ("lost", "non-primary")
+_NO_QUORUM_VALUES = ("lost", "non-primary")
 # Without quorum a node starts nothing, so a result of an operation shows that it had quorum again.
 _WAIT_END_KINDS = ("quorum", "stack-started", "stack-stopped", "operation-result")
 
 
-def stopped_on_all_nodes(incident: Incident) -> Iterator[Finding]:
+def cluster_stopped_findings(incident: Incident) -> Iterator[Finding]:
     """Report that the cluster is stopped on all nodes, if the files of each node prove it."""
     nodes = known_nodes(incident)
     ends = {
@@ -79,24 +79,24 @@ def _has_stopped(incident: Incident, absence: list[NodePeriod]) -> bool:
     return is_clean or (has_stopped_cluster(incident, absence[-1].node) and absence[-1].state != Membership.BOOTED)
 
 
-def not_running(incident: Incident) -> Iterator[Finding]:
+def not_running_findings(incident: Incident) -> Iterator[Finding]:
     """Report that no cluster runs on the node of a status output, if nothing else is known."""
-    answers = [file for file in incident.inputs if file.format == CLUSTER_STOPPED]
-    if not answers or incident.event_rows or incident.snapshots:
+    status_outputs = [file for file in incident.inputs if file.format == CLUSTER_STOPPED]
+    if not status_outputs or incident.event_rows or incident.snapshots:
         return
-    nodes = [file.node for file in answers if file.node]
+    nodes = [file.node for file in status_outputs if file.node]
     where = listed(nodes) if nodes else Phrase("the node that was queried")
     yield Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase("The cluster is not running on {nodes}", nodes=where),
         cause=Phrase("A status command got no answer there. The state of the cluster on other nodes is unknown."),
         node=nodes[0] if len(nodes) == 1 else None,
-        evidence=quotes(incident, [Source(file.path, 1) for file in answers]),
+        evidence=quotes(incident, [Source(file.path, 1) for file in status_outputs]),
         remedy=(Phrase("Check on another node whether the cluster is running there:"), watch(incident)),
     )
 
 
-def failed_before_quorum(incident: Incident) -> list[str]:
+def failed_resources_without_quorum(incident: Incident) -> list[str]:
     """Return the resources that stopped after a failure, but would stay down anyway for lack of quorum."""
     if not is_blocked_by_lost_quorum(incident):
         return []
@@ -104,34 +104,37 @@ def failed_before_quorum(incident: Incident) -> list[str]:
     return [name for name in stopped_everywhere(incident) if name in failed and is_down_now(incident, name)]
 
 
-def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) -> Iterator[Finding]:
+def no_quorum_findings(incident: Incident, stopped: list[str], failed: list[str]) -> Iterator[Finding]:
     """Yield a finding if the last state is a partition without quorum, with the resources that are down as a result.
 
     `stopped` are the resources that did not fail, and `failed` those that failed before.
     """
     if not is_blocked_by_lost_quorum(incident):
         if not is_quorum_known(incident):
-            yield from _nodes_that_wait(incident)
+            yield from _waiting_node_findings(incident)
         return
     missing = [node for node in known_nodes(incident) if is_node_up(incident, node) is not True]
-    waiting = _waits_for_members(incident)
+    waiting = _wait_for_all_evidence(incident)
     lines = (*status_line_of(incident, "WITHOUT quorum"), *quotes(incident, waiting))
     if waiting:
         cause = Phrase(
             "At startup, corosync has no quorum until it has seen all nodes once (wait_for_all, which two_node: 1 turns on)."
         )
-        remedy = _start_others(incident, missing)
+        remedy = _steps_to_start_other_nodes(incident, missing)
         others = listed(missing) or Phrase("the other nodes")
         why = Phrase("the cluster is waiting until it has seen {nodes}", nodes=others)
     else:
-        votes, offline = _votes(incident), [node for node in missing if is_node_up(incident, node) is False]
-        cause, remedy = Phrase.joined(_missing_votes(offline, votes)), tuple(_regain_quorum(incident, offline, votes))
-        why, device = _no_quorum(incident), _quorum_device_reasons(incident)
+        votes, offline = _inquorate_status(incident), [node for node in missing if is_node_up(incident, node) is False]
+        cause, remedy = (
+            Phrase.joined(_missing_vote_sentences(offline, votes)),
+            tuple(_steps_to_regain_quorum(incident, offline, votes)),
+        )
+        why, device = _no_quorum_clause(incident), _quorum_device_reasons(incident)
         cause = Phrase.joined([cause, *(link.text + "." for link in device)])
         remedy += next((link.steps for link in reversed(device) if link.steps), ())
         lines += quotes(incident, [Source(link.file, link.line) for link in device if link.file and link.line])
         lines += quotes(incident, [votes.sources.get("total_votes") if votes else None])
-        lines += quotes(incident, [*_quorum_lost(incident), property_source(incident, "no-quorum-policy")])
+        lines += quotes(incident, [*_quorum_loss_events(incident), property_source(incident, "no-quorum-policy")])
     if failed:
         earlier_failures = Phrase(
             "{resources} had failed earlier. Once quorum is back, see the findings below.",
@@ -140,10 +143,10 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
         cause = Phrase.joined([cause, earlier_failures])
     confidence = CERTAIN if lines else LIKELY
     if names := [*stopped, *failed]:
-        yield not_started(incident, names, why, cause, lines, remedy, confidence=confidence, lacks_quorum=True)
+        yield not_started_finding(incident, names, why, cause, lines, remedy, confidence=confidence, lacks_quorum=True)
     else:
         yield Finding(
-            severity="error" if _votes(incident) else "warning",
+            severity="error" if _inquorate_status(incident) else "warning",
             confidence=confidence,
             title=Phrase("No resource is started: {why}", why=why),
             cause=cause,
@@ -154,8 +157,8 @@ def without_quorum(incident: Incident, stopped: list[str], failed: list[str]) ->
         )
 
 
-def _no_quorum(incident: Incident) -> Phrase:
-    voters = [reason.node or Phrase("the quorum device") for reason in missing_votes(incident)]
+def _no_quorum_clause(incident: Incident) -> Phrase:
+    voters = [reason.node or Phrase("the quorum device") for reason in missing_vote_reasons(incident)]
     if not 0 < len(voters) <= _MAX_VOTERS:
         return Phrase("this partition has no quorum")
     return Phrase("this partition has no quorum without {voters}", voters=listed(voters))
@@ -163,18 +166,18 @@ def _no_quorum(incident: Incident) -> Phrase:
 
 def _quorum_device_reasons(incident: Incident) -> list[Reason]:
     """Return the chain from the quorum device's missing vote to what its daemon reports."""
-    return [link for reason in missing_votes(incident) if reason.node is None for link in links_of(reason)]
+    return [link for reason in missing_vote_reasons(incident) if reason.node is None for link in links_of(reason)]
 
 
-def _votes(incident: Incident) -> StackFacts | None:
+def _inquorate_status(incident: Incident) -> StackFacts | None:
     """Return corosync's latest inquorate status that includes vote counts."""
-    known = reversed(stack_facts(incident))
+    statuses = reversed(stack_facts(incident))
     return next(
-        (stack for stack in known if stack.quorate is False and stack.expected_votes and stack.total_votes), None
+        (stack for stack in statuses if stack.quorate is False and stack.expected_votes and stack.total_votes), None
     )
 
 
-def _missing_votes(offline: list[str], votes: StackFacts | None) -> Iterator[str]:
+def _missing_vote_sentences(offline: list[str], votes: StackFacts | None) -> Iterator[str]:
     yield Phrase("A partition without quorum starts nothing, and by default stops its resources.")
     if offline:
         yield Phrase.counted("{nodes} is offline.", "{nodes} are offline.", len(offline), nodes=listed(offline))
@@ -183,7 +186,7 @@ def _missing_votes(offline: list[str], votes: StackFacts | None) -> Iterator[str
         yield Phrase("corosync expects {expected} votes but has {total}; it needs more than half.", **words)
 
 
-def _regain_quorum(incident: Incident, offline: list[str], votes: StackFacts | None) -> Iterator[str]:
+def _steps_to_regain_quorum(incident: Incident, offline: list[str], votes: StackFacts | None) -> Iterator[str]:
     yield Phrase("Bring the other nodes back, or repair the network to them:")
     yield QUORUM
     if offline:
@@ -196,12 +199,12 @@ def _regain_quorum(incident: Incident, offline: list[str], votes: StackFacts | N
         )
 
 
-def _quorum_lost(incident: Incident) -> list[Event]:
+def _quorum_loss_events(incident: Incident) -> list[Event]:
     events = events_of(incident, "no-quorum", "quorum")
-    return [event for event in events if event.kind != "quorum" or event.value in _LOST][-2:]
+    return [event for event in events if event.kind != "quorum" or event.value in _NO_QUORUM_VALUES][-2:]
 
 
-def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def all_standby_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Report that all nodes that are up are in standby, while resources are down."""
     up = [node for node in incident.nodes if (node.state or "").startswith(("online", "standby", "maintenance"))]
     if not stopped or not up or any(not (node.state or "").startswith("standby") for node in up):
@@ -218,7 +221,7 @@ def no_node_may_run(incident: Incident, stopped: list[str]) -> Iterator[Finding]
     lines: tuple[Evidence, ...] = tuple(
         line for node in [*standby, *offline_nodes] for line in status_line_of(incident, node)
     )
-    finding = not_started(
+    finding = not_started_finding(
         incident,
         stopped,
         why,
@@ -242,10 +245,10 @@ def _lasting_ids(incident: Incident, kind: FactKind, nodes: Sequence[str]) -> li
     return [fact.id for fact in facts_of(incident, kind) if fact.lasts and fact.node in nodes]
 
 
-def all_kept_stopped(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def stop_all_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Report that the cluster was told to stop all resources."""
     if stopped and (lines := stop_all_evidence(incident)):
-        yield not_started(
+        yield not_started_finding(
             incident,
             stopped,
             Phrase("the cluster keeps all resources stopped (stop-all-resources=true)"),
@@ -258,31 +261,31 @@ def all_kept_stopped(incident: Incident, stopped: list[str]) -> Iterator[Finding
         )
 
 
-def _waits_for_members(incident: Incident) -> list[Event | Source]:
+def _wait_for_all_evidence(incident: Incident) -> list[Event | Source]:
     """Return the lines that show that a node waits for members which it has not seen since its start."""
     waiting = (
         facts for facts in stack_facts(incident) if facts.two_node and facts.wait_for_all and facts.quorate is False
     )
-    found: list[Event | Source] = [*_waiting_events(incident), *(facts.sources["wait_for_all"] for facts in waiting)]
-    return found[-2:]
+    evidence: list[Event | Source] = [*_waiting_events(incident), *(facts.sources["wait_for_all"] for facts in waiting)]
+    return evidence[-2:]
 
 
 def _waiting_events(incident: Incident) -> list[Event]:
     """Return corosync's wait_for_all messages, except on nodes that later gained quorum or stopped."""
-    return [event for event in events_of(incident, "quorum-waiting") if not _has_ended(incident, event)]
+    return [event for event in events_of(incident, "quorum-waiting") if not _has_wait_ended(incident, event)]
 
 
-def _has_ended(incident: Incident, waiting: Event) -> bool:
+def _has_wait_ended(incident: Incident, waiting: Event) -> bool:
     """Say whether the node logged the end of its wait after `waiting`, possibly within the same second."""
     for end in reversed(events_of(incident, *_WAIT_END_KINDS)):
-        if end.writer == waiting.writer and end.value not in _LOST:
+        if end.writer == waiting.writer and end.value not in _NO_QUORUM_VALUES:
             is_next = end.time_us == waiting.time_us and end.file == waiting.file and end.line > waiting.line
             if is_next or (end.time_us or 0) > (waiting.time_us or 0):
                 return True
     return False
 
 
-def _start_others(incident: Incident, missing: Sequence[str]) -> tuple[str, ...]:
+def _steps_to_start_other_nodes(incident: Incident, missing: Sequence[str]) -> tuple[str, ...]:
     """Return the steps to end the wait."""
     if missing and all(steps := [tuple(rejoin(incident, node)) for node in missing]):
         return tuple(step for node_steps in steps for step in node_steps)
@@ -296,7 +299,7 @@ def _start_others(incident: Incident, missing: Sequence[str]) -> tuple[str, ...]
     )
 
 
-def _nodes_that_wait(incident: Incident) -> Iterator[Finding]:
+def _waiting_node_findings(incident: Incident) -> Iterator[Finding]:
     """Yield a finding for each node about which the files show only that corosync is waiting for the others."""
     last = {event.writer: event for event in _waiting_events(incident) if event.writer}
     for node, event in last.items():
@@ -314,7 +317,7 @@ def _nodes_that_wait(incident: Incident) -> Iterator[Finding]:
             claim=Claim(includes_quorum=True),
             time=utc(event.time_us),
             evidence=quotes(incident, [event]),
-            remedy=_start_others(incident, ()),
+            remedy=_steps_to_start_other_nodes(incident, ()),
             verify=(Phrase("Check that the cluster is quorate:"), QUORUM),
             references=("votequorum(5): wait_for_all",),
         )

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles
-from ha_report.diagnosis.rules.held_back.start_refused import not_started
+from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.incident.cluster_config.lookups import states_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.disabled_periods import resources_lost_by_rollback
@@ -23,7 +23,7 @@ from ha_report.placement.reasons.without_cib import bans_on
 from ha_report.translation import Phrase
 
 
-def left_out_resources(incident: Incident) -> Iterator[Finding]:
+def hidden_resource_findings(incident: Incident) -> Iterator[Finding]:
     """Report that the status lists only active resources while others do not run; a notice if all of those are disabled."""
     hidden = hidden_resources(incident)
     if hidden is None:
@@ -48,12 +48,12 @@ def left_out_resources(incident: Incident) -> Iterator[Finding]:
     )
 
 
-def lost_with_configuration(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def rollback_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield a finding if resources are down because the cluster reverted to an older configuration without them."""
     if names := [name for name in stopped if name in resources_lost_by_rollback(incident)]:
         last, used = resources_lost_by_rollback(incident)[names[0]]
         words = {"last": str(last.epoch), "used": str(used.epoch), "file": last.source.file}
-        yield not_started(
+        yield not_started_finding(
             incident,
             names,
             Phrase("the cluster has gone back to an older configuration"),
@@ -63,7 +63,7 @@ def lost_with_configuration(incident: Incident, stopped: list[str]) -> Iterator[
         )
 
 
-def missing_replicas(incident: Incident) -> Iterator[Finding]:
+def missing_replica_findings(incident: Incident) -> Iterator[Finding]:
     """Report the promotable resources without a replica, though another node is up and nothing is known to have failed."""
     failed = {failure.resource for failure in failures(incident)}
     up = _nodes_up(incident)

@@ -16,33 +16,33 @@ from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, is_held_by_setting, outage_chains
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import (
-    banned_by_failures,
-    drbd_fence_constraints,
-    kept_from_all_nodes,
-    left_by_moves,
+    drbd_constraint_findings,
+    failure_ban_findings,
+    leftover_constraint_findings,
+    no_allowed_node_findings,
 )
 from ha_report.diagnosis.rules.held_back.inactive_cluster import (
-    all_kept_stopped,
-    failed_before_quorum,
-    no_node_may_run,
-    not_running,
-    stopped_on_all_nodes,
-    without_quorum,
+    all_standby_findings,
+    cluster_stopped_findings,
+    failed_resources_without_quorum,
+    no_quorum_findings,
+    not_running_findings,
+    stop_all_findings,
 )
 from ha_report.diagnosis.rules.held_back.missing_resources import (
-    left_out_resources,
-    lost_with_configuration,
-    missing_replicas,
+    hidden_resource_findings,
+    missing_replica_findings,
+    rollback_findings,
 )
-from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance, nodes_in_standby
-from ha_report.diagnosis.rules.held_back.start_refused import not_started
+from ha_report.diagnosis.rules.held_back.standby_and_maintenance import maintenance_findings, standby_findings
+from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.diagnosis.rules.held_back.stopped_by_hand import (
     ManualSetting,
-    stopped_by_hand,
-    unmanaged_running,
+    manual_setting_of,
+    unmanaged_running_findings,
 )
 from ha_report.diagnosis.rules.held_back.tickets_and_promotion import ticket_and_promotion_findings
-from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_nodes, unpromotable_replicas
+from ha_report.diagnosis.rules.held_back.unfit_spares import unhealthy_node_findings, unpromotable_replica_findings
 from ha_report.incident.cluster_config.constraint_graph import ConstraintEdge, constraints_on
 from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.event_lookups import events_of, quotes
@@ -66,7 +66,7 @@ from ha_report.placement.reasons.without_cib import hidden_banned_resources
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_NOT_ABOUT_SCORES = ("starts", "node-lost", "node-lost-for-good")
+_KINDS_NOT_ABOUT_SCORES = ("starts", "node-lost", "node-lost-for-good")
 
 
 @rule("start-refused", topic=Topic.HELD_BACK)
@@ -75,50 +75,50 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
 
     The finding is an error while resources are down for that reason, otherwise a notice.
     """
-    ended = [*stopped_on_all_nodes(incident), *not_running(incident)]
-    if ended:
-        yield from ended
+    cluster_findings = [*cluster_stopped_findings(incident), *not_running_findings(incident)]
+    if cluster_findings:
+        yield from cluster_findings
         return
-    stopped = _stopped(incident)
+    stopped = _stopped_without_failure(incident)
     is_split = lacks_quorum_by_split(incident)  # another rule reports this, with these resources
-    findings = [] if is_split else [*without_quorum(incident, stopped, failed_before_quorum(incident))]
-    findings += [*no_node_may_run(incident, stopped), *all_kept_stopped(incident, stopped)]
-    findings += lost_with_configuration(incident, stopped)
-    by_hand = [name for name in stopped if stopped_by_hand(incident, name) is not None]
-    waiting_for = by_hand if is_split or any(finding.severity == "error" for finding in findings) else stopped
+    findings = [] if is_split else [*no_quorum_findings(incident, stopped, failed_resources_without_quorum(incident))]
+    findings += [*all_standby_findings(incident, stopped), *stop_all_findings(incident, stopped)]
+    findings += rollback_findings(incident, stopped)
+    manually_stopped = [name for name in stopped if manual_setting_of(incident, name) is not None]
+    unexplained = manually_stopped if is_split or any(finding.severity == "error" for finding in findings) else stopped
     findings += [
-        *nodes_in_standby(incident),
-        *maintenance(incident, [name for name in waiting_for if name not in by_hand]),
+        *standby_findings(incident),
+        *maintenance_findings(incident, [name for name in unexplained if name not in manually_stopped]),
     ]
     others = hidden_banned_resources(incident)
     disabled = []
-    for root, dependents in blocking_roots(incident, waiting_for).items():
-        if (setting := stopped_by_hand(incident, root)) is not None:
+    for root, dependents in blocking_roots(incident, unexplained).items():
+        if (setting := manual_setting_of(incident, root)) is not None:
             disabled.append(_disabled_finding(incident, root, setting, dependents))
         else:
-            others += [root, *(tie.dependent for tie in dependents)]
+            others += [root, *(edge.dependent for edge in dependents)]
     findings += _merge_notices(disabled)
-    yield from _as_configured(incident)
-    yield from unmanaged_running(incident)
-    yield from missing_replicas(incident)
-    yield from unpromotable_replicas(incident)
-    yield from unhealthy_nodes(incident)
-    yield from left_out_resources(incident)
+    yield from _intended_stop_findings(incident)
+    yield from unmanaged_running_findings(incident)
+    yield from missing_replica_findings(incident)
+    yield from unpromotable_replica_findings(incident)
+    yield from unhealthy_node_findings(incident)
+    yield from hidden_resource_findings(incident)
     explained = {finding.resource for finding in (*findings, *disabled)}
-    findings += ticket_and_promotion_findings(incident, [name for name in waiting_for if name not in explained])
+    findings += ticket_and_promotion_findings(incident, [name for name in unexplained if name not in explained])
     errors = [finding for finding in findings if finding.severity == "error"]
     reported = {name for finding in errors for name in finding.claim.resources}
-    findings += kept_from_all_nodes(incident, others, reported)
+    findings += no_allowed_node_findings(incident, others, reported)
     findings += [
-        *left_by_moves(incident, {finding.resource for finding in (*findings, *disabled)}),
-        *banned_by_failures(incident),
+        *leftover_constraint_findings(incident, {finding.resource for finding in (*findings, *disabled)}),
+        *failure_ban_findings(incident),
     ]
-    yield from (*findings, *drbd_fence_constraints(incident, findings))
+    yield from (*findings, *drbd_constraint_findings(incident, findings))
     if not is_split and not any(finding.resource for finding in findings):
-        yield from _without_reason(incident, stopped)
+        yield from _unexplained_stop_findings(incident, stopped)
 
 
-def _stopped(incident: Incident) -> list[str]:
+def _stopped_without_failure(incident: Incident) -> list[str]:
     """Return the resources that are known to be down without a failure that explains it, fence devices last."""
     failed = {failure.resource for failure in failures(incident) if not failure.is_probe}
     failed = {name for name in failed if is_blocked_by_lost_quorum(incident) or not is_held_by_setting(incident, name)}
@@ -127,7 +127,7 @@ def _stopped(incident: Incident) -> list[str]:
     return sorted(unintended, key=lambda name: not is_user_service(incident, name))
 
 
-def _as_configured(incident: Incident) -> Iterator[Finding]:
+def _intended_stop_findings(incident: Incident) -> Iterator[Finding]:
     """Yield a notice for each schedule or ticket that intentionally keeps resources stopped."""
     roots = {name: next(without_dependencies(reason)) for name, reason in stopped_as_configured(incident).items()}
     stopped = (name for name in roots if is_down_now(incident, name))
@@ -166,20 +166,22 @@ def _merge_notices(disabled: list[Finding]) -> list[Finding]:
     return [*(finding for finding in disabled if finding not in notices), combined]
 
 
-def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, ties: list[ConstraintEdge]) -> Finding:
+def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, edges: list[ConstraintEdge]) -> Finding:
     """Return the finding about a disabled resource: an error if others wait for it, or if nothing else runs."""
-    dependents = [tie for tie in ties if stopped_by_hand(incident, tie.dependent) is None]
-    names = [name, *(tie.dependent for tie in ties)]
+    dependents = [edge for edge in edges if manual_setting_of(incident, edge.dependent) is None]
+    names = [name, *(edge.dependent for edge in edges)]
     evidence = setting.evidence + status_line_of(incident, name, "topped")
     if dependents:
-        constraints = [(tie.constraint, tie.dependent) for tie in dependents if tie.constraint]
+        constraints = [(edge.constraint, edge.dependent) for edge in dependents if edge.constraint]
         sentences = [Phrase("{name} is disabled: {why}.", name=name, why=setting.why)]
         for constraint, dependent in constraints:
             words = {"constraint": constraint.id or constraint.text, "resource": dependent}
             sentences.append(Phrase("The constraint {constraint} keeps {resource} from starting without it.", **words))
         why, cause = Phrase("{name}, which must run first, is stopped", name=name), Phrase.joined(sentences)
         evidence += quotes(incident, [constraint.source for constraint, _ in constraints])
-        return not_started(incident, [tie.dependent for tie in dependents], why, cause, evidence, setting.remedy)
+        return not_started_finding(
+            incident, [edge.dependent for edge in dependents], why, cause, evidence, setting.remedy
+        )
     service_names = {
         base_name(instance.id) for instance in incident.resources if is_user_service(incident, base_name(instance.id))
     }
@@ -188,7 +190,7 @@ def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, tie
     }  # the maintenance finding matters more
     if not setting.is_disabled or (service_names <= set(stopped_everywhere(incident)) and not is_all_in_maintenance):
         cause = Phrase("Somebody set this. No operation failed.")
-        return not_started(incident, names, setting.why, cause, evidence, setting.remedy)
+        return not_started_finding(incident, names, setting.why, cause, evidence, setting.remedy)
     return Finding(
         severity="notice",
         confidence=CERTAIN,
@@ -207,28 +209,28 @@ def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, tie
     )
 
 
-def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def _unexplained_stop_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Report the stopped resources without a known reason: what the scheduler logs, or that nothing runs at all."""
-    refused = [finding for name in stopped for finding in _no_eligible_node(incident, name)]
+    refused = [finding for name in stopped for finding in _no_eligible_node_findings(incident, name)]
     if refused or failures(incident) or pcs_no_device_warning(incident) or any(nodes_without_ping(incident)):
         yield from refused if not failures(incident) else ()
         return
     if not stopped or not any(is_node_up(incident, node.name) for node in incident.nodes):
         return
     if unclean := [node.name for node in unclean_nodes(incident)]:
-        yield _waiting_for_fencing(incident, stopped, unclean)
+        yield _waiting_for_fencing_finding(incident, stopped, unclean)
         return
-    is_everything = {base_name(instance.id) for instance in incident.resources} == set(stopped)
+    are_all_stopped = {base_name(instance.id) for instance in incident.resources} == set(stopped)
     summary = (
         Phrase("Nothing is running: {resources} are stopped", resources=abbreviated_list(stopped))
-        if is_everything and len(stopped) > 1
+        if are_all_stopped and len(stopped) > 1
         else Phrase.counted(
             "{resources} is stopped", "{resources} are stopped", len(stopped), resources=abbreviated_list(stopped)
         )
     )
-    cause, lines = _hint(incident, stopped[0])
+    cause, lines = _status_hint(incident, stopped[0])
     yield Finding(
-        severity="error" if is_everything else "warning",
+        severity="error" if are_all_stopped else "warning",
         confidence=LIKELY,
         title=Phrase("{what}, though no operation is listed as failed", what=summary),
         cause=cause,
@@ -243,7 +245,7 @@ def _without_reason(incident: Incident, stopped: list[str]) -> Iterator[Finding]
     )
 
 
-def _hint(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evidence, ...]]:
+def _status_hint(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evidence, ...]]:
     """Return a possible reason from the status alone, with its line: a shutdown lock or a revoked ticket."""
     if lines := status_line_of(incident, resource, "LOCKED"):
         return Phrase("It is locked to a node that was shut down (shutdown-lock), until that node is back."), lines
@@ -256,9 +258,9 @@ def _hint(incident: Incident, resource: str) -> tuple[Phrase, tuple[Evidence, ..
     ), ()
 
 
-def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[str]) -> Finding:
+def _waiting_for_fencing_finding(incident: Incident, stopped: list[str], unclean: list[str]) -> Finding:
     """Return the finding that resources cannot start until the unclean nodes are fenced."""
-    return not_started(
+    return not_started_finding(
         incident,
         stopped,
         Phrase("{nodes} must be fenced first", nodes=listed(unclean)),
@@ -276,12 +278,12 @@ def _waiting_for_fencing(incident: Incident, stopped: list[str], unclean: list[s
     )
 
 
-def _no_eligible_node(incident: Incident, name: str) -> Iterator[Finding]:
+def _no_eligible_node_findings(incident: Incident, name: str) -> Iterator[Finding]:
     """Report a stopped resource for which the scheduler reports only that no node may run it."""
     events = [
         event for event in events_of(incident, "cannot-run") if event.resource and base_name(event.resource) == name
     ]
-    if not events or any(link.kind in _NOT_ABOUT_SCORES for link in outage_chains(incident).get(name, ())):
+    if not events or any(link.kind in _KINDS_NOT_ABOUT_SCORES for link in outage_chains(incident).get(name, ())):
         return
     related_constraints = constraints_on(incident, name)
     yield Finding(

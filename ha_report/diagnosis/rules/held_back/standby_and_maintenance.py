@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
 from ha_report.diagnosis.findings.fact_sentences import ids_of
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
-from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
+from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.incident.cluster_config.lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of_node
@@ -28,14 +28,14 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
-def nodes_in_standby(incident: Incident) -> Iterator[Finding]:
+def standby_findings(incident: Incident) -> Iterator[Finding]:
     """Report the nodes that are in standby in the last known state."""
     for node in incident.nodes:
         if (node.state or "").startswith("standby"):
-            yield _standby(incident, node.name, by_failure="on-fail" in (node.state or ""))
+            yield _standby_finding(incident, node.name, by_failure="on-fail" in (node.state or ""))
 
 
-def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
+def _standby_finding(incident: Incident, node: str, *, by_failure: bool) -> Finding:
     facts = [fact for fact in facts_of_node(incident, node, FactKind.STANDBY) if fact.lasts]
     statement = describe_state(facts) if facts else None
     state = statement.text if statement else Phrase("{node} is in standby", node=node)
@@ -52,7 +52,7 @@ def _standby(incident: Incident, node: str, *, by_failure: bool) -> Finding:
             *status_line_of(incident, node, "tandby"),
             *_standby_attribute_line(incident, node),
         ),
-        remedy=tuple(_end_standby(incident, node, by_failure=by_failure)),
+        remedy=tuple(_steps_to_end_standby(incident, node, by_failure=by_failure)),
     )
 
 
@@ -67,7 +67,7 @@ def _why_in_standby(incident: Incident, node: str, *, by_failure: bool) -> str:
     return Phrase("An administrator requested this.")
 
 
-def _end_standby(incident: Incident, node: str, *, by_failure: bool) -> Iterator[str]:
+def _steps_to_end_standby(incident: Incident, node: str, *, by_failure: bool) -> Iterator[str]:
     if by_failure:
         yield Phrase("When the cause of the failure is fixed, clean up, which also takes the node out of standby:")
         yield from dict.fromkeys(
@@ -93,16 +93,16 @@ def _standby_attribute_line(incident: Incident, node: str) -> tuple[Evidence, ..
     return ()
 
 
-def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def maintenance_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Report that the cluster or nodes are in maintenance mode: an error if resources are down because of it."""
     nodes = [node.name for node in incident.nodes if (node.state or "").startswith("maintenance")]
-    is_cluster_wide = in_maintenance(incident)
-    managed_off = properties_of(incident).get("is-managed-default", "true").lower() in FALSE
-    if not nodes and not is_cluster_wide and not managed_off:
+    is_cluster_wide = is_cluster_in_maintenance(incident)
+    is_unmanaged_by_default = properties_of(incident).get("is-managed-default", "true").lower() in FALSE
+    if not nodes and not is_cluster_wide and not is_unmanaged_by_default:
         return
     if is_cluster_wide:
         setting = ("maintenance-mode", "false")
-    elif managed_off:
+    elif is_unmanaged_by_default:
         setting = ("is-managed-default", "true")
     else:
         setting = None
@@ -112,7 +112,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         yield _unnoticed_failure_finding(incident, dead, end_commands)
         return
     source = property_source(incident, "maintenance-mode", "is-managed-default")
-    down = stopped if is_cluster_wide or managed_off else []
+    down = stopped if is_cluster_wide or is_unmanaged_by_default else []
     if down:
         title = Phrase.counted(
             "{resources} is down and is not being restarted: the whole cluster is in maintenance",
@@ -120,7 +120,7 @@ def maintenance(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
             len(down),
             resources=abbreviated_list(down),
         )
-    elif is_cluster_wide or managed_off:
+    elif is_cluster_wide or is_unmanaged_by_default:
         title = Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")
     else:
         title = Phrase.counted(

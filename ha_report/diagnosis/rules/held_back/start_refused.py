@@ -18,14 +18,14 @@ from ha_report.translation import Phrase
 LONGEST_HEADLINE = 140
 
 
-def down_since(incident: Incident, names: Sequence[str]) -> int | None:
+def down_since_us(incident: Incident, names: Sequence[str]) -> int | None:
     """Return when the first of the resources stopped; None if no log shows it."""
     return min(
         (gap.begin_us for gap in downtime(incident) if gap.end_us is None and gap.resource in names), default=None
     )
 
 
-def not_started(
+def not_started_finding(
     incident: Incident,
     names: Sequence[str],
     why: str,
@@ -45,7 +45,7 @@ def not_started(
         resource=names[0],
         claim=Claim(resources=tuple(names), includes_quorum=lacks_quorum),
         node=node,
-        time=utc(down_since(incident, names)),
+        time=utc(down_since_us(incident, names)),
         evidence=evidence,
         remedy=remedy,
         verify=(watch(incident),),
@@ -67,7 +67,7 @@ def _headline(names: Sequence[str], why: str) -> str:
     return next((title for title in titles if len(title) <= LONGEST_HEADLINE), min(titles, key=len))
 
 
-def in_maintenance(incident: Incident) -> bool:
+def is_cluster_in_maintenance(incident: Incident) -> bool:
     """Say whether the whole cluster is in maintenance mode, by its properties or a status output."""
     is_set = properties_of(incident).get("maintenance-mode", "false").lower() in TRUE
     return is_set or bool(

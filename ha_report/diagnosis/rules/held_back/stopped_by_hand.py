@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import manage, start, watch
-from ha_report.diagnosis.rules.held_back.start_refused import in_maintenance
+from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import FALSE, parents_of, resource_of, states_of
 from ha_report.incident.event_lookups import events_of, quotes
@@ -40,27 +40,27 @@ class ManualSetting(NamedTuple):
     remedy: tuple[str, ...]
 
 
-def stopped_by_hand(incident: Incident, name: str) -> ManualSetting | None:
+def manual_setting_of(incident: Incident, name: str) -> ManualSetting | None:
     """Return the setting that keeps a resource down: its own, or that of its group or clone."""
     resource = resource_of(incident, name)
     for holder in (*([resource] if resource else []), *parents_of(incident, name)):
         if holder.meta.get("target-role", "").lower() == "stopped":
-            return _disabled(incident, holder.id, _line_of_meta(incident, holder))
+            return _disabled_setting(incident, holder.id, _line_of_meta(incident, holder))
         if holder.meta.get("is-managed", "true").lower() in FALSE:
-            return _unmanaged(incident, holder.id, _line_of_meta(incident, holder))
-    return _by_status(incident, name)
+            return _unmanaged_setting(incident, holder.id, _line_of_meta(incident, holder))
+    return _setting_from_status(incident, name)
 
 
-def _by_status(incident: Incident, name: str) -> ManualSetting | None:
+def _setting_from_status(incident: Incident, name: str) -> ManualSetting | None:
     states = [state for state in states_of(incident, name) if state.role == "Stopped"]
     line = status_line_of(incident, name, "topped")
     if states and line and _DISABLED.search(line[0].text):
-        return _disabled(incident, name, line)
-    is_unmanaged = any(state.managed is False for state in states) and not in_maintenance(incident)
-    return _unmanaged(incident, name, line) if is_unmanaged else None
+        return _disabled_setting(incident, name, line)
+    is_unmanaged = any(state.managed is False for state in states) and not is_cluster_in_maintenance(incident)
+    return _unmanaged_setting(incident, name, line) if is_unmanaged else None
 
 
-def _disabled(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
+def _disabled_setting(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
     return ManualSetting(
         is_disabled=True,
         why=Phrase("target-role of {resource} is Stopped", resource=holder),
@@ -69,7 +69,7 @@ def _disabled(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -
     )
 
 
-def _unmanaged(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
+def _unmanaged_setting(incident: Incident, holder: str, evidence: tuple[Evidence, ...]) -> ManualSetting:
     return ManualSetting(
         is_disabled=False,
         why=Phrase("{resource} is not managed (is-managed=false, or maintenance)", resource=holder),
@@ -84,9 +84,9 @@ def _line_of_meta(incident: Incident, resource: ConfiguredResource) -> tuple[Evi
     return (meta,) if meta else quotes(incident, [resource.source])
 
 
-def unmanaged_running(incident: Incident) -> Iterator[Finding]:
+def unmanaged_running_findings(incident: Incident) -> Iterator[Finding]:
     """Report the running resources that are not managed: an error if something there waits for their stop."""
-    if in_maintenance(incident):
+    if is_cluster_in_maintenance(incident):
         return
     maintenance_nodes = {node.name for node in incident.nodes if (node.state or "").startswith("maintenance")}
     states = [
@@ -159,9 +159,9 @@ def _earlier_in_groups(incident: Incident, names: list[str]) -> list[str]:
 
 def _pending_stop_evidence(incident: Incident) -> tuple[Evidence, ...]:
     """Return the evidence that the stop of a node or resource is pending."""
-    ended = {event.writer for event in events_of(incident, "stack-stopped")}
-    begun = [event for event in events_of(incident, "stack-stopping") if event.writer not in ended]
-    if begun:
-        return quotes(incident, begun[-1:])
+    stopped_nodes = {event.writer for event in events_of(incident, "stack-stopped")}
+    stopping_events = [event for event in events_of(incident, "stack-stopping") if event.writer not in stopped_nodes]
+    if stopping_events:
+        return quotes(incident, stopping_events[-1:])
     lines = (line for text in pasted_text(incident).values() for line in text)
     return tuple(line for line in lines if _STOPPING.search(line.text))[:2]

@@ -41,45 +41,51 @@ _TICKET = lazy_compile(r"rsc_ticket \S+ (\S+):|ticket[ =]['\"]?([\w.-]+)")
 
 def ticket_and_promotion_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Report why resources without any failure do not run, if the configuration and the state prove it."""
-    forbidden = {finding.resource: finding for finding in _forbidden_promotions(incident, stopped)}
+    forbidden = {finding.resource: finding for finding in _forbidden_promotion_findings(incident, stopped)}
     yield from forbidden.values()
-    yield from (finding for finding in _unpromoted(incident, stopped) if finding.resource not in forbidden)
-    yield from _without_ticket(incident, stopped)
+    yield from (
+        finding for finding in _unpromoted_clone_findings(incident, stopped) if finding.resource not in forbidden
+    )
+    yield from _missing_ticket_findings(incident, stopped)
 
 
-def _forbidden_promotions(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def _forbidden_promotion_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield findings for clones that have running instances, none of which the CIB allows to be promoted."""
     for name, instances in _unpromoted_clones(incident).items():
-        found = promotion_obstacles(incident, name)
-        if found is None or (found.roots[0].kind == "no-promotion-score" and _has_other_cause(incident, name, found)):
+        blocking = promotion_obstacles(incident, name)
+        if blocking is None or (
+            blocking.roots[0].kind == "no-promotion-score" and _has_other_cause(incident, name, blocking)
+        ):
             continue
-        dependents = [other for other in stopped if _follows(incident, other, instances[0].parent or name)]
-        why = next(iter(root_clauses(found.roots[:1]) and root_clauses(found.roots)), found.roots[0].text)
+        dependents = [
+            other for other in stopped if _is_colocated_with_promoted(incident, other, instances[0].parent or name)
+        ]
+        why = next(iter(root_clauses(blocking.roots[:1]) and root_clauses(blocking.roots)), blocking.roots[0].text)
         title = Phrase("No instance of {clone} is promoted: {why}", clone=name, why=why)
         full_title = title + _dependents_suffix(dependents)
-        is_intended = found.roots[0].kind == "not-to-be-promoted" and not dependents
+        is_intended = blocking.roots[0].kind == "not-to-be-promoted" and not dependents
         yield Finding(
             severity="notice" if is_intended else "error",
             confidence=LIKELY,
             title=full_title if len(full_title) <= LONGEST_HEADLINE else title,
-            parts=found.parts(incident, title),
+            parts=blocking.parts(incident, title),
             resource=name,
             claim=Claim(resources=(name, *dependents)),
-            evidence=found.proof(incident),
-            remedy=(*found.remedy(incident), *_promotion_score_steps(incident, found)),
+            evidence=blocking.proof(incident),
+            remedy=(*blocking.remedy(incident), *_promotion_score_steps(incident, blocking)),
             verify=(Phrase("Check that one instance is promoted:"), watch_attributes(incident)),
         )
 
 
-def _has_other_cause(incident: Incident, name: str, found: Obstacles) -> bool:
+def _has_other_cause(incident: Incident, name: str, blocking: Obstacles) -> bool:
     """Say whether missing promotion scores only follow from a failure, a pending fencing or lost quorum."""
     is_unsettled = is_blocked_by_lost_quorum(incident) or bool(unclean_nodes(incident))
-    has_failed = found.is_after_failure and any(failure.resource == name for failure in failures(incident))
-    return is_unsettled or (has_failed and found.roots[0].value is None)
+    has_failed = blocking.is_after_failure and any(failure.resource == name for failure in failures(incident))
+    return is_unsettled or (has_failed and blocking.roots[0].value is None)
 
 
-def _promotion_score_steps(incident: Incident, found: Obstacles) -> Iterator[str]:
-    if any(root.kind == "no-promotion-score" for root in found.roots):
+def _promotion_score_steps(incident: Incident, blocking: Obstacles) -> Iterator[str]:
+    if any(root.kind == "no-promotion-score" for root in blocking.roots):
         yield Phrase(
             "Repair the replication, and the agent raises the scores. Do not raise one by hand: that instance may lack"
             " data. Check them:"
@@ -95,7 +101,7 @@ def _dependents_suffix(names: list[str]) -> str:
     )
 
 
-def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def _unpromoted_clone_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Yield findings for running clones without a promoted instance, with the resources that wait for one.
 
     Nothing is reported while quorum is missing, or a node is unclean or joining: other rules cover that.
@@ -112,18 +118,18 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         role = clone.meta.get("target-role", "").lower() if clone else ""
         if name in failed or role in ("slave", "unpromoted", "stopped"):
             continue
-        holder = clone.id if clone else instances[0].parent or name
-        if _is_colocated_with_stopped(incident, {holder, name}, failed):
+        clone_id = clone.id if clone else instances[0].parent or name
+        if _is_colocated_with_stopped(incident, {clone_id, name}, failed):
             continue
-        dependents = [other for other in stopped if _follows(incident, other, holder)]
+        dependents = [other for other in stopped if _is_colocated_with_promoted(incident, other, clone_id)]
         unrelated = stopped if not dependents and next(configurations(incident), None) is None else []
         where = listed(instance.node for instance in instances if instance.node)
         locations = constraints_on(incident, name, "location")
         bans = [row for row in locations if row.score in MINUS_INFINITY and is_for_promoted_role(row)]
-        colocations = [row for row in constraints(incident, "colocation") if holder in row.resources]
+        colocations = [row for row in constraints(incident, "colocation") if clone_id in row.resources]
         title = Phrase(
             "No instance of {clone} is promoted, although it is running on {nodes}",
-            clone=_named(holder, name),
+            clone=_clone_label(clone_id, name),
             nodes=where,
         )
         stopped_suffix = Phrase.counted(
@@ -138,7 +144,7 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
         yield Finding(
             confidence=LIKELY,
             title=title + _dependents_suffix(dependents) + (stopped_suffix if unrelated else ""),
-            cause=cause + _promotion_ban_sentence(bans) + _may_have_newer_data(offline),
+            cause=cause + _promotion_ban_sentence(bans) + _newer_data_sentence(offline),
             resource=name,
             claim=Claim(resources=(name, *dependents)),
             evidence=quotes(incident, [row.source for row in (*bans, clone, *colocations) if row]),
@@ -154,9 +160,11 @@ def _unpromoted(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
 def _is_colocated_with_stopped(incident: Incident, names: set[str], failed: set[str]) -> bool:
     """Say whether the clone must be colocated with a resource that is down after a failure or ban."""
     colocations = (
-        tie for tie in constraint_edges(incident) if tie.kind == "colocation" and tie.constraint and tie.is_mandatory
+        edge
+        for edge in constraint_edges(incident)
+        if edge.kind == "colocation" and edge.constraint and edge.is_mandatory
     )
-    primaries = [tie.needed for tie in colocations if tie.dependent in names]
+    primaries = [edge.needed for edge in colocations if edge.dependent in names]
     required = {*primaries, *(inner for name in primaries for inner in primitives_in(incident, name))}
     return any(is_down_now(incident, name) for name in required & failed) or not required.isdisjoint(
         hidden_banned_resources(incident)
@@ -178,7 +186,7 @@ def _promotion_ban_sentence(bans: list[Constraint]) -> str:
     return text
 
 
-def _may_have_newer_data(offline: list[str]) -> str:
+def _newer_data_sentence(offline: list[str]) -> str:
     if not offline:
         return ""
     return Phrase(
@@ -187,21 +195,21 @@ def _may_have_newer_data(offline: list[str]) -> str:
     )
 
 
-def _named(clone: str, resource: str) -> str:
+def _clone_label(clone: str, resource: str) -> str:
     return clone if clone == resource else Phrase("{clone} ({resource})", clone=clone, resource=resource)
 
 
 def _unpromoted_clones(incident: Incident) -> dict[str, list[ResourceState]]:
     """Return the running instances of promotable clones without a promoted instance."""
-    found: dict[str, list[ResourceState]] = {}
+    instances_by_name: dict[str, list[ResourceState]] = {}
     for instance in incident.resources:
         if instance.node and (
             instance.role in (*UNPROMOTED, *PROMOTED) or (instance.runs and is_promotable(incident, instance.id))
         ):
-            found.setdefault(_shared_name(instance), []).append(instance)
+            instances_by_name.setdefault(_shared_name(instance), []).append(instance)
     return {
         name: instances
-        for name, instances in found.items()
+        for name, instances in instances_by_name.items()
         if not any(instance.role in PROMOTED for instance in instances) and name not in stopped_as_configured(incident)
     }
 
@@ -212,25 +220,25 @@ def _shared_name(instance: ResourceState) -> str:
     return instance.parent if instance.parent and is_replica else base_name(instance.id)
 
 
-def _follows(incident: Incident, name: str, clone: str) -> bool:
+def _is_colocated_with_promoted(incident: Incident, name: str, clone: str) -> bool:
     """Say whether a colocation constraint binds a resource to the promoted instance of the clone."""
     names = name_and_parent_names(incident, name)
     role_pairs = (
-        {tie.dependent, tie.needed}
-        for tie in constraint_edges(incident)
-        if tie.kind == "colocation" and tie.is_role_specific
+        {edge.dependent, edge.needed}
+        for edge in constraint_edges(incident)
+        if edge.kind == "colocation" and edge.is_role_specific
     )
     return any(clone in pair and pair & names for pair in role_pairs)
 
 
-def _without_ticket(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
+def _missing_ticket_findings(incident: Incident, stopped: list[str]) -> Iterator[Finding]:
     """Report the stopped resources that may run only while this cluster has a ticket."""
     for constraint in constraints(incident, "ticket"):
         names = [name for name in stopped if name_and_parent_names(incident, name) & set(constraint.resources)]
         if not names:
             continue
-        found = _TICKET.search(constraint.text)
-        ticket = next((name for name in found.groups() if name), "") if found else ""
+        match = _TICKET.search(constraint.text)
+        ticket = next((name for name in match.groups() if name), "") if match else ""
         yield Finding(
             severity="warning",  # the other site of a geo cluster has no ticket, either
             confidence=LIKELY,

@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice import show_scores
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, outage_chains, unintended_outages
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.held_back.bans import finding_on_obstacles
-from ha_report.diagnosis.rules.held_back.start_refused import not_started
+from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import is_down_now, resource_location
 from ha_report.incident.history.waiting_resources import blocking_roots
@@ -22,21 +22,21 @@ def service_down(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fi
     """Say what the scheduler makes of a service that is down, if no other finding explains that."""
     explained = {name for finding in findings for name in finding.claim.outages}
     down = sorted(name for name in unintended_outages(incident) - explained if is_down_now(incident, name))
-    for first, ties in blocking_roots(incident, down).items() if down and latest_evaluation(incident) else ():
-        names = [first, *(tie.dependent for tie in ties)]
-        found = obstacles(incident).get(first)
-        if found and all(root.kind != "unexplained" for root in found.roots):
-            finding = finding_on_obstacles(incident, names, found)
-            is_surplus = all(root.kind == "clone-node-max" for root in found.roots)  # each node has its replica
+    for first, edges in blocking_roots(incident, down).items() if down and latest_evaluation(incident) else ():
+        names = [first, *(edge.dependent for edge in edges)]
+        blocking = obstacles(incident).get(first)
+        if blocking and all(root.kind != "unexplained" for root in blocking.roots):
+            finding = finding_on_obstacles(incident, names, blocking)
+            is_surplus = all(root.kind == "clone-node-max" for root in blocking.roots)  # each node has its replica
             yield finding._replace(severity="warning") if is_surplus else finding
         elif not explained:
-            yield _without_obstacle(incident, names)
+            yield _no_obstacle_finding(incident, names)
 
 
-def _without_obstacle(incident: Incident, names: list[str]) -> Finding:
+def _no_obstacle_finding(incident: Incident, names: list[str]) -> Finding:
     is_planned = any(link.kind == "starts" for link in outage_chains(incident).get(names[0], ()))
     why = Phrase("the start is still pending") if is_planned else Phrase("the reason is not known")
     proof = quotes(incident, resource_location(incident, names[0]).sources[:1])
     steps = Phrase("Check what the cluster plans, and each node's score:"), show_scores(incident)
-    finding = not_started(incident, names, why, "", proof, steps, confidence=LIKELY)
+    finding = not_started_finding(incident, names, why, "", proof, steps, confidence=LIKELY)
     return finding._replace(severity="warning", claim=finding.claim._replace(depth=Depth.STATE))

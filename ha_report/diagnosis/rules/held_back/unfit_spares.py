@@ -18,7 +18,7 @@ from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
 
-def unhealthy_nodes(incident: Incident) -> Iterator[Finding]:
+def unhealthy_node_findings(incident: Incident) -> Iterator[Finding]:
     """Yield a finding for nodes whose health bans resources, unless an outage finding already reports them."""
     state = (
         latest_evaluation(incident) if properties_of(incident).get("node-health-strategy", "none") != "none" else None
@@ -35,7 +35,7 @@ def unhealthy_nodes(incident: Incident) -> Iterator[Finding]:
         yield _finding(incident, subject, [bad_health_reason(nodes[name], "") for name in names])
 
 
-def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
+def unpromotable_replica_findings(incident: Incident) -> Iterator[Finding]:
     """Yield findings for promoted resources whose replicas all have negative promotion scores."""
     for name in sorted({base_name(row.id) for row in incident.resources if row.role in PROMOTED}):
         replicas = [answer for answer in latest_answers(incident, name) if answer.role == "Unpromoted"]
@@ -58,15 +58,15 @@ def unpromotable_replicas(incident: Incident) -> Iterator[Finding]:
 
 def _finding(incident: Incident, subject: str, reasons: list[Reason]) -> Finding:
     state, chains = latest_evaluation(incident), tuple(with_origins(incident, reason) for reason in reasons)
-    found = Obstacles(state.file if state else "", chains, is_after_failure=False)
+    blocking = Obstacles(state.file if state else "", chains, is_after_failure=False)
     title = Phrase("{title}: {why}", title=subject, why=root_clauses(chains)[0])
     return Finding(
         severity="warning",
         confidence=LIKELY,
         title=title,
-        parts=found.parts(incident, title),
+        parts=blocking.parts(incident, title),
         node=reasons[0].node,
-        evidence=found.proof(incident),
-        remedy=found.remedy(incident),
+        evidence=blocking.proof(incident),
+        remedy=blocking.remedy(incident),
         claim=Claim(lacks_redundancy=True),
     )

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import clear_bans
-from ha_report.diagnosis.claims.subjects import is_unanswered
+from ha_report.diagnosis.claims.subjects import has_only_notices
 from ha_report.diagnosis.findings.from_explanation import apply_explanation, hypothesis_of
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.explain import explain
@@ -56,21 +56,21 @@ _LEFTOVER = lazy_compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `c
 @rule("lone-report", after_others=True)
 def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Say what the most serious message in a log means, if no other rule concludes anything and no recovery follows it."""
-    if not is_unanswered(incident, findings):
+    if not has_only_notices(incident, findings):
         return
     reported_nodes = {finding.node for finding in findings if finding.node and finding.time}
-    for row in event_symptoms():
-        if incident.snapshots and not row.beside_status:
+    for symptom in event_symptoms():
+        if incident.snapshots and not symptom.beside_status:
             continue
         events = [
             event
-            for event in events_of(incident, row.event or "")
-            if _matches_symptom(row, event) and _is_still_relevant(incident, event)
+            for event in events_of(incident, symptom.event or "")
+            if _matches_symptom(symptom, event) and _is_still_relevant(incident, event)
         ]
-        if row.severity != "error":  # an existing notice about the node is more specific
+        if symptom.severity != "error":  # an existing notice about the node is more specific
             events = [event for event in events if event.node not in reported_nodes]
         if events:
-            yield _finding(incident, row, events)
+            yield _finding(incident, symptom, events)
             return
 
 
@@ -78,8 +78,11 @@ def finding_for_message(incident: Incident, event: Event) -> Finding | None:
     """Return the finding for a message on its own; None if it is unknown, or superseded by other files or later lines."""
     if incident.snapshots or any(configurations(incident)):
         return None
-    row = next((row for row in event_symptoms() if row.event == event.kind and _matches_symptom(row, event)), None)
-    return _finding(incident, row, [event]) if row and _is_still_relevant(incident, event) else None
+    symptom = next(
+        (symptom for symptom in event_symptoms() if symptom.event == event.kind and _matches_symptom(symptom, event)),
+        None,
+    )
+    return _finding(incident, symptom, [event]) if symptom and _is_still_relevant(incident, event) else None
 
 
 def _is_still_relevant(incident: Incident, event: Event) -> bool:
@@ -101,19 +104,19 @@ def _ends_log_without_cluster(incident: Incident, event: Event) -> bool:
     return not (incident.snapshots or cluster_events(incident)) and is_at_the_end(incident, event.time_us)
 
 
-def _matches_symptom(row: Symptom, event: Event) -> bool:
-    if row.values and event.value not in row.values:
+def _matches_symptom(symptom: Symptom, event: Event) -> bool:
+    if symptom.values and event.value not in symptom.values:
         return False
-    if row.of_itself and (event.node is None or event.node != event.writer or event.operation == "on"):
+    if symptom.of_itself and (event.node is None or event.node != event.writer or event.operation == "on"):
         return False
-    return row.succeeded is None or fencing_succeeded(event) == row.succeeded
+    return symptom.succeeded is None or fencing_succeeded(event) == symptom.succeeded
 
 
-def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
+def _finding(incident: Incident, symptom: Symptom, events: list[Event]) -> Finding:
     event = events[0]._replace(node=None) if is_about_unnamed_dc(events[0]) else events[0]
     names = {name: str(value) for name in _PLACEHOLDER_FIELDS if (value := getattr(event, name))}
     draft = Finding(
-        severity=row.severity,
+        severity=symptom.severity,
         confidence=LIKELY,
         node=event.node,
         resource=event.resource,
@@ -122,21 +125,23 @@ def _finding(incident: Incident, row: Symptom, events: list[Event]) -> Finding:
     )
     trouble = from_failures.trouble_of_reports(incident, TroubleKind.MESSAGE, events[:_MAX_QUOTED], names)
     explanation = explain(
-        incident, trouble, hypothesis_of(draft), FoundSymptom(row, {}, agent_known=False, message=event.text)
+        incident, trouble, hypothesis_of(draft), FoundSymptom(symptom, {}, agent_known=False, message=event.text)
     )
-    if row.restates and event.reason and clarity(event.text) >= Clarity.REASON:
+    if symptom.restates and event.reason and clarity(event.text) >= Clarity.REASON:
         explanation = explanation._replace(
             headline=explanation.cause.message and explanation.cause.message._replace(speaker="")
         )
     finding = apply_explanation(incident, draft, explanation, FindingFrame())
-    return _with_leftovers(incident, finding) if row.event == "cannot-run" else finding
+    return _with_leftover_constraints(incident, finding) if symptom.event == "cannot-run" else finding
 
 
-def _with_leftovers(incident: Incident, finding: Finding) -> Finding:
+def _with_leftover_constraints(incident: Incident, finding: Finding) -> Finding:
     """Add any constraints left by a move or ban of the resource that appear in the pasted text."""
     lines = [line for text in pasted_text(incident).values() for line in text]
-    found = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
-    leftovers = {name: line for name, line in found.items() if _is_constraint_of(name, finding.resource or "")}
+    lines_by_constraint = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
+    leftovers = {
+        name: line for name, line in lines_by_constraint.items() if _is_constraint_of(name, finding.resource or "")
+    }
     if not leftovers or finding.resource is None:
         return finding
     return finding._replace(

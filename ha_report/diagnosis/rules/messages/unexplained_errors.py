@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ha_report.diagnosis.claims.subjects import is_unanswered
+from ha_report.diagnosis.claims.subjects import has_only_notices
 from ha_report.diagnosis.findings.from_explanation import also_relevant, investigate_draft
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
@@ -46,7 +46,7 @@ _SUBSYSTEM = lazy_compile(r"\s*\[[A-Z]{2,6} *\] ")  # of corosync
 _MAX_EVIDENCE, _MAX_QUOTED = 6, 3  # errors in the evidence, and in the text
 _MAX_MESSAGE_LENGTH = 200  # characters of a message in a title
 _VARIABLE = lazy_compile(r"\b(?:0x)?[0-9a-f]*\d[0-9a-f]*\b")
-_LEVELS = ("error: ", "crit: ", "emerg: ", "alert: ")
+_ERROR_PREFIXES = ("error: ", "crit: ", "emerg: ", "alert: ")
 _FUNCTION = lazy_compile(r"^\s*\w+:\s+")  # the daemon's function, which old versions name first
 
 
@@ -54,7 +54,7 @@ class _ErrorGroup(NamedTuple):
     """All errors of a program on a node that differ only in their numbers."""
 
     first: PastedLine
-    times: int
+    occurrences: int
 
 
 @rule("unexplained-errors", after_others=True)
@@ -65,11 +65,11 @@ def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Itera
     other programs count, too.
     """
     error_groups = _cluster_errors(incident, _explained_messages(incident, findings)) if _errors(incident) else []
-    if is_unanswered(incident, findings):
-        if known := symptom_without_context(_unresolved_lines(incident, error_groups)):
-            yield _symptom_finding(incident, *known)
+    if has_only_notices(incident, findings):
+        if symptom_match := symptom_without_context(_unresolved_lines(incident, error_groups)):
+            yield _symptom_finding(incident, *symptom_match)
             return
-        error_groups = _with_pasted(incident, error_groups)
+        error_groups = _with_pasted_errors(incident, error_groups)
     if error_groups:
         finding, event = _finding(incident, error_groups), error_groups[0].first.event
         known_finding = finding_for_message(incident, event) if event and len(error_groups) == 1 else None
@@ -84,10 +84,12 @@ def _cluster_errors(incident: Incident, covered: set[str]) -> list[_ErrorGroup]:
     """Group the errors of daemons and agents that are not `covered`: critical first, then by clarity and frequency."""
     groups: dict[tuple[str | None, ...], list[Event]] = defaultdict(list)
     set_up_us = end_of_set_up(incident)
-    for event, shape in _errors(incident).items():
-        if shape not in covered and not (is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text)):
+    for event, normalized_text in _errors(incident).items():
+        if normalized_text not in covered and not (
+            is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text)
+        ):
             writer = base_name(event.resource or "") or event.program or crashed_script(event.text)
-            groups[writer, event.writer, shape].append(event)
+            groups[writer, event.writer, normalized_text].append(event)
     ranked = sorted(
         groups.items(), key=lambda pair: (pair[1][0].level != "crit", -clarity(pair[1][0].text), -len(pair[1]))
     )
@@ -117,7 +119,7 @@ def _unresolved_lines(incident: Incident, error_groups: Sequence[_ErrorGroup]) -
     ]
 
 
-def _with_pasted(incident: Incident, error_groups: list[_ErrorGroup]) -> list[_ErrorGroup]:
+def _with_pasted_errors(incident: Incident, error_groups: list[_ErrorGroup]) -> list[_ErrorGroup]:
     """Prefer the pasted errors if one is clearer than the cluster's. If there are no errors, fall back to warnings."""
     lines = [line for line in unresolved_lines(incident) if line.is_sure]
     others = [line for line in lines if not (line.event and _is_error(line.event))]
@@ -172,26 +174,33 @@ def _explained_messages(incident: Incident, findings: Sequence[Finding]) -> set[
     symptoms: dict[str | None, set[str | None]] = defaultdict(set)
     for finding in findings:
         symptoms[finding.node].add(finding.symptom)
-    rows = {node: [row for row in daemon_symptoms() if row.id in reported] for node, reported in symptoms.items()}
+    symptoms_by_node = {
+        node: [symptom for symptom in daemon_symptoms() if symptom.id in reported]
+        for node, reported in symptoms.items()
+    }
     errors = [finding for finding in findings if finding.resource and finding.severity == "error"]
     subjects = {base_name(finding.resource or "") for finding in errors}
     solved = {base_name(finding.resource or "") for finding in errors if finding.confidence == CERTAIN}
-    shapes = {_normalized(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)}
-    for event, shape in _errors(incident).items():
+    normalized_texts = {
+        _normalized(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)
+    }
+    for event, normalized_text in _errors(incident).items():
         is_reaction = base_name(event.resource or "") in (solved if event.kind.startswith("agent-") else subjects)
         if (
             is_reaction
             or Source(event.file, event.line) in quoted
-            or _belongs_to_symptom(event, rows.get(event.writer, []))
+            or _belongs_to_symptom(event, symptoms_by_node.get(event.writer, []))
         ):
-            shapes.add(shape)
-    return shapes
+            normalized_texts.add(normalized_text)
+    return normalized_texts
 
 
 def _belongs_to_symptom(event: Event, reported: list[Symptom]) -> bool:
     """Say whether a message is another wording of a symptom that is `reported` for its node, or follows from one."""
-    known = symptom_of(event.program, event.text[:MAX_TEXT_LENGTH]) if reported else None
-    return known is not None and any(row is known[0] or explains(row, known[0]) for row in reported)
+    symptom_match = symptom_of(event.program, event.text[:MAX_TEXT_LENGTH]) if reported else None
+    return symptom_match is not None and any(
+        symptom is symptom_match[0] or explains(symptom, symptom_match[0]) for symptom in reported
+    )
 
 
 @per_incident
@@ -201,13 +210,15 @@ def _errors(incident: Incident) -> dict[Event, str]:
         event for event in filter(_is_error, incident.event_rows) if not event.kind.startswith(_HANDLED_KIND_PREFIXES)
     ]
     distinct = {(event.kind, event.text): event for event in errors}
-    shapes = {key: _normalized(event) for key, event in distinct.items()}
-    return {event: shapes[event.kind, event.text] for event in errors}
+    normalized_texts = {key: _normalized(event) for key, event in distinct.items()}
+    return {event: normalized_texts[event.kind, event.text] for event in errors}
 
 
 def _is_error(event: Event) -> bool:
     """Say whether a line is an error; a line that was copied without its header can begin with the level."""
-    return event.level in _ERROR_LEVELS or (event.level is None and event.text.lstrip()[:7].lower().startswith(_LEVELS))
+    return event.level in _ERROR_LEVELS or (
+        event.level is None and event.text.lstrip()[:7].lower().startswith(_ERROR_PREFIXES)
+    )
 
 
 def _message_of(event: Event) -> str:
@@ -223,7 +234,7 @@ def _normalized(event: Event) -> str:
     return _VARIABLE.sub("N", _message_of(event))
 
 
-def _writer(line: PastedLine, unknown: str) -> str:
+def _writer_label(line: PastedLine, unknown: str) -> str:
     writer = line.writer or unknown
     if line.event and line.event.kind == "agent-output" and line.event.operation:
         writer = Phrase("The {operation} of {resource}", operation=line.event.operation, resource=writer)
@@ -234,7 +245,9 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
     """Return the finding for unrecognized errors."""
     first = error_groups[0].first
     title = Phrase(
-        "{writer} reports: {words}", writer=_writer(first, Phrase("The log")), words=first.message[:_MAX_MESSAGE_LENGTH]
+        "{writer} reports: {words}",
+        writer=_writer_label(first, Phrase("The log")),
+        words=first.message[:_MAX_MESSAGE_LENGTH],
     )
     if len(error_groups) > 1:
         counted = Phrase.counted(
@@ -258,7 +271,7 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
                 also_relevant(line.writer, bare_message(line.message).rstrip(".! "), quotes(incident, [line.source]))
                 for line in others
             ),
-            *_how_often(error_groups),
+            *_error_count_parts(error_groups),
         ),
         node=first.node,
         time=utc(first.event and first.event.time_us),
@@ -273,10 +286,10 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
     )
 
 
-def _how_often(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
+def _error_count_parts(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
     is_dated = any(group.first.event and group.first.event.time_us for group in error_groups)
     programs = listed(filter(None, (group.first.writer for group in error_groups)))
-    if is_dated and programs and (count := sum(group.times for group in error_groups)) > 1:
+    if is_dated and programs and (count := sum(group.occurrences for group in error_groups)) > 1:
         sentence = Phrase.counted(
             "{count} line with an error from {programs}.",
             "{count} lines with errors from {programs}.",
@@ -286,11 +299,11 @@ def _how_often(error_groups: list[_ErrorGroup]) -> Iterator[Part]:
         yield Part(Aspect.CAUSE, sentence)
 
 
-def _symptom_finding(incident: Incident, found: FoundSymptom, line: PastedLine) -> Finding:
+def _symptom_finding(incident: Incident, symptom_match: FoundSymptom, line: PastedLine) -> Finding:
     """Return the finding for an error that matches an agent's symptom, although no failed operation is known."""
     draft = Finding(confidence=LIKELY, node=line.node, evidence=quotes(incident, [line.source]))
-    writer = _writer(line, Phrase("A service"))
+    writer = _writer_label(line, Phrase("A service"))
     frame = FindingFrame(lambda fault: Phrase("{writer} reports a problem: {fault}", writer=writer, fault=fault))
     return investigate_draft(
-        incident, draft, Trouble(TroubleKind.MESSAGE, None, line.node), frame, found._replace(agent_known=False)
+        incident, draft, Trouble(TroubleKind.MESSAGE, None, line.node), frame, symptom_match._replace(agent_known=False)
     )

@@ -45,35 +45,35 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 _CANNOT_FORM = "corosync-cannot-form"
-_FAILED = lazy_compile(r"Monitoring of \S+ failed")
+_MONITORING_FAILED = lazy_compile(r"Monitoring of \S+ failed")
 
 
-def links_down(incident: Incident, claimed: Collection[str]) -> Iterator[Finding]:
+def link_findings(incident: Incident, explained_facts: Collection[str]) -> Iterator[Finding]:
     """Report each link that went down without the loss of a node, and the nodes to which there is no link left.
 
-    `claimed` are the facts that findings on a ping target or a watched interface explain.
+    `explained_facts` are the facts that findings on a ping target or a watched interface explain.
     """
-    isolated = list(_all_rings_faulty(incident))
+    isolated = list(_all_rings_faulty_findings(incident))
     yield from isolated
     links = (
         fact
         for fact in facts_of(incident, FactKind.LINK_DOWN)
-        if fact.id not in claimed and (fact.others or not isolated)
+        if fact.id not in explained_facts and (fact.others or not isolated)
     )
-    down = grouped((link for link in links if not _is_explained(incident, link)), lambda link: link.detail)
+    down = grouped((link for link in links if not _is_explained_by_departure(incident, link)), lambda link: link.detail)
     silences = list(last_silences(incident))
     no_link_reports = [silence.report for silence in silences if silence.report.kind == "link-lost"]
-    if found := [_link_down(incident, losses, no_link_reports) for losses in down.values()] or list(
-        _interface_down(incident)
+    if findings := [_link_down_finding(incident, losses, no_link_reports) for losses in down.values()] or list(
+        _interface_down_findings(incident)
     ):
-        yield from found
+        yield from findings
     else:
-        yield from [_no_link(incident, report) for report in no_link_reports] or [
-            _lost_token(incident, silence) for silence in silences[:1]
+        yield from [_no_link_finding(incident, report) for report in no_link_reports] or [
+            _lost_token_finding(incident, silence) for silence in silences[:1]
         ]
 
 
-def _is_explained(incident: Incident, link: Fact) -> bool:
+def _is_explained_by_departure(incident: Incident, link: Fact) -> bool:
     """Say whether a node's departure explains a lost link.
 
     An undated loss is explained by any departure or recovery.
@@ -84,7 +84,7 @@ def _is_explained(incident: Incident, link: Fact) -> bool:
     return bool(others or departures(incident)) or cluster_recovered_after(incident, link.sources[0], None)
 
 
-def _interface_down(incident: Incident) -> Iterator[Finding]:
+def _interface_down_findings(incident: Incident) -> Iterator[Finding]:
     """Report the nodes whose corosync last reported its own interface as down, unless a node was lost."""
     last = {event.writer: event for event in events_of(incident, "link-state") if "network interface" in event.text}
     for node, event in last.items():
@@ -102,7 +102,7 @@ def _interface_down(incident: Incident) -> Iterator[Finding]:
             )
 
 
-def _all_rings_faulty(incident: Incident) -> Iterator[Finding]:
+def _all_rings_faulty_findings(incident: Incident) -> Iterator[Finding]:
     """Report the nodes that cannot form a cluster while both rings of corosync 1 or 2 are FAULTY.
 
     The general message on the cluster is quoted, so that it gets no finding of its own.
@@ -147,7 +147,7 @@ def _faulty_rings(incident: Incident, node: str | None) -> list[Event]:
     return list(faulty.values())
 
 
-def _lost_token(incident: Incident, silence: Silence) -> Finding:
+def _lost_token_finding(incident: Incident, silence: Silence) -> Finding:
     """Return the finding that corosync lost contact, with the fault of a network card and the fencing that followed."""
     event = silence.report
     card = card_fault(incident, event.writer, event.time_us)
@@ -168,7 +168,7 @@ def _lost_token(incident: Incident, silence: Silence) -> Finding:
     )
 
 
-def _no_link(incident: Incident, event: Event) -> Finding:
+def _no_link_finding(incident: Incident, event: Event) -> Finding:
     """Return the finding that the last link to a node is down."""
     peer = _peer(incident, event.value or "")
     return Finding(
@@ -193,7 +193,7 @@ def _peer(incident: Incident, node_id: str) -> str:
     return node_names(incident).get(node_id) or label_for_node_id(node_id)
 
 
-def _link_down(incident: Incident, losses: list[Fact], no_link_reports: list[Event]) -> Finding:
+def _link_down_finding(incident: Incident, losses: list[Fact], no_link_reports: list[Event]) -> Finding:
     """Return the finding for one link or ring, which several nodes may have lost.
 
     `no_link_reports` say that none is left.
@@ -209,7 +209,7 @@ def _link_down(incident: Incident, losses: list[Fact], no_link_reports: list[Eve
         title=headline(incident, link),
         cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault) if card else "",
         parts=(
-            *_ring_address(incident, [link]),
+            *_ring_address_parts(incident, [link]),
             Part(Aspect.CAUSE, Phrase("corosync then reported that it had no link left.") if last else ""),
         ),
         node=node,
@@ -225,7 +225,7 @@ def _link_down(incident: Incident, losses: list[Fact], no_link_reports: list[Eve
     )
 
 
-def _ring_address(incident: Incident, links: list[Fact]) -> Iterator[Part]:
+def _ring_address_parts(incident: Incident, links: list[Fact]) -> Iterator[Part]:
     """Yield the address of a corosync 1 or 2 ring, which identifies its interface."""
     for link in links:
         reports = logged_during(incident, link.node, link.span, "link-state")
@@ -235,16 +235,18 @@ def _ring_address(incident: Incident, links: list[Fact]) -> Iterator[Part]:
             yield Part(Aspect.CAUSE, Phrase("That ring uses the address {address}.", address=report.node))
 
 
-def watched_interfaces(incident: Incident) -> Iterator[Finding]:
+def ethmonitor_findings(incident: Incident) -> Iterator[Finding]:
     """Yield a finding for each interface that ethmonitor declared down."""
     lines = (event for event in events_of(incident, "agent-error", "agent-warning") if event.program == "ethmonitor")
-    reports = distinct_events(line for line in lines if line.resource and line.time_us and _FAILED.search(line.text))
+    reports = distinct_events(
+        line for line in lines if line.resource and line.time_us and _MONITORING_FAILED.search(line.text)
+    )
     for group in grouped(reports, lambda event: (event.resource, event.writer)).values():
         if error := next((event for event in group if event.kind == "agent-error"), None):
-            yield _dead_interface(incident, error)
+            yield _dead_interface_finding(incident, error)
 
 
-def _dead_interface(incident: Incident, error: Event) -> Finding:
+def _dead_interface_finding(incident: Incident, error: Event) -> Finding:
     node, monitor, time_us = error.writer, error.resource or "", error.time_us or 0
     card, links = card_fault(incident, node, time_us), links_of_node(incident, node, time_us)
     return Finding(
@@ -254,8 +256,8 @@ def _dead_interface(incident: Incident, error: Event) -> Finding:
         cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault) if card else "",
         parts=(
             *fact_parts(incident, links[:1]),
-            *_ring_address(incident, links[:1]),
-            *planned_moves(incident, node, time_us),
+            *_ring_address_parts(incident, links[:1]),
+            *planned_move_parts(incident, node, time_us),
         ),
         node=node,
         time=utc(time_us),
@@ -275,7 +277,7 @@ def _dead_interface(incident: Incident, error: Event) -> Finding:
     )
 
 
-def planned_moves(incident: Incident, node: str | None, time_us: int) -> Iterator[Part]:
+def planned_move_parts(incident: Incident, node: str | None, time_us: int) -> Iterator[Part]:
     """Yield the moves that the scheduler planned after a node lost a network. They may not have been carried out."""
     if plans := planned_moves_off(incident, node, time_us):
         names = abbreviated_list(list(dict.fromkeys(plan.resource or "" for plan in plans)))

@@ -20,8 +20,8 @@ from ha_report.knowledge.confidence import LIKELY
 from ha_report.numerals import whole_number
 from ha_report.translation import Phrase
 
-_PORT = 5405
-_DEFAULTS = {"mcastport": str(_PORT), "knet_transport": "udp"}  # the others depend on the version
+_DEFAULT_PORT = 5405
+_DEFAULTS = {"mcastport": str(_DEFAULT_PORT), "knet_transport": "udp"}  # the others depend on the version
 
 
 @rule("cluster-network-setup")
@@ -40,12 +40,12 @@ def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
         for file in incident.facts
         if file.file in configured and isinstance(file.facts, StackFacts)
     }
-    yield from _differences(incident, {node: facts for node, facts in files.items() if node})
+    yield from _config_difference_findings(incident, {node: facts for node, facts in files.items() if node})
     for network in last_networks(incident):
         if (facts := files.get(network.node) or files.get(None)) is not None:
-            yield from _unusable_addresses(incident, network, facts)
-    yield from _firewalls(incident, list(files.values()))
-    yield from _closed_ports(incident, list(files.values()))
+            yield from _unusable_address_findings(incident, network, facts)
+    yield from _blocking_rule_findings(incident, list(files.values()))
+    yield from _closed_port_findings(incident, list(files.values()))
 
 
 def _finding(incident: Incident, node: str | None, title: str, proof: list[Source], remedy: tuple[str, ...]) -> Finding:
@@ -73,11 +73,14 @@ def _settings(facts: StackFacts) -> dict[str, tuple[str, Source]]:
     return settings
 
 
-def _differences(incident: Incident, files: Mapping[str, StackFacts]) -> Iterator[Finding]:
+def _config_difference_findings(incident: Incident, files: Mapping[str, StackFacts]) -> Iterator[Finding]:
     """Report the first setting that is not the same on all nodes."""
     settings = {node: _settings(facts) for node, facts in sorted(files.items())}
-    for name in dict.fromkeys(name for found in settings.values() for name in found):
-        values = {node: found.get(name, (Phrase("not set"), files[node].source)) for node, found in settings.items()}
+    for name in dict.fromkeys(name for node_settings in settings.values() for name in node_settings):
+        values = {
+            node: node_settings.get(name, (Phrase("not set"), files[node].source))
+            for node, node_settings in settings.items()
+        }
         if len({value for value, _ in values.values()}) > 1:
             description = listed(
                 Phrase("{value} on {node}", value=value, node=node) for node, (value, _) in values.items()
@@ -90,7 +93,7 @@ def _differences(incident: Incident, files: Mapping[str, StackFacts]) -> Iterato
             return
 
 
-def _unusable_addresses(incident: Incident, network: NodeNetwork, facts: StackFacts) -> Iterator[Finding]:
+def _unusable_address_findings(incident: Incident, network: NodeNetwork, facts: StackFacts) -> Iterator[Finding]:
     """Yield findings for a node's addresses in corosync.conf that it lacks, or whose interface is down."""
     down = {base_interface_name(nic.name): nic for nic in network.interfaces if nic.up is False or nic.carrier is False}
     remedy = (
@@ -109,9 +112,11 @@ def _unusable_addresses(incident: Incident, network: NodeNetwork, facts: StackFa
                 yield _finding(incident, network.node, title, [nic.source, member.source], remedy)
 
 
-def _firewalls(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
+def _blocking_rule_findings(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
     """Report the nodes with a rule against corosync's port, or against the address of a node."""
-    ports = {whole_number(facts.shared_settings.get("mcastport")) or _PORT for facts in files} or {_PORT}
+    ports = {whole_number(facts.shared_settings.get("mcastport")) or _DEFAULT_PORT for facts in files} or {
+        _DEFAULT_PORT
+    }
     addresses = {None, *(address for facts in files for member in facts.nodes for address in member.addresses)}
     for owner, machine in machine_facts(incident):
         proof = [
@@ -129,7 +134,7 @@ def _firewalls(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]
             yield _finding(incident, owner, title, proof, (remove, *listing))
 
 
-def _closed_ports(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
+def _closed_port_findings(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
     """Report the nodes whose firewall refuses corosync's port because no rule accepts it.
 
     Such a firewall lets in replies to the node's own packets, which can be enough.  So it is blamed only where nothing
@@ -137,14 +142,16 @@ def _closed_ports(incident: Incident, files: list[StackFacts]) -> Iterator[Findi
     """
     if not files or files[0].shared_settings.get("knet_transport", "udp") != "udp":
         return
-    port = whole_number(files[0].shared_settings.get("mcastport")) or _PORT
+    port = whole_number(files[0].shared_settings.get("mcastport")) or _DEFAULT_PORT
     had_contact = _nodes_with_contact(incident)
     for node, firewalls in _closed_firewalls(incident).items():
         if node not in had_contact and not any(
             port in ports for firewall in firewalls for ports in firewall.open_udp_ports
         ):
             title = Phrase("The firewall of {node} does not open corosync's port {port}/udp", node=node, port=str(port))
-            remedy = _open_port(node, port, with_firewalld=any(firewall.is_firewalld for firewall in firewalls))
+            remedy = _steps_to_open_port(
+                node, port, with_firewalld=any(firewall.is_firewalld for firewall in firewalls)
+            )
             yield _finding(incident, node, title, [firewall.source for firewall in firewalls], remedy)._replace(
                 parts=()
             )
@@ -165,10 +172,10 @@ def _nodes_with_contact(incident: Incident) -> set[str | None]:
     return {node for group in groups if len(group) > 1 for node in group}
 
 
-def _open_port(node: str, port: int, *, with_firewalld: bool) -> tuple[str, ...]:
+def _steps_to_open_port(node: str, port: int, *, with_firewalld: bool) -> tuple[str, ...]:
     if not with_firewalld:
         return (Phrase("On {node}, accept that port from the other nodes, also in the saved rules.", node=node),)
-    opening = "service=high-availability" if port == _PORT else f"port={port}/udp"
+    opening = "service=high-availability" if port == _DEFAULT_PORT else f"port={port}/udp"
     return (
         Phrase("Open it on {node}. Add --zone if corosync's interface is not in the default zone:", node=node),
         networking.OPEN_FIREWALLD.given(opening=opening).on(node),

@@ -15,8 +15,8 @@ from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.diagnosis.investigation.node_hypotheses import WHY_FROZEN, token_timeout_parts
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.network.cluster_links import links_down, planned_moves, watched_interfaces
-from ha_report.diagnosis.rules.network.split_brain import frozen_hosts, separate_clusters
+from ha_report.diagnosis.rules.network.cluster_links import ethmonitor_findings, link_findings, planned_move_parts
+from ha_report.diagnosis.rules.network.split_brain import frozen_host_sentences, separate_clusters_finding
 from ha_report.incident.cluster_config.lookups import is_user_service, property_source
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
@@ -56,17 +56,17 @@ def network_link_lost(incident: Incident) -> Iterator[Finding]:
     """
     for partition in partitions(incident):
         if not is_split_brain(incident, partition):
-            yield _cut_off(incident, partition)
+            yield _partition_finding(incident, partition)
     separated = separated_nodes(incident)
     if separated is not None and not partitions(incident) and not both_run_resources(incident, separated):
-        yield separate_clusters(incident, separated)
-    watched = [*_lost_ping_findings(incident), *watched_interfaces(incident)]
-    yield from watched
-    yield from links_down(incident, {fact for finding in watched for fact in finding.claim.facts})
-    yield from _pauses(incident)
+        yield separate_clusters_finding(incident, separated)
+    connectivity_findings = [*_lost_ping_findings(incident), *ethmonitor_findings(incident)]
+    yield from connectivity_findings
+    yield from link_findings(incident, {fact for finding in connectivity_findings for fact in finding.claim.facts})
+    yield from _pause_findings(incident)
 
 
-def _cut_off(incident: Incident, partition: Partition) -> Finding:
+def _partition_finding(incident: Incident, partition: Partition) -> Finding:
     """Return the finding for a partition.
 
     If the sides are equal, neither counts as cut off, whichever won the fence race.
@@ -76,7 +76,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     absent = [loss.fact for loss in losses if loss.absence and loss.onset is Onset.CUT_OFF]
     fact = absent[0] if len(absent) == len(nodes) == 1 else split
     still_split = split_facts(incident).get(None) if partition is partitions(incident)[-1] else None
-    conclusion = _cause_of_split(incident, partition, fact)
+    conclusion = _partition_conclusion(incident, partition, fact)
     reports = [departure.reports[0] for departure in partition.departures][:3]
     stalls = stalls_of_split(incident, partition)
     sources: list[Source | Event] = [
@@ -103,7 +103,7 @@ def _cut_off(incident: Incident, partition: Partition) -> Finding:
     )
 
 
-def _cause_of_split(incident: Incident, partition: Partition, fact: Fact) -> Finding:
+def _partition_conclusion(incident: Incident, partition: Partition, fact: Fact) -> Finding:
     """Return the title, cause and steps: a frozen host, else a network card or the change just before."""
     stalls = stalls_of_split(incident, partition)
     if len(stalls) == 1 and (frozen := stalls[0].node):
@@ -115,7 +115,7 @@ def _cause_of_split(incident: Incident, partition: Partition, fact: Fact) -> Fin
             parts=token_timeout_parts(incident, frozen),
             remedy=steps,
         )
-    finding = _with_network_fault(incident, partition, fact)
+    finding = _network_fault_conclusion(incident, partition, fact)
     suspect = suspect_of_loss(incident, _nodes(partition), partition.begin_us)
     if suspect is None:
         return finding
@@ -123,7 +123,7 @@ def _cause_of_split(incident: Incident, partition: Partition, fact: Fact) -> Fin
     return finding._replace(title=finding.title + suspect.clause, parts=suspect.parts, remedy=(*suspect.steps, *steps))
 
 
-def _with_network_fault(incident: Incident, partition: Partition, fact: Fact) -> Finding:
+def _network_fault_conclusion(incident: Incident, partition: Partition, fact: Fact) -> Finding:
     for node in partition.cut_off or _nodes(partition):
         if card := card_fault(incident, node, fact.time_us) or card_fault(incident, node, partition.begin_us):
             why = card.fault if node == fact.node else Phrase("on {node}, {fault}", node=node, fault=card.fault)
@@ -138,7 +138,7 @@ def _with_network_fault(incident: Incident, partition: Partition, fact: Fact) ->
     )
     return Finding(
         title=headline(incident, fact),
-        cause=Phrase.joined(frozen_hosts(incident, partition)) or cause,
+        cause=Phrase.joined(frozen_host_sentences(incident, partition)) or cause,
         remedy=(step, LINKS, networking.INTERFACES, *second_link_advice(incident)),
     )
 
@@ -151,13 +151,13 @@ def _lost_ping_findings(incident: Incident) -> Iterator[Finding]:
     """Yield the nodes with a ping attribute that fell to 0, unless it keeps a resource down, which is another finding."""
     banning = banning_attributes(incident)
     losses = [fact for fact in facts_of(incident, FactKind.PING_LOST) if fact.detail not in banning]
-    yield from (_lost_ping(incident, loss) for loss in losses if loss.how == "fell")
+    yield from (_ping_drop_finding(incident, loss) for loss in losses if loss.how == "fell")
     for name, _, connected in nodes_without_ping(incident):
-        if shown := [loss for loss in losses if loss.how == "found" and loss.detail == name]:
-            yield _shown_without_ping(incident, shown, connected)
+        if status_losses := [loss for loss in losses if loss.how == "found" and loss.detail == name]:
+            yield _zero_ping_status_finding(incident, status_losses, connected)
 
 
-def _shown_without_ping(incident: Incident, losses: list[Fact], others: list[str]) -> Finding:
+def _zero_ping_status_finding(incident: Incident, losses: list[Fact], others: list[str]) -> Finding:
     """Return the finding that a status output shows the ping attribute of some nodes at 0."""
     name, nodes = losses[0].detail or "", [loss.node or "" for loss in losses]
     stopped = [resource for resource in stopped_everywhere(incident) if is_user_service(incident, resource)]
@@ -186,7 +186,7 @@ def _shown_without_ping(incident: Incident, losses: list[Fact], others: list[str
     )
 
 
-def _lost_ping(incident: Incident, loss: Fact) -> Finding:
+def _ping_drop_finding(incident: Incident, loss: Fact) -> Finding:
     node, time_us = loss.node, loss.time_us or 0
     back_us = loss.end.latest_us if loss.end else None
     links, outages = links_of_node(incident, node, time_us), outages_after_network_loss(incident, node, time_us)
@@ -201,7 +201,7 @@ def _lost_ping(incident: Incident, loss: Fact) -> Finding:
             over_us=None if any(fact.lasts for fact in outages) else back_us,
         ),
         title=headline(incident, loss, Phrase("{name} fell to 0", name=loss.detail)),
-        parts=(*fact_parts(incident, links[:1]), *planned_moves(incident, node, time_us)),
+        parts=(*fact_parts(incident, links[:1]), *planned_move_parts(incident, node, time_us)),
         node=node,
         time=utc(loss.time_us),
         evidence=quotes(incident, [*loss.sources, *reports[:2]]),
@@ -218,11 +218,11 @@ def _lost_ping(incident: Incident, loss: Fact) -> Finding:
     )
 
 
-def _pauses(incident: Incident) -> Iterator[Finding]:
+def _pause_findings(incident: Incident) -> Iterator[Finding]:
     """Report the hosts that were frozen for a second or more, which looks like a lost network to the cluster."""
     before_losses = (episode.reporter_stall or episode.stall for episode in episodes(incident).values())
-    known = {stall.node for stall in before_losses if stall}  # covered by the finding for that loss
-    unreported = (stall for stall in facts_of(incident, FactKind.STALLED) if stall.node not in known)
+    reported_nodes = {stall.node for stall in before_losses if stall}  # covered by the finding for that loss
+    unreported = (stall for stall in facts_of(incident, FactKind.STALLED) if stall.node not in reported_nodes)
     for node, stalls in grouped(unreported, lambda stall: stall.node).items():
         longest = max(stalls, key=stall_seconds)
         repeats = Phrase(", the longest of {count} pauses", count=f"{len(stalls):,}") if len(stalls) > 1 else ""

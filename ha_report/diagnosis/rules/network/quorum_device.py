@@ -49,13 +49,13 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
             verify=(Phrase("The Qdevice row must show a vote:"), QUORUM),
             claim=Claim(lacks_redundancy=bool(facts.quorate)),
         )
-        yield _with_report(incident, finding)
+        yield _with_known_cause(incident, finding)
 
 
-def _with_report(incident: Incident, finding: Finding) -> Finding:
+def _with_known_cause(incident: Incident, finding: Finding) -> Finding:
     """Return the finding with the cause that the files show, in place of the possible causes."""
-    report = next(why_no_device_vote(incident), None)
-    if report is None or not (report.file and report.line):
+    reason = next(why_no_device_vote(incident), None)
+    if reason is None or not (reason.file and reason.line):
         return finding
-    cause = Part(Aspect.CAUSE, report.text + ".", quotes(incident, [Source(report.file, report.line)]))
-    return finding._replace(parts=(cause,), remedy=report.steps)
+    cause = Part(Aspect.CAUSE, reason.text + ".", quotes(incident, [Source(reason.file, reason.line)]))
+    return finding._replace(parts=(cause,), remedy=reason.steps)

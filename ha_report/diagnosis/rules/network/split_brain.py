@@ -72,13 +72,13 @@ def split_brain(incident: Incident) -> Iterator[Finding]:
     """Say that parts of the cluster ran separately, each with its own DC, and which resources ran on both, and for how long."""
     for partition in partitions(incident):
         if is_split_brain(incident, partition):
-            yield _split(incident, partition)
+            yield _split_brain_finding(incident, partition)
     separated = separated_nodes(incident)
     if separated is not None and not partitions(incident) and both_run_resources(incident, separated):
-        yield separate_clusters(incident, separated)
+        yield separate_clusters_finding(incident, separated)
 
 
-def _multiply_active(incident: Incident, partition: Partition) -> list[str]:
+def _multiply_active_resources(incident: Incident, partition: Partition) -> list[str]:
     """Return the resources that ran twice, addresses first."""
     names = {run.resource for run, _ in concurrent_runs_during(incident, partition)}
     return sorted(names, key=lambda name: (not _is_address(incident, name), name))
@@ -98,8 +98,8 @@ def _split_title(incident: Incident, split: Fact, names: list[str]) -> Phrase:
     )
 
 
-def _split(incident: Incident, partition: Partition) -> Finding:
-    names, split = _multiply_active(incident, partition), fact_of_partition(incident, partition)
+def _split_brain_finding(incident: Incident, partition: Partition) -> Finding:
+    names, split = _multiply_active_resources(incident, partition), fact_of_partition(incident, partition)
     is_still_split = reunion_us(incident, partition) is None
     return Finding(
         severity="warning" if not is_still_split and is_stopped_on_all_nodes(incident) else "error",
@@ -112,7 +112,11 @@ def _split(incident: Incident, partition: Partition) -> Finding:
         time=utc(partition.begin_us),
         evidence=quotes(incident, _split_sources(incident, partition)),
         remedy=(
-            *(_join_sides(incident, partition, names) if is_still_split else [Phrase("Repair the cluster network.")]),
+            *(
+                _steps_to_join_sides(incident, partition, names)
+                if is_still_split
+                else [Phrase("Repair the cluster network.")]
+            ),
             *second_link_advice(incident),
             *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
             *(() if stops_without_quorum(incident) else require_quorum(incident)),
@@ -127,14 +131,14 @@ def _split(incident: Incident, partition: Partition) -> Finding:
 
 
 def _split_cause(incident: Incident, partition: Partition) -> Iterator[str]:
-    yield from frozen_hosts(incident, partition)
+    yield from frozen_host_sentences(incident, partition)
     if fencing_is_off(incident):
         yield Phrase("Fencing is off, so neither partition confirmed that the other was down.")
     if not stops_without_quorum(incident):
         yield Phrase("Because of no-quorum-policy=ignore, each partition kept running resources without quorum.")
 
 
-def frozen_hosts(incident: Incident, partition: Partition) -> Iterator[str]:
+def frozen_host_sentences(incident: Incident, partition: Partition) -> Iterator[str]:
     """Yield a sentence for each host that reported a pause at the time of a split."""
     for stall in stalls_of_split(incident, partition):
         yield describe_start(incident, [stall]).sentence
@@ -152,13 +156,13 @@ def _split_sources(incident: Incident, partition: Partition) -> Iterator[Source 
     yield property_source(incident, "no-quorum-policy")
 
 
-def _join_sides(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
+def _steps_to_join_sides(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
     """Yield the steps to end a split brain. Stopping one side is urgent, since the data keeps diverging."""
     stopped_side = Phrase("each node that you take down")
-    yield from _choose_side(incident, partition, names)
+    yield from _steps_to_choose_side(incident, partition, names)
     yield Phrase("Stop the cluster on the other side. This interrupts what runs there:")
     yield stop_cluster(incident, stopped_side)
-    yield from _find_fault(incident)
+    yield from _steps_to_find_fault(incident)
     yield Phrase(
         "Once the network is working again, save or merge what the stopped side has written since the split, if you need it. DRBD and replicated databases there need a resync from the side that you kept, which overwrites it.",
     )
@@ -166,7 +170,7 @@ def _join_sides(incident: Incident, partition: Partition, names: list[str]) -> I
     yield start_cluster(incident).on(stopped_side)
 
 
-def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
+def _steps_to_choose_side(incident: Incident, partition: Partition, names: list[str]) -> Iterator[str]:
     """Yield advice on which side to keep, and which side the clients probably reach."""
     yield Phrase(
         "Decide quickly which side to keep: both are running {names|the same resources}, and their data is diverging. Keep the side that"
@@ -186,7 +190,7 @@ def _choose_side(incident: Incident, partition: Partition, names: list[str]) -> 
             return
 
 
-def _find_fault(incident: Incident) -> Iterator[str]:
+def _steps_to_find_fault(incident: Incident) -> Iterator[str]:
     """Yield the steps to find what separates the nodes."""
     if is_heartbeat(incident):
         yield Phrase("On each node, check which links are down:")
@@ -198,12 +202,12 @@ def _find_fault(incident: Incident) -> Iterator[str]:
         yield from (show_links(incident), networking.NFTABLES_RULES, networking.IPTABLES_RULES)
 
 
-def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
+def separate_clusters_finding(incident: Incident, separated: SeparatedNodes) -> Finding:
     """Return the finding that the nodes run as separate clusters, with the reason if it is known."""
     nodes = listed(separated.nodes)
     stopped = stopped_everywhere(incident) if lacks_quorum_by_split(incident) else []
     down = [name for name in stopped if is_user_service(incident, name) and is_down_now(incident, name)]
-    title = Phrase("{nodes} are running as separate clusters: {why}", nodes=nodes, why=_why_separate(separated))
+    title = Phrase("{nodes} are running as separate clusters: {why}", nodes=nodes, why=_separation_clause(separated))
     states = [
         *facts_of(incident, FactKind.NO_QUORUM),
         *(fact for name in down for fact in facts_of_resource(incident, name, FactKind.DOWN)),
@@ -224,21 +228,21 @@ def separate_clusters(incident: Incident, separated: SeparatedNodes) -> Finding:
         ),
         confidence=confidence,
         title=title,
-        cause=Phrase.joined(_separation(incident, separated)),
+        cause=Phrase.joined(_separation_sentences(incident, separated)),
         parts=(
             Part(Aspect.OPEN, "" if has_cause else _NETWORK_OR_KEYS),
-            Part(Aspect.MEANING, _on_both_sides(incident, separated)),
+            Part(Aspect.MEANING, _duplicate_resources_sentence(incident, separated)),
         ),
         node=separated.nodes[1],
         time=utc(separated.refused[0].time_us if separated.refused else separated.time_us),
         evidence=(*separated.lines, *quotes(incident, [*separated.refused, *_first_key_errors(incident, separated)])),
-        remedy=tuple(_end_separation(incident, separated)),
+        remedy=tuple(_steps_to_end_separation(incident, separated)),
         verify=(Phrase("Check that each node sees all the others:"), watch(incident), LINKS),
         references=("corosync.conf(5): crypto_cipher, crypto_hash, keyfile",),
     )
 
 
-def _why_separate(separated: SeparatedNodes) -> Phrase:
+def _separation_clause(separated: SeparatedNodes) -> Phrase:
     for line in separated.loopbacks[:1]:
         return Phrase(
             "corosync on {node} uses the loopback address {address}", node=line.writer, address=str(address_in(line))
@@ -259,7 +263,7 @@ def _keys_differ(incident: Incident, separated: SeparatedNodes) -> bool:
     return len({key.checksum for key in keys if key and key.checksum}) > 1
 
 
-def _separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
+def _separation_sentences(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
     nodes = {"one": separated.nodes[0], "other": separated.nodes[1]}
     if separated.loopbacks:
         yield Phrase(
@@ -284,7 +288,7 @@ def _separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
         yield Phrase("Both nodes are up, but crm_mon on {one} and crm_mon on {other} contradict each other.", **nodes)
 
 
-def _on_both_sides(incident: Incident, separated: SeparatedNodes) -> str:
+def _duplicate_resources_sentence(incident: Incident, separated: SeparatedNodes) -> str:
     """Return which resources each of the two nodes shows running on itself."""
     sides = [
         {state.id for state in view.snapshot.resources if state.runs and state.node == view.node}
@@ -302,7 +306,7 @@ def _on_both_sides(incident: Incident, separated: SeparatedNodes) -> str:
     )
 
 
-def _end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
+def _steps_to_end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
     if separated.loopbacks:
         names = [event.writer or "" for event in separated.loopbacks]
         yield Phrase(

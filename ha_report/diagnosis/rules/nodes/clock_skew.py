@@ -23,7 +23,7 @@ _TWO_NODES = 2
 _MIN_SAMPLES = 2  # pairs of lines that must agree
 
 
-def _measured_skew(incident: Incident) -> Iterator[Finding]:
+def _measured_skew_findings(incident: Incident) -> Iterator[Finding]:
     """Report the nodes whose clock differs from the median.
 
     With two nodes, the one closer to the collector is the reference.
@@ -50,7 +50,7 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
         title=Phrase(
             "The clock on {node} is {duration} {direction} the clocks of the other nodes",
             node=node.name,
-            duration=_duration(abs(difference_s)),
+            duration=_format_duration(abs(difference_s)),
             direction=Phrase("ahead of") if difference_s > 0 else Phrase("behind"),
         ),
         parts=(Part(Aspect.MEANING, impact),),
@@ -67,7 +67,7 @@ def _clock_finding(incident: Incident, node: CollectedNode, difference_s: float)
     )
 
 
-def _duration(seconds: float) -> str:
+def _format_duration(seconds: float) -> str:
     if seconds >= _HOUR_S:
         return Phrase("{count} h", count=f"{seconds / _HOUR_S:.3g}")
     if seconds >= _MINUTE_S:
@@ -75,15 +75,15 @@ def _duration(seconds: float) -> str:
     return Phrase("{count} s", count=f"{seconds:.3g}")
 
 
-def _skew_in_logs(incident: Incident) -> Iterator[Finding]:
+def _logged_skew_findings(incident: Incident) -> Iterator[Finding]:
     """Report the nodes that, by their clock, began operations before the DC requested them, or much later."""
     differences: dict[tuple[str, str], list[int]] = defaultdict(list)
     lines: dict[tuple[str, str], tuple[Event, Event]] = {}
-    for request, done in _request_pairs(incident):
-        pair, times = (request.writer or "", done.writer or ""), (request.time_us or 0, done.time_us or 0)
-        if not joined_between(incident, request, done):  # else the operation had another request
+    for request, start in _request_pairs(incident):
+        pair, times = (request.writer or "", start.writer or ""), (request.time_us or 0, start.time_us or 0)
+        if not joined_between(incident, request, start):  # else the operation had another request
             differences[pair].append(times[1] - times[0])
-            lines.setdefault(pair, (request, done))
+            lines.setdefault(pair, (request, start))
     for (dc, node), offsets in differences.items():
         offsets.sort()
         median = (offsets[(len(offsets) - 1) // 2] + offsets[len(offsets) // 2]) / 2  # `statistics` is slow to load
@@ -126,9 +126,11 @@ def _request_pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
     requests = _by_operation(
         (event for event in events_of(incident, "action-requested") if event.node != event.writer), "node"
     )
-    done = _by_operation(events_of(incident, "operation-requested", "operation-started") if requests else (), "writer")
+    starts = _by_operation(
+        events_of(incident, "operation-requested", "operation-started") if requests else (), "writer"
+    )
     for key, requested in requests.items():
-        events = [event for event in done.get(key, []) if event.kind == "operation-requested"] or done.get(key, [])
+        events = [event for event in starts.get(key, []) if event.kind == "operation-requested"] or starts.get(key, [])
         if len(events) == len(requested):  # so that they can be paired by their order, without a clock
             yield from (
                 (first, second)
@@ -138,10 +140,10 @@ def _request_pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
 
 
 def _by_operation(events: Iterable[Event], node_field: str) -> dict[tuple[object, ...], list[Event]]:
-    found: dict[tuple[object, ...], list[Event]] = defaultdict(list)
+    groups: dict[tuple[object, ...], list[Event]] = defaultdict(list)
     for event in distinct_events(events):
-        found[getattr(event, node_field), event.resource, event.operation, event.interval_ms or 0].append(event)
-    return found
+        groups[getattr(event, node_field), event.resource, event.operation, event.interval_ms or 0].append(event)
+    return groups
 
 
 @rule("clock-skew")
@@ -151,5 +153,5 @@ def clock_skew(incident: Incident) -> Iterator[Finding]:
     The collector measures the difference.  Without that, it is derived from operations that a node started, by its own
     clock, before another node requested them.
     """
-    measured = list(_measured_skew(incident))
-    yield from measured or _skew_in_logs(incident)
+    measured = list(_measured_skew_findings(incident))
+    yield from measured or _logged_skew_findings(incident)

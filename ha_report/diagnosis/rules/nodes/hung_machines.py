@@ -53,21 +53,21 @@ def node_hung(incident: Incident) -> Iterator[Finding]:
     The resources are then not the cause, and longer timeouts would not help.
     """
     for hang in hangs(incident):
-        unexplained = [failure for failure in hang.timeouts if not _is_explained(incident, failure)]
+        unexplained = [failure for failure in hang.timeouts if not _has_known_cause(incident, failure)]
         if len({failure.resource for failure in unexplained}) > 1:
-            yield _hung(incident, hang, unexplained)
+            yield _hung_node_finding(incident, hang, unexplained)
 
 
-def _is_explained(incident: Incident, failure: Failure) -> bool:
-    found = symptom_of_failure(incident, failure)
-    return found is not None and not found.symptom.restates
+def _has_known_cause(incident: Incident, failure: Failure) -> bool:
+    symptom_match = symptom_of_failure(incident, failure)
+    return symptom_match is not None and not symptom_match.symptom.restates
 
 
-def _hung(incident: Incident, hang: Hang, group: list[Failure]) -> Finding:
+def _hung_node_finding(incident: Incident, hang: Hang, group: list[Failure]) -> Finding:
     node, signs = hang.fact.node or "", list(hang.signs)
     names = list(dict.fromkeys(failure.resource for failure in group))
     frame = _blocking_frame(incident, signs)
-    shown = {event.kind: event for event in reversed(signs)}
+    first_by_kind = {event.kind: event for event in reversed(signs)}
     return Finding(
         claim=Claim(
             resources=tuple(names), facts=ids_of(hang.fact, *(failed_facts(incident)[failure] for failure in group))
@@ -76,13 +76,13 @@ def _hung(incident: Incident, hang: Hang, group: list[Failure]) -> Finding:
         title=headline(
             incident, hang.fact, Phrase("{resources} timed out there together", resources=listed(names, _MAX_NAMED))
         ),
-        cause=Phrase.joined(_reasons(signs, frame)),
+        cause=Phrase.joined(_cause_sentences(signs, frame)),
         parts=(Part(Aspect.RULED_OUT, Phrase("The resources themselves are not the cause.")),),
         node=node,
         time=utc(group[0].time_us),
         evidence=merge_evidence(
             (line for failure in group[:_MAX_NAMED] for line in result_lines(incident, failure)[:1]),
-            quotes(incident, shown.values()),
+            quotes(incident, first_by_kind.values()),
             (frame.line,) if frame else (),
             quotes(incident, signs),
         ),
@@ -109,7 +109,7 @@ def _remedy(incident: Incident, node: str, signs: list[Event], frame: KernelStac
         )
 
 
-def _reasons(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phrase]:
+def _cause_sentences(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phrase]:
     """Yield what the machine reports, the likeliest cause first."""
     values = {
         kind: list(dict.fromkeys(event.value or "" for event in signs if event.kind == kind))
@@ -137,16 +137,16 @@ def _reasons(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phr
 def _blocking_frame(incident: Incident, signs: list[Event]) -> KernelStackFrame | None:
     """Return the first function of a module in the traces of blocked processes."""
     blocked = [event for event in signs if event.kind == "task-blocked"][:_MAX_NAMED]
-    return _frame(line for event in blocked for line in _trace(incident, event))
+    return _first_module_frame(line for event in blocked for line in _trace(incident, event))
 
 
 def _trace(incident: Incident, event: Event) -> list[Evidence]:
     return incident.quotes.around(Source(event.file, event.line), 0, _TRACE_LINES)
 
 
-def _frame(lines: Iterable[Evidence]) -> KernelStackFrame | None:
-    found = ((line, _FUNCTION.search(line.text)) for line in lines)
-    return next((KernelStackFrame(match["function"], match["module"], line) for line, match in found if match), None)
+def _first_module_frame(lines: Iterable[Evidence]) -> KernelStackFrame | None:
+    matches = ((line, _FUNCTION.search(line.text)) for line in lines)
+    return next((KernelStackFrame(match["function"], match["module"], line) for line, match in matches if match), None)
 
 
 @rule("kernel-bug")
@@ -159,14 +159,14 @@ def kernel_bug(incident: Incident) -> Iterator[Finding]:
     for event in events_of(incident, "kernel-bug"):
         if event.writer not in nodes:
             nodes.add(event.writer)
-            yield _bug(incident, event)
+            yield _kernel_bug_finding(incident, event)
 
 
-def _bug(incident: Incident, event: Event) -> Finding:
+def _kernel_bug_finding(incident: Incident, event: Event) -> Finding:
     lines = _trace(incident, event)
     pointer = next((match for line in lines if (match := _INSTRUCTION_POINTER.search(line.text))), None)
     processes = [(line, match["name"]) for line in lines if (match := _PROCESS.search(line.text))][:1]
-    frame = _frame(lines)
+    frame = _first_module_frame(lines)
     node = event.writer or Phrase("the node")
     if frame:
         title = Phrase("The kernel on {node} hit a bug in its module {module}", node=node, module=frame.module)

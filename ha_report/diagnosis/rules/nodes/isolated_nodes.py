@@ -25,7 +25,7 @@ from ha_report.translation import Phrase
 _MEMBERS = lazy_compile(r"\bmembers=(\d+)|Members\[(\d+)\]")
 
 
-def isolated_nodes(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]]:
+def isolated_node_findings(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]]:
     """Yield a finding and the losses for each node that lost quorum and several peers at once, as seen by it alone."""
     groups: dict[tuple[str, datetime | None], list[Episode]] = defaultdict(list)
     for departure, episode in episodes(incident).items():
@@ -36,7 +36,7 @@ def isolated_nodes(incident: Incident) -> Iterator[tuple[Finding, list[Episode]]
         if len(lost) == 1 or is_reported_only_by_cut_off_nodes(incident, lost[0].departure):
             continue
         if quorum := quorum_lost_in(incident, lost[0]):
-            yield _cut_off(incident, node, lost, quorum), lost
+            yield _cut_off_finding(incident, node, lost, quorum), lost
 
 
 def _likely_cause(incident: Incident, node: str, period: TimeRange | None, faults: list[Event]) -> Phrase:
@@ -44,13 +44,13 @@ def _likely_cause(incident: Incident, node: str, period: TimeRange | None, fault
     if faults:
         return Phrase("its network interface {name} failed", name=faults[0].reason)
     reports = logged_during(incident, node, period, "quorum", "membership")
-    counts = [found[1] or found[2] for event in reports if (found := _MEMBERS.search(event.text))]
+    counts = [match[1] or match[2] for event in reports if (match := _MEMBERS.search(event.text))]
     if not counts or counts[-1] == "1":
         return Phrase("most likely it was cut off from the network")
     return Phrase("the network between the parts of the cluster failed, or several nodes went down together")
 
 
-def _cut_off(incident: Incident, node: str, lost: list[Episode], quorum: Fact) -> Finding:
+def _cut_off_finding(incident: Incident, node: str, lost: list[Episode], quorum: Fact) -> Finding:
     first, period = lost[0].departure, trouble_of_episode(incident, lost[0]).period
     changes = logged_during(incident, node, period, "nic-link")
     faults = [event for event in changes if (event.value or "").lower() not in ("up", "gained")]

@@ -15,9 +15,9 @@ from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_nodes
-from ha_report.diagnosis.rules.nodes.machine_endings import loss_headline, silent_end, why_outside
-from ha_report.diagnosis.rules.nodes.offline_nodes import offline_nodes
+from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_findings
+from ha_report.diagnosis.rules.nodes.machine_endings import abrupt_log_end_part, loss_headline, no_rejoin_parts
+from ha_report.diagnosis.rules.nodes.offline_nodes import offline_node_findings
 from ha_report.incident.event_lookups import (
     logged_during,
     quotes,
@@ -56,7 +56,7 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
     Its own log ends abruptly, and corosync on the other nodes reports that no leave message came.  If a daemon on the node
     had just died, the loss is part of that finding (daemon-died).
     """
-    isolated = list(isolated_nodes(incident))
+    isolated = list(isolated_node_findings(incident))
     yield from (finding for finding, _ in isolated)
     explained = {episode.fact for _, lost in isolated for episode in lost}
     for departure, episode in episodes(incident).items():
@@ -70,14 +70,16 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
             continue
         yield _fenced_finding(incident, episode) if was_member else _lost_finding(incident, episode)
     if separated_nodes(incident) is None:
-        yield from offline_nodes(incident)
+        yield from offline_node_findings(incident)
 
 
 def _lost_finding(incident: Incident, episode: Episode) -> Finding:
     """Return the finding for a lost node, with the cause shown by the logs of its absence, or a change just before it."""
     node, noticed_us = episode.node, episode.departure.time_us
-    first_steps, last_steps = tuple(_find_node(incident, episode)), tuple(rejoin(incident, node, noticed_us))
-    draft = _draft(incident, episode)._replace(remedy=(*first_steps, *_find_cause(incident, episode), *last_steps))
+    first_steps, last_steps = tuple(_steps_to_reach_node(incident, episode)), tuple(rejoin(incident, node, noticed_us))
+    draft = _draft(incident, episode)._replace(
+        remedy=(*first_steps, *_steps_to_find_cause(incident, episode), *last_steps)
+    )
     frame = FindingFrame(partial(loss_headline, incident, episode.fact), first_steps, last_steps)
     finding = investigate_draft(incident, draft, trouble_of_episode(incident, episode), frame)
     is_machine_fault = episode.onset in (Onset.PANIC, Onset.WATCHDOG) or episode.stall
@@ -108,11 +110,11 @@ def _draft(incident: Incident, episode: Episode) -> Finding:
         references=(
             'corosync: "Failed to receive the leave message" means that the node disappeared without shutting down',
         ),
-        parts=(*_circumstances(incident, episode), *why_outside(incident, episode.boot_end)),
+        parts=(*_circumstance_parts(incident, episode), *no_rejoin_parts(incident, episode.boot_end)),
         verify=(watch(incident),),
         claim=Claim(
             depth=Depth.CAUSE if departure.kind == "left" else Depth.FAILURE,
-            resources=_to_be_moved(incident, episode),
+            resources=_resources_being_moved(incident, episode),
             over_us=_superseded_us(incident, episode),
             includes_quorum=quorum is not None,
             facts=ids_of(episode.fact, quorum),
@@ -153,11 +155,11 @@ def _title(incident: Incident, episode: Episode, quorum: Fact | None) -> Phrase:
     return headline(incident, episode.fact)
 
 
-def _circumstances(incident: Incident, episode: Episode) -> Iterator[Part]:
+def _circumstance_parts(incident: Incident, episode: Episode) -> Iterator[Part]:
     """Yield what shows how the node left, and what the files leave open."""
     departure, end, fenced = episode.departure, episode.boot_end, episode.fenced
     if end and end.how is ShutdownKind.ABRUPT and episode.onset is Onset.ABRUPT:
-        yield silent_end(incident, end)
+        yield abrupt_log_end_part(incident, end)
         if fenced and not fenced.by_hand:
             yield Part(Aspect.RULED_OUT, Phrase("The fencing is not the cause: the node had gone silent before it."))
     elif any(event.kind == "node-left-unclean" for event in departure.proof) and not end:
@@ -173,7 +175,7 @@ def _circumstances(incident: Incident, episode: Episode) -> Iterator[Part]:
         yield Part(Aspect.MEANING, sentence)
 
 
-def _to_be_moved(incident: Incident, episode: Episode) -> tuple[str, ...]:
+def _resources_being_moved(incident: Incident, episode: Episode) -> tuple[str, ...]:
     """Return the resources that the scheduler is still moving off a lost node: the logs may begin after their start."""
     pending = {base_name(start.resource or "") for start, _ in starts_under_way(incident)}
     observers = episode.fact.others if pending else ()
@@ -182,13 +184,13 @@ def _to_be_moved(incident: Incident, episode: Episode) -> tuple[str, ...]:
     return tuple(dict.fromkeys(name for name in moved if name in pending))
 
 
-def _find_node(incident: Incident, episode: Episode) -> Iterator[str]:
+def _steps_to_reach_node(incident: Incident, episode: Episode) -> Iterator[str]:
     if episode.fact.lasts and not (episode.boot_end or is_node_up(incident, episode.node)):
         observer = episode.departure.reports[0].writer
         yield from lost_node_steps(incident, episode.node, observer, fenced=episode.fenced is not None)
 
 
-def _find_cause(incident: Incident, episode: Episode) -> Iterator[str]:
+def _steps_to_find_cause(incident: Incident, episode: Episode) -> Iterator[str]:
     if episode.boot_end and episode.onset is Onset.ABRUPT:
         return unexplained_reset_steps(incident, episode.boot_end)
     return previous_boot_steps(incident, episode.node, episode.departure.time_us)

@@ -31,7 +31,7 @@ def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTroubl
     return draft
 
 
-def silent_end(incident: Incident, end: BootEnd) -> Part:
+def abrupt_log_end_part(incident: Incident, end: BootEnd) -> Part:
     """Return what is known of a machine whose log just ends."""
     if end.how is ShutdownKind.UNKNOWN:
         return Part(Aspect.OPEN, Phrase("These files do not have its last lines before the boot."))
@@ -49,7 +49,7 @@ def loss_headline(incident: Incident, absent: Fact, why: str | None) -> Phrase:
     return headline(incident, absent, why)
 
 
-def not_enabled(outside: NodeOutsideCluster) -> Phrase:
+def not_enabled_clause(outside: NodeOutsideCluster) -> Phrase:
     """Return the clause about the units that keep the cluster from starting at boot."""
     names = [unit.name.removesuffix(".service") for unit in outside.disabled]
     if masked := [name for name, unit in zip(names, outside.disabled, strict=True) if unit.state == "masked"]:
@@ -59,11 +59,11 @@ def not_enabled(outside: NodeOutsideCluster) -> Phrase:
     )
 
 
-def why_outside(incident: Incident, end: BootEnd | None) -> Iterator[Part]:
+def no_rejoin_parts(incident: Incident, end: BootEnd | None) -> Iterator[Part]:
     """Yield why the cluster did not start after a boot, if its units show that."""
     outside = outside_cluster(incident, end.boot.node) if end else None
     if end and outside and outside.boot == end.boot and outside.disabled:
         yield Part(
             Aspect.MEANING,
-            Phrase("{node} does not rejoin by itself: {why}.", node=end.boot.node, why=not_enabled(outside)),
+            Phrase("{node} does not rejoin by itself: {why}.", node=end.boot.node, why=not_enabled_clause(outside)),
         )

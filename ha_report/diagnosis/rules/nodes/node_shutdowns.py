@@ -26,7 +26,7 @@ from ha_report.translation import Phrase
 def node_shutdown(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster was shut down cleanly on a node, or that corosync was stopped while Pacemaker ran."""
     unclean = corosync_stops_under_pacemaker(incident)
-    yield from (_corosync_stopped_first(incident, stop, losses) for stop, losses in unclean.items())
+    yield from (_corosync_stopped_first_finding(incident, stop, losses) for stop, losses in unclean.items())
     for departure, episode in episodes(incident).items():
         if episode.onset is Onset.UNKNOWN and episode.node in remote_nodes(incident):
             continue  # only its connection was stopped
@@ -39,7 +39,7 @@ def node_shutdown(incident: Incident) -> Iterator[Finding]:
             yield _shutdown_finding(incident, episode)
 
 
-def _corosync_stopped_first(incident: Incident, stop: Event, losses: list[Event]) -> Finding:
+def _corosync_stopped_first_finding(incident: Incident, stop: Event, losses: list[Event]) -> Finding:
     fact = death_facts(incident)[stop]
     return Finding(
         confidence=CERTAIN,
@@ -69,14 +69,14 @@ def _shutdown_finding(incident: Incident, episode: Episode) -> Finding:
         node=episode.node,
         time=utc(departure.proof[0].time_us),
         evidence=quotes(incident, [*sources, *departure.proof[:4], departure.reports[0]]),
-        remedy=_bring_back(incident, episode),
+        remedy=_steps_to_rejoin(incident, episode),
         verify=(watch(incident),),
         claim=Claim(facts=ids_of(episode.fact)),
     )
     return with_requester_named(incident, draft, trouble, fact)
 
 
-def _bring_back(incident: Incident, episode: Episode) -> tuple[str, ...]:
+def _steps_to_rejoin(incident: Incident, episode: Episode) -> tuple[str, ...]:
     node = episode.node
     starts = logged_during(incident, node, episode.fact.span, "stack-started")
     if not episode.fact.lasts or any(start.program != "corosync" for start in starts):

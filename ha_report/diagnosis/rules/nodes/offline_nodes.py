@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
-from ha_report.diagnosis.findings.fact_sentences import headline, ids_of, until_fenced
+from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline, ids_of
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.episodes import lasting_absence
@@ -31,10 +31,10 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSI
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_GONE = ("lost", "dead")
+_LOST_STATES = ("lost", "dead")
 
 
-def offline_nodes(incident: Incident) -> Iterator[Finding]:
+def offline_node_findings(incident: Incident) -> Iterator[Finding]:
     """Report the offline nodes that no departure, fencing or problem of a daemon explains."""
     explained: set[str | None] = {departure.node for departure in departures(incident)}
     explained |= {fencing.node for fencing in fencings(incident)}
@@ -46,20 +46,20 @@ def offline_nodes(incident: Incident) -> Iterator[Finding]:
     explained |= {node.name for node in incident.nodes if outside_cluster(incident, node.name)}
     if _has_no_member(incident):
         if not daemon_problems(incident):
-            yield _not_formed(incident)
+            yield _no_cluster_finding(incident)
         return
     if pcs_no_device_warning(incident):
         explained |= {node.name for node in unclean_nodes(incident)}
     for node in incident.nodes:
         state = "" if node.name in explained else (node.state or "").lower()
         if state == "pending":
-            yield _pending(incident, node)
+            yield _pending_finding(incident, node)
         elif (
             ("offline" in state or "unclean" in state)
             and "guest" not in node.roles
             and not is_node_up(incident, node.name)
         ):
-            yield _offline(incident, node)
+            yield _offline_finding(incident, node)
 
 
 def _has_no_member(incident: Incident) -> bool:
@@ -70,7 +70,7 @@ def _has_no_member(incident: Incident) -> bool:
     return all("unclean" in (node.state or "").lower() for node in snapshots[-1].nodes)
 
 
-def _pending(incident: Incident, node: NodeState) -> Finding:
+def _pending_finding(incident: Incident, node: NodeState) -> Finding:
     """Return the finding that a node is a member of corosync only (`determine_online_status()` of the scheduler)."""
     reasons = Phrase(
         "This is normal for a few seconds after startup. If it persists, Pacemaker is not running there, it knows the"
@@ -93,7 +93,7 @@ def _pending(incident: Incident, node: NodeState) -> Finding:
     )
 
 
-def _not_formed(incident: Incident) -> Finding:
+def _no_cluster_finding(incident: Incident) -> Finding:
     nodes = [node.name for node in incident.nodes]
     return Finding(
         confidence=LIKELY,
@@ -103,21 +103,23 @@ def _not_formed(incident: Incident) -> Finding:
         cause=Phrase(
             "Pacemaker is running on the node that reported this status, but the node has not joined a cluster."
         ),
-        evidence=_shown_offline(incident, nodes[0]),
+        evidence=_offline_status_lines(incident, nodes[0]),
         claim=Claim(nodes=tuple(nodes), stated=ids_of(*(lasting_absence(incident, node) for node in nodes))),
         remedy=(Phrase("Check whether corosync is running on each node and has quorum:"), QUORUM, LINKS),
     )
 
 
-def _offline(incident: Incident, node: NodeState) -> Finding:
+def _offline_finding(incident: Incident, node: NodeState) -> Finding:
     name = node.name
     stopped = [event for event in events_of(incident, "stack-stopped") if event.writer == name][-1:]
     stopped = [event for event in stopped if not event.reason]  # an exit with an error is a daemon's symptom
-    lost = [event for event in events_of(incident, "node-state") if event.node == name and event.value in _GONE][:1]
+    lost = [event for event in events_of(incident, "node-state") if event.node == name and event.value in _LOST_STATES][
+        :1
+    ]
     unclean_leaves = events_of(incident, "node-left-unclean")[:1] if lost else []
     snapshots = [snapshot for snapshot in incident.snapshots if any(state.name == name for state in snapshot.nodes)]
     if snapshots and not (stopped or lost) and node in unclean_nodes(incident):
-        return _unclean(incident, node, snapshots[-1])
+        return _unclean_finding(incident, node, snapshots[-1])
     unknown = Phrase("These files do not show why. Look for the reason in the logs of {name} itself.", name=name)
     if stopped:
         time_us = stopped[0].time_us
@@ -144,7 +146,7 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
         ),
         node=name,
         time=utc(time_us),
-        evidence=quotes(incident, [*stopped, *unclean_leaves, *lost]) or _shown_offline(incident, name),
+        evidence=quotes(incident, [*stopped, *unclean_leaves, *lost]) or _offline_status_lines(incident, name),
         remedy=(
             Phrase("Check the state of {name} itself, and collect its logs.", name=name),
             fencing_history(incident),
@@ -163,7 +165,7 @@ def _offline(incident: Incident, node: NodeState) -> Finding:
     return finding._replace(severity="error", confidence=CAUSE_UNKNOWN, title=title, cause=cause)
 
 
-def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding:
+def _unclean_finding(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding:
     """Return the finding that a status shows a node that must be fenced, and was not."""
     devices = failed_devices(incident)
     if devices:
@@ -185,11 +187,11 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding
         )
         if is_member
         else Phrase("The cluster lost contact with it."),
-        parts=(until_fenced(incident, node.name),),
+        parts=(awaiting_fencing_part(incident, node.name),),
         claim=Claim(facts=ids_of(lasting_absence(incident, node.name))),
         node=node.name,
         time=utc(snapshot.time_us),
-        evidence=_shown_offline(incident, node.name),
+        evidence=_offline_status_lines(incident, node.name),
         remedy=(
             Phrase("Check whether fencing was attempted, and why it failed:"),
             fencing_history(incident),
@@ -200,5 +202,5 @@ def _unclean(incident: Incident, node: NodeState, snapshot: Snapshot) -> Finding
     )
 
 
-def _shown_offline(incident: Incident, name: str) -> tuple[Evidence, ...]:
+def _offline_status_lines(incident: Incident, name: str) -> tuple[Evidence, ...]:
     return status_lines_with_marks(incident, name, "ffline", "OFFLINE", "UNCLEAN", 'online="false"')[:1]

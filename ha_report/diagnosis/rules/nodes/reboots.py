@@ -11,10 +11,10 @@ from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.machine_endings import (
+    abrupt_log_end_part,
     loss_headline,
-    not_enabled,
-    silent_end,
-    why_outside,
+    no_rejoin_parts,
+    not_enabled_clause,
     with_requester_named,
 )
 from ha_report.files.safe_regex import lazy_compile
@@ -55,11 +55,11 @@ def node_rebooted(incident: Incident) -> Iterator[Finding]:
         )
         has_cause = end.how in (ShutdownKind.PANIC, ShutdownKind.WATCHDOG)
         if departure is None and end.request:
-            yield from [_requested(incident, end)] if previous_state else ()
+            yield from [_requested_reboot_finding(incident, end)] if previous_state else ()
         elif departure is None and (has_cause or (was_member and not _was_fenced(incident, end))):
-            yield _went_down(incident, end, "error")
+            yield _unplanned_reboot_finding(incident, end, "error")
         elif departure and has_cause and (departure.kind != "lost" or causing_death(incident, departure)):
-            yield _went_down(incident, end, "error" if end.panic else "warning")
+            yield _unplanned_reboot_finding(incident, end, "error" if end.panic else "warning")
 
 
 def _was_fenced(incident: Incident, end: BootEnd) -> bool:
@@ -70,7 +70,7 @@ def _was_fenced(incident: Incident, end: BootEnd) -> bool:
     )
 
 
-def _first_fact(incident: Incident, end: BootEnd) -> Fact:
+def _absence_or_boot_fact(incident: Incident, end: BootEnd) -> Fact:
     """Return the absence that began when the machine went down; the boot, if the node had left the cluster before."""
     absence = absence_at(incident, end.boot.node, end.boot.time_us)
     is_first = absence is not None and absence.boots[:1] == (end,)
@@ -85,8 +85,8 @@ def _title(incident: Incident, fact: Fact, why: str) -> Phrase:
     return Phrase("{title} after {why}", title=headline(incident, fact), why=why)
 
 
-def _requested(incident: Incident, end: BootEnd) -> Finding:
-    fact = _first_fact(incident, end)
+def _requested_reboot_finding(incident: Incident, end: BootEnd) -> Finding:
+    fact = _absence_or_boot_fact(incident, end)
     draft = Finding(
         severity="notice",
         confidence=CERTAIN,
@@ -99,15 +99,21 @@ def _requested(incident: Incident, end: BootEnd) -> Finding:
     return with_requester_named(incident, draft, trouble_of_boot(end), fact)
 
 
-def _went_down(incident: Incident, end: BootEnd, severity: str) -> Finding:
-    node, fact, is_logged = end.boot.node, _first_fact(incident, end), end.how is not ShutdownKind.UNKNOWN
+def _unplanned_reboot_finding(incident: Incident, end: BootEnd, severity: str) -> Finding:
+    node, fact, has_last_lines = (
+        end.boot.node,
+        _absence_or_boot_fact(incident, end),
+        end.how is not ShutdownKind.UNKNOWN,
+    )
     frame = FindingFrame(partial(_title, incident, fact), after=tuple(rejoin(incident, node, end.boot.time_us)))
-    why = Phrase("it crashed, was reset or lost power") if is_logged else Phrase("it went down as a cluster member")
+    why = (
+        Phrase("it crashed, was reset or lost power") if has_last_lines else Phrase("it went down as a cluster member")
+    )
     draft = Finding(
-        severity=severity if is_logged else "warning",
+        severity=severity if has_last_lines else "warning",
         confidence=CAUSE_UNKNOWN,
         title=frame.title_for(why),
-        parts=(silent_end(incident, end), *why_outside(incident, end)),
+        parts=(abrupt_log_end_part(incident, end), *no_rejoin_parts(incident, end)),
         node=node,
         time=utc(end.time_us),
         evidence=quotes(incident, [*end.sources, end.boot.source]),
@@ -128,7 +134,7 @@ def node_outside(incident: Incident) -> Iterator[Finding]:
         if outside and (
             outside.disabled or not (outside.is_refused_by_sbd or _has_failed_to_start(incident, node, outside))
         ):
-            yield _not_rejoined(incident, node, outside)
+            yield _not_rejoined_finding(incident, node, outside)
 
 
 def _has_failed_to_start(incident: Incident, node: str, outside: NodeOutsideCluster) -> bool:
@@ -139,7 +145,7 @@ def _has_failed_to_start(incident: Incident, node: str, outside: NodeOutsideClus
     return any((problem.last_us or since_us) >= since_us for problem in problems)
 
 
-def _not_rejoined(incident: Incident, node: str, outside: NodeOutsideCluster) -> Finding:
+def _not_rejoined_finding(incident: Incident, node: str, outside: NodeOutsideCluster) -> Finding:
     boot = outside.boot
     request = boot_ends(incident)[boot].request if boot else None
     job = request.job if request and outside.disabled else None
@@ -147,7 +153,7 @@ def _not_rejoined(incident: Incident, node: str, outside: NodeOutsideCluster) ->
         Phrase("Check what the job {unit} does to the cluster's units, or this will happen again:", unit=job),
         system.UNIT_FILE.given(unit=job).on(node),
     )
-    why = not_enabled(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
+    why = not_enabled_clause(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
     unknown = (
         Phrase("Pacemaker is enabled at boot, so it may still be waiting for other units.")
         if outside.is_unit_state_known
@@ -164,7 +170,7 @@ def _not_rejoined(incident: Incident, node: str, outside: NodeOutsideCluster) ->
         confidence=confidence,
         title=Phrase("{node} is up but outside the cluster: {why}", node=node, why=why),
         parts=(
-            *(_before_boot(incident, boot, request) if boot else ()),
+            *(_boot_context_parts(incident, boot, request) if boot else ()),
             *(() if outside.disabled else [Part(Aspect.OPEN, unknown)]),
         ),
         node=node,
@@ -178,7 +184,7 @@ def _not_rejoined(incident: Incident, node: str, outside: NodeOutsideCluster) ->
     )
 
 
-def _before_boot(incident: Incident, boot: Boot, request: ShutdownRequest | None) -> Iterator[Part]:
+def _boot_context_parts(incident: Incident, boot: Boot, request: ShutdownRequest | None) -> Iterator[Part]:
     """Yield who asked for a boot, and the line about a unit that was masked or disabled just before."""
     if request:
         for line in system_lines(incident, boot.node, request.time_us, _UNIT_DISABLED)[:1]:

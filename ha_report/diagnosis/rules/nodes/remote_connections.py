@@ -31,13 +31,15 @@ def remote_connection_failed(incident: Incident) -> Iterator[Finding]:
 def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
     first, node = group[0], group[0].resource
     hosted_resources = [state.id for state in incident.resources if state.node == node and state.failed]
-    logged = [problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")]
-    words = bare_message(logged[0].text if logged else first.reason or "")
+    error_events = [
+        problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")
+    ]
+    words = bare_message(error_events[0].text if error_events else first.reason or "")
     also_failed = Phrase(
         "The resources that ran there also count as failed: {resources}.", resources=listed(hosted_resources)
     )
     return Finding(
-        confidence=LIKELY if logged else CAUSE_UNKNOWN,
+        confidence=LIKELY if error_events else CAUSE_UNKNOWN,
         title=Phrase("The cluster cannot connect to the remote node {node}", node=node)
         if first.operation == "start"
         else Phrase("The cluster lost its connection to the remote node {node}", node=node),

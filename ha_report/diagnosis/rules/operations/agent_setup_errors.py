@@ -25,7 +25,7 @@ from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_o
 from ha_report.diagnosis.investigation.address_attempts import attempt_of
 from ha_report.diagnosis.investigation.drbd_devices import failures_caused_by_disconnection
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.operations.silent_agents import what_may_be_missing
+from ha_report.diagnosis.rules.operations.silent_agents import not_installed_parts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.ip_addresses import is_address, is_link_down
 from ha_report.incident.cluster_config.lookups import agent_of, parameters_of, resource_of
@@ -43,7 +43,7 @@ from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.knowledge.stock_agents import is_unknown_agent, nearest_agent, required_programs_text
 from ha_report.translation import Phrase
 
-_ABSENT = lazy_compile(
+_MISSING_PROGRAM = lazy_compile(
     r"(?P<program>[\w./+-]+(?: httpd)? program not found|couldn't find command: \S+|Cannot execute '[^']+'|\S+ not installed|"
     r"[\w./-]+: No such file or directory|\S+ not found or is not an executable)"
 )
@@ -55,7 +55,7 @@ _MENTIONS_ABSENCE = lazy_compile(
 _PARAMETER_WORDS = lazy_compile(r"(?i)param|option|argument|OCF_RESKEY|valid|not set|must|required|mandatory")
 _MAX_AMBIGUOUS_LENGTH = 4  # names and values up to this length can appear in a message by chance
 # Messages of agents that name the wrong parameter.
-_PARAMETERS = (
+_PARAMETER_ERRORS = (
     (lazy_compile(r"IP address \[(?P<value>[^\]]*)\] not valid"), "ip"),
     (lazy_compile(r"inet6? prefix is expected rather than \"(?P<value>[^\"/]*)"), "ip"),
     (lazy_compile(r"\(the (?P<name>\w+) parameter\) is mandatory"), None),
@@ -77,21 +77,21 @@ def agent_missing(incident: Incident) -> Iterator[Finding]:
     rc 5 (not installed) bans the resource from that node only, and other nodes are tried.  The same holds for an agent
     that exists but cannot be executed.
     """
-    by_split = failures_caused_by_disconnection(incident)
+    drbd_failures = failures_caused_by_disconnection(incident)
     for failures in related_failures(
-        incident, lambda failure: _is_missing(failure) and failure not in by_split, whole=True
+        incident, lambda failure: _is_not_installed(failure) and failure not in drbd_failures, whole=True
     ):
         not_executable = [failure for failure in failures if _is_not_executable(failure)]
         if not_executable:
-            yield from findings_on(incident, not_executable, partial(_not_executable, incident))
+            yield from findings_on(incident, not_executable, partial(_not_executable_finding, incident))
         missing = [failure for failure in failures if failure not in not_executable]
         harmless = [failure for failure in missing if is_harmless_probe_failure(incident, failure)]
         for part in (harmless, [failure for failure in missing if failure not in harmless]):
             if part:
-                yield from findings_on(incident, part, partial(_missing, incident))
+                yield from findings_on(incident, part, partial(_not_installed_finding, incident))
 
 
-def _is_missing(failure: Failure) -> bool:
+def _is_not_installed(failure: Failure) -> bool:
     if failure.is_fence_device or failure.timed_out or failure.is_remote_connection:
         return False
     if is_link_down(failure) or (is_address(failure) and "findif" in (failure.reason or "")):
@@ -107,9 +107,9 @@ def _is_not_executable(failure: Failure) -> bool:
     )
 
 
-def _not_executable(incident: Incident, failures: list[Failure]) -> Finding:
+def _not_executable_finding(incident: Incident, failures: list[Failure]) -> Finding:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
-    path = _path(first.agent)
+    path = _agent_path(first.agent)
     return Finding(
         confidence=CERTAIN,
         title=failure_title(
@@ -135,7 +135,7 @@ def _not_executable(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-def _path(agent: str | None) -> str:
+def _agent_path(agent: str | None) -> str:
     """Return the path of an agent's file."""
     kind, _, name = (agent or "").partition(":")
     if kind == "ocf":
@@ -143,10 +143,12 @@ def _path(agent: str | None) -> str:
     return f"/etc/init.d/{name}" if kind == "lsb" else "/usr/lib/ocf/resource.d/PROVIDER/AGENT"
 
 
-def _missing(incident: Incident, failures: list[Failure]) -> Finding:
+def _not_installed_finding(incident: Incident, failures: list[Failure]) -> Finding:
     first, nodes = failures[0], listed(failure.node or Phrase("the node") for failure in failures)
     lines = [event for failure in failures for event in lines_of_agent(incident, failure)]
-    absence = next((found for event in lines if (found := _ABSENT.search(agent_message(event) or event.text))), None)
+    absence = next(
+        (match for event in lines if (match := _MISSING_PROGRAM.search(agent_message(event) or event.text))), None
+    )
     absent = absence["program"] if absence else reported_reason(incident, first)
     no_agent = (first.first.status or "").lower() == "not installed"
     agent = first.agent or Phrase("of this resource")
@@ -164,7 +166,7 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
     )
     if no_such_agent:
         clause = Phrase("resource-agents has no agent {agent}", agent=agent)
-        cause = _misspelt(agent)
+        cause = _unknown_agent_sentence(agent)
     elif no_agent:
         clause = Phrase("the agent {agent} is not installed", agent=agent)
         cause = Phrase.joined([])
@@ -188,10 +190,10 @@ def _missing(incident: Incident, failures: list[Failure]) -> Finding:
         confidence=CERTAIN if (absent or no_agent) and not has_other_reason else LIKELY,
         title=failure_title(failures, absent or clause),
         cause=cause,
-        parts=(*outcome, *(what_may_be_missing(incident, first) if is_unspecified else ())),
-        evidence=quotes(incident, tuple(event for event in lines if _ABSENT.search(agent_message(event)))[:2]),
+        parts=(*outcome, *(not_installed_parts(incident, first) if is_unspecified else ())),
+        evidence=quotes(incident, tuple(event for event in lines if _MISSING_PROGRAM.search(agent_message(event)))[:2]),
         remedy=(
-            *(_other_agent(incident, first) if no_such_agent else ()),
+            *(_steps_to_replace_agent(incident, first) if no_such_agent else ()),
             *(
                 diagnostic_steps(incident, first.resource, first.node, first.time_us)
                 if is_unspecified or has_other_reason
@@ -210,7 +212,7 @@ def _names_what_is_absent(reason: str) -> bool:
     return _MENTIONS_ABSENCE.search(reason) is not None and "''" not in reason and '""' not in reason
 
 
-def _misspelt(agent: str) -> Phrase:
+def _unknown_agent_sentence(agent: str) -> Phrase:
     """Return the sentence about an agent that no release of resource-agents has."""
     nearest = nearest_agent(agent)
     if nearest is None:
@@ -224,7 +226,7 @@ def _misspelt(agent: str) -> Phrase:
     )
 
 
-def _other_agent(incident: Incident, first: Failure) -> Iterator[str]:
+def _steps_to_replace_agent(incident: Incident, first: Failure) -> Iterator[str]:
     """Yield the steps to give a resource the agent that was meant."""
     yield Phrase("Check which agents are installed, and how {resource} is configured:", resource=first.resource)
     yield system.AGENT_FILES.given(reason="heartbeat")
@@ -264,7 +266,7 @@ def agent_misconfigured(incident: Incident) -> Iterator[Finding]:
     rc 6 (not configured) is fatal for the whole cluster, rc 2 (invalid parameter) on that node.
     """
     for failures in related_failures(incident, partial(_is_misconfigured, incident), whole=True):
-        yield from findings_on(incident, failures, partial(_misconfigured, incident))
+        yield from findings_on(incident, failures, partial(_misconfigured_finding, incident))
 
 
 def _is_misconfigured(incident: Incident, failure: Failure) -> bool:
@@ -284,10 +286,10 @@ def _wrong_parameter(incident: Incident, failure: Failure) -> tuple[str, str | N
     """Return the wrong parameter and its value, by the agent's message or the configuration."""
     parameters = parameters_of(incident, failure.resource)
     for event in lines_of_agent(incident, failure):
-        for pattern, name in _PARAMETERS:
-            found = pattern.search(agent_message(event)) or pattern.search(event.text)
-            if found:
-                groups = found.groupdict()
+        for pattern, name in _PARAMETER_ERRORS:
+            match = pattern.search(agent_message(event)) or pattern.search(event.text)
+            if match:
+                groups = match.groupdict()
                 return name or groups["name"], groups.get("value")
         if (mentioned := _mentioned_parameter(agent_message(event), parameters)) is not None:
             return mentioned
@@ -310,7 +312,7 @@ def _mentioned_parameter(text: str, parameters: Mapping[str, str] | None) -> tup
     return None
 
 
-def _misconfigured(incident: Incident, failures: list[Failure]) -> Finding:
+def _misconfigured_finding(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     parameter = _wrong_parameter(incident, first)
     reason = reported_reason(incident, first)

@@ -20,7 +20,11 @@ from ha_report.diagnosis.findings.from_failures import (
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.operations.silent_agents import meaning_of, simultaneous_failures, steps_of
+from ha_report.diagnosis.rules.operations.silent_agents import (
+    silent_result_meaning,
+    silent_result_steps,
+    simultaneous_failure_parts,
+)
 from ha_report.incident.cluster_config.ip_addresses import is_link_down
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
@@ -40,8 +44,8 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSI
 from ha_report.translation import Phrase
 
 _CONFIGURATION_ERRORS = (OcfRc.INVALID_PARAM, OcfRc.NOT_INSTALLED, OcfRc.NOT_CONFIGURED)
-_OTHER_ROLE = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
-_STATES: dict[tuple[str, int | None], str] = {
+_WRONG_ROLE_RCS = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)
+_STATE_CLAUSES: dict[tuple[str, int | None], str] = {
     ("monitor", OcfRc.RUNNING_PROMOTED): Phrase(
         "it is running as promoted, but the cluster expects it to be unpromoted"
     ),
@@ -49,7 +53,7 @@ _STATES: dict[tuple[str, int | None], str] = {
     ("monitor", OcfRc.OK): Phrase("it runs unpromoted where the cluster expects it promoted"),
     ("stop", OcfRc.RUNNING_PROMOTED): Phrase("the agent refuses to stop an instance that is promoted"),
 }
-_ON_FAIL = "Pacemaker Explained: on-fail; a failed stop means fencing, or block where there is none"
+_ON_FAIL_REFERENCE = "Pacemaker Explained: on-fail; a failed stop means fencing, or block where there is none"
 
 
 def _failure_filter(*operations: str) -> Callable[[Failure], bool]:
@@ -125,20 +129,20 @@ def monitor_failed(incident: Incident) -> Iterator[Finding]:
         if group[0].rc == OcfRc.NOT_RUNNING:
             continue
         if group[0].operation == "asyncmon":
-            yield finding_from(incident, group, _manually_failed(incident, group))
+            yield finding_from(incident, group, _manually_failed_finding(incident, group))
             continue
-        if not any(reported_reason(incident, failure) for failure in group) and group[0].rc in _OTHER_ROLE:
-            yield finding_from(incident, group, _in_other_role(incident, group))
-        elif any(reported_reason(incident, failure) or ("monitor", failure.rc) in _STATES for failure in group):
+        if not any(reported_reason(incident, failure) for failure in group) and group[0].rc in _WRONG_ROLE_RCS:
+            yield finding_from(incident, group, _wrong_role_finding(incident, group))
+        elif any(reported_reason(incident, failure) or ("monitor", failure.rc) in _STATE_CLAUSES for failure in group):
             yield from _findings(incident, group)
 
 
-def _in_other_role(incident: Incident, failures: list[Failure]) -> Finding:
+def _wrong_role_finding(incident: Incident, failures: list[Failure]) -> Finding:
     """Return the conclusion that an instance runs, but not in the role that the cluster gave it."""
     first = failures[0]
     return Finding(
         confidence=LIKELY,
-        title=failure_title(failures, _STATES["monitor", first.rc]),
+        title=failure_title(failures, _STATE_CLAUSES["monitor", first.rc]),
         cause=Phrase(
             "It works, but its role was changed outside the cluster. Alternatively, it was already running in this role when the cluster started, and the probe did not detect that. The cluster treats this as a failure and restarts it, which interrupts the service."
         ),
@@ -155,7 +159,7 @@ def _in_other_role(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-def _manually_failed(incident: Incident, failures: list[Failure]) -> Finding:
+def _manually_failed_finding(incident: Incident, failures: list[Failure]) -> Finding:
     """Return the conclusion that somebody declared a resource failed: only crm_resource --fail writes asyncmon."""
     return Finding(
         confidence=LIKELY,
@@ -208,13 +212,13 @@ def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: 
     """Return the conclusion that follows from the return code and the exit reason alone."""
     first = failures[0]
     reason = next((words for failure in failures if (words := reported_reason(incident, failure))), None)
-    state = None if reason else _STATES.get((first.operation, first.rc))
-    answer = None if reason or state else meaning_of(first)
-    clause = reason or state or (answer and answer.title)
+    state = None if reason else _STATE_CLAUSES.get((first.operation, first.rc))
+    meaning = None if reason or state else silent_result_meaning(first)
+    clause = reason or state or (meaning and meaning.title)
     is_unexplained = clause is None and is_last_resort
     cause: str
-    if answer:
-        cause = answer.cause
+    if meaning:
+        cause = meaning.cause
     elif is_unexplained:
         cause = _no_evidence_sentence(incident, first)
     else:
@@ -223,20 +227,20 @@ def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: 
         confidence=POSSIBLE
         if is_unexplained or (is_last_resort and not first.agent_type)
         else _confidence(first, reason),
-        title=failure_title(failures, clause or _result(first)),
+        title=failure_title(failures, clause or _result_clause(first)),
         cause=cause,
-        parts=(*(simultaneous_failures(incident, first) if is_unexplained else ()),),
+        parts=(*(simultaneous_failure_parts(incident, first) if is_unexplained else ()),),
         claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, only_quotes=bool(reason)),
         remedy=(
             *(() if is_last_resort else still_running_warning(incident, failures)),
-            *(steps_of(incident, first, answer) if answer else _next_steps(incident, first)),
+            *(silent_result_steps(incident, first, meaning) if meaning else _next_steps(incident, first)),
             *steps_for_data(incident, first),
             *cleanup_steps(incident, failures),
         ),
         verify=(Phrase("The resource must be neither FAILED nor blocked:"), watch(incident))
         if first.operation == "stop"
         else (),
-        references=(_ON_FAIL if first.operation == "stop" else "OCF resource agent API: return codes",),
+        references=(_ON_FAIL_REFERENCE if first.operation == "stop" else "OCF resource agent API: return codes",),
     )
 
 
@@ -247,7 +251,7 @@ def _confidence(failure: Failure, reason: str | None) -> str:
     return CERTAIN if failure.operation == "stop" and failure.rc in _CONFIGURATION_ERRORS else CAUSE_UNKNOWN
 
 
-def _result(failure: Failure) -> str:
+def _result_clause(failure: Failure) -> str:
     if failure.timed_out:
         return Phrase("it did not answer in time")
     if failure.operation == "start" and failure.rc == OcfRc.NOT_RUNNING:

@@ -23,7 +23,7 @@ from ha_report.translation import Phrase
 _MAX_QUOTED = 4
 # Messages of `check_binary()` in ocf-shellfuncs, and of shells.
 _MISSING = lazy_compile(r"couldn't find command: (?P<agent>\S+)|(?P<shell>[\w./-]+): (?:command )?not found")
-_LOGGED = lazy_compile(r"\d\d:\d\d:\d\d|\b(?:info|INFO|debug): ")
+_LOG_HEADER = lazy_compile(r"\d\d:\d\d:\d\d|\b(?:info|INFO|debug): ")
 _NO_SCRIPT = "Cannot locate resource script"
 _PACKAGES = {
     "fuser": "psmisc",
@@ -36,7 +36,11 @@ _PACKAGES = {
     "drbdsetup": "drbd-utils",
     "killall": "psmisc",
 }
-_KINDS = {"Filesystem": "The file system {target}", "IPaddr": "The address {target}", "IPaddr2": "The address {target}"}
+_RESOURCE_LABELS = {
+    "Filesystem": "The file system {target}",
+    "IPaddr": "The address {target}",
+    "IPaddr2": "The address {target}",
+}
 
 
 @rule("haresources-failed")
@@ -58,16 +62,16 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
         "Then have heartbeat start the resources again: restart it on {node}. This interrupts what runs there.",
         node=node,
     )
-    reason = _reason(incident, failed, node)
-    draft = reason._replace(
+    conclusion = _conclusion(incident, failed, node)
+    draft = conclusion._replace(
         parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
         evidence=quotes(incident, [*failed.complaints[:_MAX_QUOTED], *failed.results[:_MAX_QUOTED]]),
-        remedy=reason.remedy if "resource-script-not-compliant" in kinds else (*reason.remedy, restart),
+        remedy=conclusion.remedy if "resource-script-not-compliant" in kinds else (*conclusion.remedy, restart),
         verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
     )
-    if reason.confidence == CERTAIN or not failed.complaints:
+    if conclusion.confidence == CERTAIN or not failed.complaints:
         return draft
     trouble = from_failures.trouble_of_reports(
         incident, TroubleKind.OPERATION, failed.complaints, {"resource": failed.name}, failed.name
@@ -79,10 +83,10 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
     return finding._replace(remedy=draft.remedy, verify=draft.verify)
 
 
-def _reason(incident: Incident, failed: FailedScript, node: str) -> Finding:
+def _conclusion(incident: Incident, failed: FailedScript, node: str) -> Finding:
     """Return why a script failed."""
     if missing := next(filter(None, (_MISSING.search(event.text) for event in failed.complaints)), None):
-        return _missing_program(
+        return _missing_program_finding(
             _describe_resource(failed), node, (missing["agent"] or missing["shell"]).rpartition("/")[2]
         )
     if any(_NO_SCRIPT in event.text for event in failed.results):
@@ -100,18 +104,18 @@ def _reason(incident: Incident, failed: FailedScript, node: str) -> Finding:
             ),
         )
     if any(event.kind == "resource-script-not-compliant" for event in failed.results):
-        return _stopped_already(failed, node)
+        return _non_lsb_stop_finding(failed, node)
     return _generic_finding(incident, failed, node)
 
 
 def _script_output(incident: Incident, failed: FailedScript) -> list[str]:
     """Return what a script printed: ha-debug has it, without time and level, right above the result."""
     above = incident.quotes.around(Source(failed.first.file, failed.first.line), _MAX_QUOTED, -1)
-    lines = takewhile(lambda line: not _LOGGED.search(line.text), reversed(above))
+    lines = takewhile(lambda line: not _LOG_HEADER.search(line.text), reversed(above))
     return [line.text.strip() for line in lines if clarity(line.text) or "usage" in line.text.lower()][::-1]
 
 
-def _stopped_already(failed: FailedScript, node: str) -> Finding:
+def _non_lsb_stop_finding(failed: FailedScript, node: str) -> Finding:
     """Return the finding for a script that fails to stop an already stopped service, which LSB forbids."""
     return Finding(
         confidence=CERTAIN,
@@ -132,18 +136,18 @@ def _stopped_already(failed: FailedScript, node: str) -> Finding:
                 node=node,
                 script=failed.name,
             ),
-            cluster_daemons.HEARTBEAT_SCRIPT_STOP.given(file=_path(failed)),
+            cluster_daemons.HEARTBEAT_SCRIPT_STOP.given(file=_script_path(failed)),
         ),
     )
 
 
-def _path(failed: FailedScript) -> str:
+def _script_path(failed: FailedScript) -> str:
     """Return the path of the script as the log names it."""
     paths = (event.value for event in failed.results if (event.value or "").startswith("/"))
     return next(paths, None) or f"/etc/ha.d/resource.d/{failed.name}"
 
 
-def _missing_program(resource: str, node: str, program: str) -> Finding:
+def _missing_program_finding(resource: str, node: str, program: str) -> Finding:
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
@@ -179,8 +183,8 @@ def _generic_finding(incident: Incident, failed: FailedScript, node: str) -> Fin
 
 def _describe_resource(failed: FailedScript) -> str:
     """Return the resource in words: "The address 172.30.105.201"."""
-    if failed.target and failed.name in _KINDS:
-        return Phrase(_KINDS[failed.name], target=failed.target)
+    if failed.target and failed.name in _RESOURCE_LABELS:
+        return Phrase(_RESOURCE_LABELS[failed.name], target=failed.target)
     if failed.target:
         return Phrase("{script} for {target}", script=failed.name, target=failed.target)
     return Phrase("The resource {script}", script=failed.name)

@@ -58,7 +58,7 @@ def ends_after_start(incident: Incident) -> Iterator[Finding]:
     """
     by_resource: dict[str, list[Failure]] = defaultdict(list)
     for failure in failures(incident):
-        if _has_ended(incident, failure):
+        if _has_service_exited(incident, failure):
             by_resource[failure.resource].append(failure)
     for resource, resource_failures in by_resource.items():
         unexplained = (
@@ -71,7 +71,7 @@ def ends_after_start(incident: Incident) -> Iterator[Finding]:
             yield _finding(incident, resource, runs)
 
 
-def _has_ended(incident: Incident, failure: Failure) -> bool:
+def _has_service_exited(incident: Incident, failure: Failure) -> bool:
     """Say whether a recurring monitor found the service stopped."""
     if failure.operation != "monitor" or failure.is_probe or failure.timed_out or is_address(failure):
         return False

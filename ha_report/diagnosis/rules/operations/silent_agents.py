@@ -40,7 +40,9 @@ from ha_report.translation import Phrase
 
 _OPERATIONS = ("start", "monitor", "reload", "reload-agent")  # other rules are for a stop or a promote
 _LRM_OP_ERROR = "Error"  # status of a run that returned no result
-_ENDED = Phrase("The agent returned no result: it exited unexpectedly, or another process or the kernel killed it.")
+_NO_RESULT_SENTENCE = Phrase(
+    "The agent returned no result: it exited unexpectedly, or another process or the kernel killed it."
+)
 
 
 @rule("agent-killed")
@@ -54,7 +56,7 @@ def agent_killed(incident: Incident) -> Iterator[Finding]:
         incident, lambda failure: _is_run_of_agent(failure) and bool(_kill_event(incident, failure))
     ):
         killed = [line for failure in group if (line := _kill_event(incident, failure))]
-        yield finding_from(incident, group, _why_killed(incident, group, killed))
+        yield finding_from(incident, group, _killed_agent_finding(incident, group, killed))
 
 
 def _is_run_of_agent(failure: Failure) -> bool:
@@ -95,7 +97,7 @@ def _event_for_run(events: list[Event], failure: Failure) -> Event | None:
     return min(results, key=lambda event: file_rank(event.file), default=None)
 
 
-def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]) -> Finding:
+def _killed_agent_finding(incident: Incident, failures: list[Failure], killed: list[Event]) -> Finding:
     first, signal = failures[0], killed[0].value if killed[0].kind == "agent-killed" else None
     oom_kills = logged_with_result(incident, first, "oom-kill")[:1]
     return Finding(
@@ -103,14 +105,14 @@ def _why_killed(incident: Incident, failures: list[Failure], killed: list[Event]
         title=failure_title(failures, Phrase("its agent was killed by signal {signal}", signal=signal))
         if signal
         else failure_title(failures, Phrase("its agent was killed by a signal")),
-        cause=Phrase.joined([_ENDED, *(_oom_sentence(event) for event in oom_kills)]),
+        cause=Phrase.joined([_NO_RESULT_SENTENCE, *(_oom_sentence(event) for event in oom_kills)]),
         evidence=quotes(incident, (*killed, *oom_kills)),
-        remedy=(*_find_killer(incident, failures, oom_kills), *cleanup_steps(incident, failures)),
+        remedy=(*_steps_to_find_killer(incident, failures, oom_kills), *cleanup_steps(incident, failures)),
         references=("Pacemaker: a signal that ends an agent counts as an answer of 1 (error)",),
     )
 
 
-def _find_killer(incident: Incident, failures: list[Failure], oom_kills: list[Event]) -> Iterator[str]:
+def _steps_to_find_killer(incident: Incident, failures: list[Failure], oom_kills: list[Event]) -> Iterator[str]:
     first, location = failures[0], on_nodes_phrase(failures)
     if oom_kills:
         yield Phrase("Find out what used up the memory{where}.", where=location)
@@ -139,26 +141,26 @@ def agent_silent(incident: Incident) -> Iterator[Finding]:
     and no lines were dropped at that time.
     """
     for group in related_failures(incident, partial(_is_silent, incident)):
-        yield from findings_on(incident, group, partial(_why_silent, incident))
+        yield from findings_on(incident, group, partial(_silent_agent_finding, incident))
 
 
 def _is_silent(incident: Incident, failure: Failure) -> bool:
     """Say whether only the return code is known; for addresses, another rule examines the network."""
     generic = failure.rc == OcfRc.UNKNOWN_ERROR and agent_answered(failure)
-    if not (generic and _is_run_of_agent(failure)) or is_address(failure) or not _ended_run(incident, failure):
+    if not (generic and _is_run_of_agent(failure)) or is_address(failure) or not _run_end_event(incident, failure):
         return False
     return reported_reason(incident, failure) is None and symptom_of_failure(incident, failure) is None
 
 
-def _ended_run(incident: Incident, failure: Failure) -> Event | None:
+def _run_end_event(incident: Incident, failure: Failure) -> Event | None:
     """Return the executor's line about the end of the run, unless a log of the node lost lines at that time."""
     if logged_for_run(incident, failure, "log-lost") or _kill_event(incident, failure):
         return None
     return _event_for_run(logged_with_result(incident, failure, "operation-ended"), failure)
 
 
-def _why_silent(incident: Incident, failures: list[Failure]) -> Finding:
-    first, runs = failures[0], [run for failure in failures if (run := _ended_run(incident, failure))]
+def _silent_agent_finding(incident: Incident, failures: list[Failure]) -> Finding:
+    first, runs = failures[0], [run for failure in failures if (run := _run_end_event(incident, failure))]
     return Finding(
         confidence=LIKELY,
         title=failure_title(
@@ -186,7 +188,7 @@ class SilentResultMeaning(NamedTuple):
     command: Command
 
 
-_PAGE = Phrase("Request the page as the agent does, on the node where the resource runs:")
+_REQUEST_PAGE_STEP = Phrase("Request the page as the agent does, on the node where the resource runs:")
 _AGENT_MEANINGS: dict[tuple[str | None, str, int], SilentResultMeaning] = {
     ("apache", "monitor", OcfRc.UNKNOWN_ERROR): SilentResultMeaning(
         Phrase("its status page did not answer as expected"),
@@ -194,11 +196,11 @@ _AGENT_MEANINGS: dict[tuple[str | None, str, int], SilentResultMeaning] = {
             "The agent requests server-status locally, so mod_status must be enabled and the"
             " page allowed for localhost. A server that only speaks HTTPS needs an https address in statusurl."
         ),
-        _PAGE,
+        _REQUEST_PAGE_STEP,
         services.HTTP_STATUS,
     ),
 }
-_AGENT_FILES = Phrase("Compare the agent's file with the one on a node where it works:")
+_COMPARE_FILES_STEP = Phrase("Compare the agent's file with the one on a node where it works:")
 # Meanings for any agent: OCF resource agent API, "Exit Status Codes".
 _GENERIC_MEANINGS: dict[int, SilentResultMeaning] = {
     OcfRc.INSUFFICIENT_PRIV: SilentResultMeaning(
@@ -207,7 +209,7 @@ _GENERIC_MEANINGS: dict[int, SilentResultMeaning] = {
             "The cluster returns this if the agent's file is not executable. The agent returns it if it cannot use a"
             " file or an account. SELinux can cause both."
         ),
-        _AGENT_FILES,
+        _COMPARE_FILES_STEP,
         system.ALL_AGENT_FILES,
     ),
     OcfRc.UNIMPLEMENTED: SilentResultMeaning(
@@ -216,27 +218,27 @@ _GENERIC_MEANINGS: dict[int, SilentResultMeaning] = {
             "The configuration asks for more than the agent can do, such as a promotion, a notification or a live"
             " migration. An init script also returns this for an action that it lacks."
         ),
-        _AGENT_FILES,
+        _COMPARE_FILES_STEP,
         system.ALL_AGENT_FILES,
     ),
 }
 
 
-def meaning_of(failure: Failure) -> SilentResultMeaning | None:
+def silent_result_meaning(failure: Failure) -> SilentResultMeaning | None:
     """Return the meaning of a failure without a reason; None if the agent can have several reasons for it."""
     if failure.timed_out or failure.rc is None:
         return None
-    of_agent = _AGENT_MEANINGS.get((failure.agent_type, failure.operation, failure.rc))
-    return of_agent or _GENERIC_MEANINGS.get(failure.rc)
+    agent_meaning = _AGENT_MEANINGS.get((failure.agent_type, failure.operation, failure.rc))
+    return agent_meaning or _GENERIC_MEANINGS.get(failure.rc)
 
 
-def steps_of(incident: Incident, failure: Failure, answer: SilentResultMeaning) -> tuple[str, ...]:
+def silent_result_steps(incident: Incident, failure: Failure, meaning: SilentResultMeaning) -> tuple[str, ...]:
     """Return the steps to look closer, with the parameters of the resource in the command."""
     parameters = parameters_of(incident, failure.resource) or {}
-    return answer.instruction, answer.command.filled(parameters) or answer.command
+    return meaning.instruction, meaning.command.filled(parameters) or meaning.command
 
 
-def what_may_be_missing(incident: Incident, failure: Failure) -> Iterator[Part]:
+def not_installed_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
     """Yield the possible causes of rc 5 (not installed) without a message.
 
     The agent exists if it runs another resource there.
@@ -265,9 +267,9 @@ def _working_agents(incident: Incident) -> dict[tuple[str | None, str | None], s
     return {(state.agent, state.node): state.id for state in working}
 
 
-def simultaneous_failures(incident: Incident, failure: Failure) -> Iterator[Part]:
+def simultaneous_failure_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
     """Yield which other resources failed in the same way at the same time, as one cause is likelier than several."""
-    others = _failed_together(incident, _result(failure)).get(failure)
+    others = _failed_together(incident, _result_key(failure)).get(failure)
     if not (others and failure.node):
         return
     words = {"resources": others, "node": failure.node}
@@ -283,14 +285,14 @@ def simultaneous_failures(incident: Incident, failure: Failure) -> Iterator[Part
     )
 
 
-def _result(failure: Failure) -> Hashable:
+def _result_key(failure: Failure) -> Hashable:
     return failure.node, failure.operation, failure.rc, failure.timed_out
 
 
 @per_incident
-def _by_result(incident: Incident) -> dict[Hashable, list[Failure]]:
+def _failures_by_result(incident: Incident) -> dict[Hashable, list[Failure]]:
     """Group the dated failures by node, operation and result, in chronological order."""
-    return grouped((failure for failure in failures(incident) if failure.time_us is not None), _result)
+    return grouped((failure for failure in failures(incident) if failure.time_us is not None), _result_key)
 
 
 @per_incident
@@ -299,10 +301,10 @@ def _failed_together(incident: Incident, result: Hashable) -> dict[Failure, str]
 
     This uses a sliding window, since thousands of resources can fail in the same second.
     """
-    same_result = _by_result(incident).get(result, [])
+    same_result = _failures_by_result(incident).get(result, [])
     upcoming, window = deque(same_result), deque[Failure]()
     counts: Counter[str] = Counter()
-    found = {}
+    others_by_failure = {}
     for failure in same_result:
         now_us = failure.time_us or 0
         while upcoming and (upcoming[0].time_us or 0) <= now_us + FAILURES_TOGETHER:
@@ -314,5 +316,7 @@ def _failed_together(incident: Incident, result: Hashable) -> dict[Failure, str]
             if not counts[gone]:
                 del counts[gone]
         if len(counts) > 1:
-            found[failure] = abbreviated_list_of((name for name in counts if name != failure.resource), len(counts) - 1)
-    return found
+            others_by_failure[failure] = abbreviated_list_of(
+                (name for name in counts if name != failure.resource), len(counts) - 1
+            )
+    return others_by_failure

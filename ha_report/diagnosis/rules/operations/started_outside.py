@@ -25,58 +25,67 @@ def started_outside(incident: Incident) -> Iterator[Finding]:
     A probe that finds a resource running is no proof by itself, as it also happens after a refresh.  It is one if the
     resource was new in the configuration, or ran on several nodes without a partition.
     """
-    return (_finding(incident, found) for found in found_running(incident))
+    return (_finding(incident, running) for running in found_running(incident))
 
 
-def _finding(incident: Incident, found: FoundRunning) -> Finding:
-    agent = agent_of(incident, found.resource)
-    address = (parameters_of(incident, found.resource) or {}).get("ip")
+def _finding(incident: Incident, running: FoundRunning) -> Finding:
+    agent = agent_of(incident, running.resource)
+    address = (parameters_of(incident, running.resource) or {}).get("ip")
     is_address = agent_type(agent) in ADDRESS_AGENTS
-    nodes = listed(found.nodes)
-    units = {node: unit for node in found.nodes if (unit := unit_of(incident, node, agent)) and unit.state == "enabled"}
-    if found.creation_event is None:
+    nodes = listed(running.nodes)
+    units = {
+        node: unit for node in running.nodes if (unit := unit_of(incident, node, agent)) and unit.state == "enabled"
+    }
+    if running.creation_event is None:
         confidence = LIKELY
-    elif found.is_on_several_nodes:
+    elif running.is_on_several_nodes:
         confidence = CAUSE_UNKNOWN
     else:
         confidence = CERTAIN
     if is_address:
         cause = Phrase(
             "The address {address} is in the network configuration of {nodes} itself.",
-            address=address or found.resource,
+            address=address or running.resource,
             nodes=nodes,
         )
     else:
         cause = Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes)
     finding = Finding(
-        severity="error" if found.active_twice_event is not None or found.is_on_several_nodes else "warning",
+        severity="error" if running.active_twice_event is not None or running.is_on_several_nodes else "warning",
         confidence=confidence,
         title=Phrase(
             "{resource} was up on {nodes} before the cluster started it{twice}",
-            resource=found.resource,
+            resource=running.resource,
             nodes=nodes,
-            twice=Phrase(", so it was active on two nodes") if found.active_twice_event is not None else "",
+            twice=Phrase(", so it was active on two nodes") if running.active_twice_event is not None else "",
         ),
         cause=cause,
-        parts=tuple(_parts(found, is_address=is_address)),
-        resource=found.resource,
-        node=found.nodes[0],
-        time=utc(found.probes[0].time_us),
+        parts=tuple(_parts(running, is_address=is_address)),
+        resource=running.resource,
+        node=running.nodes[0],
+        time=utc(running.probes[0].time_us),
         evidence=quotes(
             incident,
-            [*found.probes, found.creation_event, found.active_twice_event, *(unit.source for unit in units.values())],
+            [
+                *running.probes,
+                running.creation_event,
+                running.active_twice_event,
+                *(unit.source for unit in units.values()),
+            ],
         ),
-        remedy=tuple(_address_remedy(address, nodes) if is_address else _service_remedy(incident, found, agent, nodes)),
+        remedy=tuple(
+            _address_remedy(address, nodes) if is_address else _service_remedy(incident, running, agent, nodes)
+        ),
         verify=(Phrase("After a reboot, before the cluster starts, it must not be running:"), watch(incident)),
         references=("Pacemaker Explained: services of the cluster must not be started by the system; multiple-active",),
     )
     blocked = [
-        state.node for state in states_of(incident, found.resource) if state.blocked and state.runs and state.node
+        state.node for state in states_of(incident, running.resource) if state.blocked and state.runs and state.node
     ]
-    return _left_running(incident, finding, found.resource, blocked) if len(blocked) > 1 else finding
+    return _as_blocked_finding(incident, finding, running.resource, blocked) if len(blocked) > 1 else finding
 
 
-def _left_running(incident: Incident, finding: Finding, resource: str, nodes: list[str]) -> Finding:
+def _as_blocked_finding(incident: Incident, finding: Finding, resource: str, nodes: list[str]) -> Finding:
     """Return the finding about a resource that still runs twice, as the cluster was told not to recover from that."""
     return finding._replace(
         title=Phrase(
@@ -113,7 +122,7 @@ def _address_remedy(address: str | None, nodes: str) -> Iterator[str]:
     yield system.ADDRESS_AT_BOOT.given(ip=address or "ADDRESS")
 
 
-def _parts(found: FoundRunning, *, is_address: bool) -> Iterator[Part]:
+def _parts(running: FoundRunning, *, is_address: bool) -> Iterator[Part]:
     if is_address:
         yield Part(Aspect.MEANING, Phrase("When the cluster stops or moves the resource, the node loses it."))
         return
@@ -125,11 +134,11 @@ def _parts(found: FoundRunning, *, is_address: bool) -> Iterator[Part]:
         "Alternatively, the service is not running there, and the agent's status action wrongly reports that it is."
         " Then the state that the cluster shows is not reliable."
     )
-    yield from (Part(Aspect.OPEN, wrong_status if found.is_on_several_nodes else ""), Part(Aspect.MEANING, impact))
+    yield from (Part(Aspect.OPEN, wrong_status if running.is_on_several_nodes else ""), Part(Aspect.MEANING, impact))
 
 
-def _service_remedy(incident: Incident, found: FoundRunning, agent: str | None, nodes: str) -> Iterator[str]:
-    if found.is_on_several_nodes and (commands := check(incident, found.resource)):
+def _service_remedy(incident: Incident, running: FoundRunning, agent: str | None, nodes: str) -> Iterator[str]:
+    if running.is_on_several_nodes and (commands := check(incident, running.resource)):
         yield Phrase(
             "Run the agent's own check on a node where the service has no process. It must report the service as"
             " stopped (an init script exits with 3). If it reports it as running, correct the script:"

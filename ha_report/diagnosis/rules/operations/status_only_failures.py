@@ -27,7 +27,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase
 
-_LINES_OF_START = 400
+_LINES_SEARCHED_AFTER_START = 400
 
 
 @rule("start-pending", depth=Depth.STATE)
@@ -38,7 +38,7 @@ def start_pending(incident: Incident) -> Iterator[Finding]:
             continue
         name, node = base_name(start.resource or ""), start.node or start.writer
         words = {"resource": name, "node": node, "seconds": length_us // SECOND}
-        after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_OF_START)
+        after = incident.quotes.around(Source(start.file, start.line), 0, _LINES_SEARCHED_AFTER_START)
         lines = [line for line in after if f"({name})[" in line.text and agent_line_message(line)][-1:]
         messages = [(line, agent_line_message(line)) for line in lines]
         yield Finding(
@@ -83,8 +83,11 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
             node=failure.node,
             operation=failure.operation,
         ),
-        cause=Phrase.joined(_cause(stale)),
-        parts=(*fact_parts(incident, _restart(incident, stale), Aspect.IMPACT), *_impact(incident, failure)),
+        cause=Phrase.joined(_cause_sentences(stale)),
+        parts=(
+            *fact_parts(incident, _restart_facts(incident, stale), Aspect.IMPACT),
+            *_fail_count_parts(incident, failure),
+        ),
         resource=failure.first.resource,
         node=failure.node,
         time=utc(stale.failed_us),
@@ -95,7 +98,7 @@ def _finding(incident: Incident, stale: StaleFailure) -> Finding:
     )
 
 
-def _cause(stale: StaleFailure) -> Iterator[str]:
+def _cause_sentences(stale: StaleFailure) -> Iterator[str]:
     if stale.failure.timed_out:
         yield Phrase("The {operation} timed out.", operation=stale.failure.operation)
     if stale.restart is None:
@@ -106,12 +109,12 @@ def _cause(stale: StaleFailure) -> Iterator[str]:
     )
 
 
-def _restart(incident: Incident, stale: StaleFailure) -> list[Fact]:
+def _restart_facts(incident: Incident, stale: StaleFailure) -> list[Fact]:
     runs = facts_of_resource(incident, stale.failure.resource, FactKind.RAN) if stale.restart else []
     return [run for run in runs if run.node == stale.failure.node][-1:]
 
 
-def _impact(incident: Incident, failure: Failure) -> Iterator[Part]:
+def _fail_count_parts(incident: Incident, failure: Failure) -> Iterator[Part]:
     for count in incident.fail_counts:
         if (count.resource, count.node) == (failure.resource, failure.node) and count.threshold:
             words = {"value": count.value, "threshold": count.threshold}
@@ -138,8 +141,12 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
     The list of failed actions at the end of a status has both.  People often leave it out when they copy.  What ran on
     a remote node fails with the connection to it.
     """
-    known = {failure.resource for failure in failures(incident)}
-    marked = [state for state in incident.resources if state.failed and not known & {base_name(state.id), state.node}]
+    failed_resources = {failure.resource for failure in failures(incident)}
+    marked = [
+        state
+        for state in incident.resources
+        if state.failed and not failed_resources & {base_name(state.id), state.node}
+    ]
     unknown = Phrase(
         "The status marks it as FAILED. The failed operation and the agent's reason are in the list of failed actions,"
         " which is not part of the input."

@@ -11,7 +11,7 @@ from functools import partial
 from ha_report.diagnosis.advice import diagnostic_steps, journal, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
-from ha_report.diagnosis.findings.from_explanation import quotation
+from ha_report.diagnosis.findings.from_explanation import quotation_part
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
 from ha_report.diagnosis.investigation.deciding_line import leads_of
@@ -67,7 +67,7 @@ def address_removed(incident: Incident) -> Iterator[Finding]:
     for failures in related_failures(
         incident, lambda failure: monitor_found_stopped(failure) and _is_address(incident, failure)
     ):
-        if not _was_stopped(incident, failures[0]) and start_without_nic(incident, failures[0]) is None:
+        if not _was_stopped_by_cluster(incident, failures[0]) and start_without_nic(incident, failures[0]) is None:
             yield finding_from(incident, failures, _address_conclusion(incident, failures))
 
 
@@ -78,7 +78,7 @@ def service_died(incident: Incident) -> Iterator[Finding]:
         incident, lambda failure: monitor_found_stopped(failure) and not _is_address(incident, failure)
     ):
         first = failures[0]
-        if not (first.is_remote_connection or first.is_fence_device or _was_stopped(incident, first)):
+        if not (first.is_remote_connection or first.is_fence_device or _was_stopped_by_cluster(incident, first)):
             yield from findings_on(incident, failures, partial(_service_conclusion, incident))
 
 
@@ -96,26 +96,31 @@ def _has_address_agent_logged(incident: Incident, resource: str, node: str | Non
     return any(resource in _ADDRESS_AGENT_TAG.findall(line.text) for line in lines)
 
 
-def _was_stopped(incident: Incident, failure: Failure) -> bool:
+def _was_stopped_by_cluster(incident: Incident, failure: Failure) -> bool:
     """Say whether the cluster's last action on the resource there was a successful stop."""
     operations = ("start", "stop", "promote", "migrate_from")
     last = next((event for event in results_before(incident, failure) if event.operation in operations), None)
     return last is not None and last.operation == "stop" and last.rc == OcfRc.OK
 
 
-def _last_good(incident: Incident, failure: Failure) -> Event | None:
+def _last_good_result(incident: Incident, failure: Failure) -> Event | None:
     """Return the last line before the failure that shows it running."""
-    ran = ("start", "monitor", "promote")
+    operations = ("start", "monitor", "promote")
     return next(
-        (event for event in results_before(incident, failure) if event.rc == OcfRc.OK and event.operation in ran), None
+        (
+            event
+            for event in results_before(incident, failure)
+            if event.rc == OcfRc.OK and event.operation in operations
+        ),
+        None,
     )
 
 
 def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     address = (parameters_of(incident, first.resource) or {}).get("ip")
-    last, lines = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
-    shared = any(
+    last, lines = _last_good_result(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
+    is_address_shared = any(
         resource.id == first.resource for resources in duplicate_addresses(incident).values() for resource in resources
     )
     node = listed(failure.node or Phrase("its node") for failure in failures)
@@ -123,10 +128,10 @@ def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         "The cluster had started it and did not stop it. An administrator or another program on {node} removed it.",
         node=node,
     )
-    doubts = [*_other_reasons(incident, first, address, node)]
+    doubts = [*_alternative_explanations(incident, first, address, node)]
     quotations = [Phrase("At that time the log says: {line}.", line=without_header(line)) for line in lines[:1]]
     return Finding(
-        confidence=CERTAIN if last is not None and not (doubts or shared) else LIKELY,
+        confidence=CERTAIN if last is not None and not (doubts or is_address_shared) else LIKELY,
         title=Phrase(
             "{resource} failed its monitor{where}: {address} was gone, and the cluster had not removed it",
             resource=first.resource,
@@ -153,7 +158,7 @@ def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-def _other_reasons(incident: Incident, failure: Failure, address: str | None, node: str) -> Iterator[str]:
+def _alternative_explanations(incident: Incident, failure: Failure, address: str | None, node: str) -> Iterator[str]:
     """Yield why a monitor may have missed an address that nobody removed."""
     if canonical := canonical_form(address):
         yield Phrase(
@@ -179,17 +184,17 @@ def _other_reasons(incident: Incident, failure: Failure, address: str | None, no
 def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
     trouble = from_failures.trouble_of_failure(incident, first)
-    last, nearby = _last_good(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
+    last, nearby = _last_good_result(incident, first), system_lines(incident, first.node, first.time_us, _KILLED)
     service_lines = [
         line for line in nearby if any(name in line.text.partition(": ")[2].lower() for name in trouble.speakers)
     ]
     lines = (service_lines or [line for line in nearby if _OUT_OF_MEMORY.search(line.text)])[:3]
     request = shutdown_request_line(incident, trouble)
     command = _stop_command(incident, trouble)
-    how = _termination_clause(lines) or (_STOPPED_EXTERNALLY if request or command else None)
-    was_stopped = how in (_STOPPED_BY_SYSTEMD, _STOPPED_EXTERNALLY)
-    is_cause_unknown = how == _CRASHED or (was_stopped and not command)  # why it crashed, or who stopped it
-    if how is None or not service_lines:
+    termination = _termination_clause(lines) or (_STOPPED_EXTERNALLY if request or command else None)
+    was_stopped = termination in (_STOPPED_BY_SYSTEMD, _STOPPED_EXTERNALLY)
+    is_cause_unknown = termination == _CRASHED or (was_stopped and not command)  # why it crashed, or who stopped it
+    if termination is None or not service_lines:
         confidence = LIKELY
     elif is_cause_unknown:
         confidence = CAUSE_UNKNOWN
@@ -215,14 +220,14 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
             resource=first.resource,
             where=on_nodes_phrase(failures),
         )
-        + (Phrase(", {how}", how=how) if how else ""),
+        + (Phrase(", {how}", how=termination) if termination else ""),
         cause=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it."),
                 log_note,
             ]
         ),
-        parts=(quotation(incident, trouble, request),) if request else (),
+        parts=(quotation_part(incident, trouble, request),) if request else (),
         evidence=(*quotes(incident, [last]), *lines),
         remedy=(
             *steps,

@@ -11,7 +11,7 @@ from ha_report.diagnosis.advice import diagnostic_steps, set_timeout, watch_oper
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
 from ha_report.diagnosis.investigation.deciding_line import has_given_up, is_stuck, last_progress, leads_of
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failures
+from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.incident.event_lookups import quotes, results_of
@@ -64,17 +64,17 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     reason = reported_reason(incident, first)
     trouble = from_failures.trouble_of_failure(incident, first)
     is_hung = is_stuck(incident, trouble)
-    busy = [] if is_hung else logged_for_run(incident, first, "load-high")
-    load = () if is_hung else (*_stalls(incident, failures), *quotes(incident, busy[:2]))
+    load_events = [] if is_hung else logged_for_run(incident, first, "load-high")
+    load = () if is_hung else (*_overload_lines(incident, failures), *quotes(incident, load_events[:2]))
     progress = None if is_hung else last_progress(incident, trouble)
     sources = () if reason or has_given_up(incident, trouble) else sources_of(first)[:1]
-    logged = [
+    agent_lines = [
         line for line_source in sources for line in agent_lines_before_result(incident, first.resource, line_source)
     ][-2:]
-    has_clue = bool(reason or busy or leads_of(incident, trouble))
-    working = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""
+    has_clue = bool(reason or load_events or leads_of(incident, trouble))
+    progress_note = Phrase("The service was still busy: {words}.", words=progress.words) if progress else ""
     advised_s = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
-    more_time = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), advised_s)
+    timeout_steps = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), advised_s)
     return Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase(
@@ -85,19 +85,21 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
             operation=first.operation,
             after=after_limit,
         ),
-        cause=Phrase.joined([_last_messages(logged) if logged or not has_clue else "", working]),
+        cause=Phrase.joined(
+            [_last_messages_sentence(agent_lines) if agent_lines or not has_clue else "", progress_note]
+        ),
         parts=(
             *([Part(Aspect.OPEN, Phrase("The host was under load at that time."), load)] if load else ()),
-            *simultaneous_failures(incident, first),
+            *simultaneous_failure_parts(incident, first),
         ),
-        claim=Claim(depth=Depth.CAUSE if has_clue or logged else Depth.FAILURE),
+        claim=Claim(depth=Depth.CAUSE if has_clue or agent_lines else Depth.FAILURE),
         evidence=(
             *quotes(incident, [*_executor_lines(incident, first), source, progress.source if progress else None]),
-            *logged,
+            *agent_lines,
         ),
         remedy=(
             *diagnostic_steps(incident, first.resource, first.node, first.time_us),
-            *(() if is_hung else more_time),
+            *(() if is_hung else timeout_steps),
             *cleanup_steps(incident, failures),
         ),
         verify=()
@@ -110,15 +112,15 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     )
 
 
-def _stalls(incident: Incident, failures: list[Failure]) -> list[Evidence]:
+def _overload_lines(incident: Incident, failures: list[Failure]) -> list[Evidence]:
     return [line for failure in failures for line in system_lines(incident, failure.node, failure.time_us, _LOAD)][:2]
 
 
-def _last_messages(logged: list[Evidence]) -> Phrase:
+def _last_messages_sentence(agent_lines: list[Evidence]) -> Phrase:
     """Return the sentence about what the agent logged last before the timeout."""
-    if not logged:
+    if not agent_lines:
         return Phrase("No line in these files shows what the agent was waiting for.")
-    messages = Phrase.joined([agent_line_message(line).rstrip(".") for line in logged], "; ")
+    messages = Phrase.joined([agent_line_message(line).rstrip(".") for line in agent_lines], "; ")
     return Phrase("The agent's last messages: {messages}.", messages=messages)
 
 
@@ -139,8 +141,8 @@ def _longest_s(incident: Incident, failures: list[Failure], limit_ms: int | None
     sources = [Source(*source) for failure in failures for run in failure.operations[:3] for source in run.sources[:4]]
     # crm_mon of Pacemaker 1.1 has the duration on the next line.
     texts = [line.text for line_source in sources for line in incident.quotes.around(line_source, 0, 1)]
-    found = [match for text in texts if (match := _EXEC_TIME.search(text))]
-    return max([limit_ms or 20_000, *(int(match[1] or match[2]) for match in found)]) // 1000
+    matches = [match for text in texts if (match := _EXEC_TIME.search(text))]
+    return max([limit_ms or 20_000, *(int(match[1] or match[2]) for match in matches)]) // 1000
 
 
 def _interval_s(incident: Incident, failure: Failure) -> int | None:

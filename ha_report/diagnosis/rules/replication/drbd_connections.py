@@ -28,7 +28,7 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
-_BEHIND = ("Outdated", "Inconsistent")
+_STALE_DISK_STATES = ("Outdated", "Inconsistent")
 _CHECK_AGAIN = Phrase(
     "DRBD has started again since it failed, so this status may be out of date. Check it on both nodes. Only if a node"
     " is still StandAlone, follow the manual split brain recovery in the DRBD User's Guide:"
@@ -48,16 +48,19 @@ def drbd_disconnected(incident: Incident) -> Iterator[Finding]:
 
 
 def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
-    resource = _resource(incident, device)
+    resource = _drbd_resource_name(incident, device)
     # DRBD 9 shows no connections in /proc/drbd.
     show_state = storage.DRBD_STATUS.given(drbd_resource=resource) if resource == device else storage.DRBD_STATE
     failed = failures_caused_by_disconnection(incident)
     detected = events_of(incident, "drbd-split-brain")[-1:]
     name = failed[0].resource if failed else None
     current = [side for side in sides if side[1].disk == "UpToDate"]
-    behind = [side for side in sides if side[1].disk in _BEHIND]
-    steps = (*_reconnect(resource, show_state, current, behind), *(cleanup_steps(incident, failed) if failed else ()))
-    if _may_be_outdated(incident, sides):
+    behind = [side for side in sides if side[1].disk in _STALE_DISK_STATES]
+    steps = (
+        *_steps_to_reconnect(resource, show_state, current, behind),
+        *(cleanup_steps(incident, failed) if failed else ()),
+    )
+    if _may_status_be_outdated(incident, sides):
         steps = _CHECK_AGAIN, show_state
     return Finding(
         confidence=CERTAIN if detected else LIKELY,
@@ -68,8 +71,10 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
         ),
         cause=Phrase("A node that is StandAlone does not reconnect by itself, so the nodes' data differs."),
         parts=(
-            *_parts(current, behind, seems_missing=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed)),
-            *(() if behind else _roles(sides)),
+            *_parts(
+                current, behind, reported_not_installed=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed)
+            ),
+            *(() if behind else _role_parts(sides)),
         ),
         resource=name,
         evidence=merge_evidence(
@@ -86,7 +91,7 @@ def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
     )
 
 
-def _may_be_outdated(incident: Incident, sides: list[_Side]) -> bool:
+def _may_status_be_outdated(incident: Incident, sides: list[_Side]) -> bool:
     """Say whether DRBD has recovered from its failures, and its undated status may be from before that.
 
     A status in a bundle is newer than the logs of that bundle.
@@ -99,40 +104,40 @@ def _may_be_outdated(incident: Incident, sides: list[_Side]) -> bool:
     return not all(file in incident.gathered for file in files)
 
 
-def _parts(current: list[_Side], behind: list[_Side], *, seems_missing: bool) -> Iterator[Part]:
+def _parts(current: list[_Side], behind: list[_Side], *, reported_not_installed: bool) -> Iterator[Part]:
     if current and behind:
-        words = {"current": _names(current), "behind": _names(behind), "disk": behind[0][1].disk}
+        words = {"current": _node_names(current), "behind": _node_names(behind), "disk": behind[0][1].disk}
         yield Part(
             Aspect.DIFFERS,
             Phrase("The current data (UpToDate) is on {current}, and older data ({disk}) is on {behind}.", **words),
         )
-    if seems_missing:
+    if reported_not_installed:
         yield Part(
             Aspect.RULED_OUT,
             Phrase('The agent\'s answer "not installed" does not mean that DRBD is missing: it is loaded.'),
         )
 
 
-def _roles(sides: list[_Side]) -> Iterator[Part]:
+def _role_parts(sides: list[_Side]) -> Iterator[Part]:
     """Yield whose data is in use, where the state of the disks does not decide between them."""
     primary, secondary = ([side for side in sides if side[1].role == role] for role in ("Primary", "Secondary"))
     if primary and secondary:
         sentence = Phrase(
             "The data on {primary} is in use (Primary). What was written only on {secondary} is missing there.",
-            primary=_names(primary),
-            secondary=_names(secondary),
+            primary=_node_names(primary),
+            secondary=_node_names(secondary),
         )
         yield Part(Aspect.DIFFERS, sentence)
 
 
-def _names(sides: list[_Side]) -> str:
+def _node_names(sides: list[_Side]) -> str:
     return listed(
         node or Phrase("the node of {file}", file=f"{connection.source.file}:{connection.source.line}")
         for node, connection in sides
     )
 
 
-def _resource(incident: Incident, device: str) -> str | None:
+def _drbd_resource_name(incident: Incident, device: str) -> str | None:
     """Return the DRBD resource's name, or None if it is ambiguous: commands with a wrong name would discard good data."""
     if not device.removeprefix("drbd").isdigit():
         return device
@@ -144,7 +149,9 @@ def _resource(incident: Incident, device: str) -> str | None:
     return parameters[0] if len(devices) == len(parameters) == 1 else None
 
 
-def _reconnect(resource: str | None, show_state: Command, current: list[_Side], behind: list[_Side]) -> Iterator[str]:
+def _steps_to_reconnect(
+    resource: str | None, show_state: Command, current: list[_Side], behind: list[_Side]
+) -> Iterator[str]:
     """Yield the steps to reconnect the nodes. The side with older data discards its changes."""
     yield Phrase("Do not force either node to become primary. Compare both nodes, and back up the current data:")
     yield show_state
@@ -152,7 +159,7 @@ def _reconnect(resource: str | None, show_state: Command, current: list[_Side], 
         yield Phrase(
             "On {behind}, whose data is older, discard the changes that only that node has. It must be Secondary"
             " there. Its changes are lost for good:",
-            behind=_names(behind),
+            behind=_node_names(behind),
         )
     else:
         yield Phrase(

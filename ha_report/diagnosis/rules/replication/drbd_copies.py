@@ -22,7 +22,7 @@ from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_UNUSABLE = ("Inconsistent", "Outdated", "Failed", "Diskless")
+_UNUSABLE_DISK_STATES = ("Inconsistent", "Outdated", "Failed", "Diskless")
 
 
 class DrbdCopy(NamedTuple):
@@ -52,12 +52,12 @@ def _last_connections(incident: Incident) -> list[tuple[str | None, DrbdConnecti
 
 def _last_changes(incident: Incident, kind: str) -> list[Event]:
     """Return the last state change for each device and peer, unless a status shows more, or the device or node is down."""
-    shown = {row.device for _, row in drbd_connections(incident)}
+    devices_in_status = {row.device for _, row in drbd_connections(incident)}
     last: dict[tuple[str | None, str | None], dict[str | None, Event]] = {}
     for event in events_of(incident, kind, "drbd-detached"):
         if event.kind != kind:
             last.pop((event.writer, event.reason), None)
-        elif event.reason not in shown:
+        elif event.reason not in devices_in_status:
             last.setdefault((event.writer, event.reason), {})[event.node] = event
     changes = (event for by_peer in last.values() for event in by_peer.values())
     return [event for event in changes if is_node_up(incident, event.writer or "") is not False]
@@ -65,10 +65,10 @@ def _last_changes(incident: Incident, kind: str) -> list[Event]:
 
 def _stale_copies(incident: Incident) -> Iterator[DrbdCopy]:
     for node, row in _last_connections(incident):
-        if row.disk in _UNUSABLE:
+        if row.disk in _UNUSABLE_DISK_STATES:
             yield DrbdCopy(row.device, node, row.disk, row.disk_source or row.source, row.synced_percent)
         # DRBD also marks a peer as Outdated when it leaves cleanly, as for a standby.
-        if row.peer_disk in _UNUSABLE and row.state not in ("Connecting", "WFConnection"):
+        if row.peer_disk in _UNUSABLE_DISK_STATES and row.state not in ("Connecting", "WFConnection"):
             yield DrbdCopy(row.device, row.peer, row.peer_disk, row.peer_disk_source or row.source, row.synced_percent)
     for event in _last_changes(incident, "drbd-peer-disk"):
         if event.value == "Inconsistent":

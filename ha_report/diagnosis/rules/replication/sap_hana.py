@@ -47,7 +47,7 @@ def hana_replication(incident: Incident) -> Iterator[Finding]:
     for replication in _replications(incident):
         if not replication.not_in_sync and not replication.without_replication:
             continue
-        draft, lines = _draft(incident, replication), _lines(incident, replication)
+        draft, lines = _draft(incident, replication), _attribute_lines(incident, replication)
         failed = list(related_failures(incident, _is_hana_database, whole=True))
         for failures in failed:
             conclusion = draft._replace(
@@ -68,9 +68,9 @@ def _replications(incident: Incident) -> Iterator[Replication]:
         for name, value in attributes.items():
             if name.startswith("hana_") and (match := _ATTRIBUTE.fullmatch(name)):
                 values.setdefault(match["sid"], {}).setdefault(match["name"], {})[node] = value.strip()
-    for sid, found in values.items():
-        modes = {node: roles.split(":")[1:2] for node, roles in found.get("roles", {}).items()}
-        failed = [node for node, state in found.get("sync_state", {}).items() if state == "SFAIL"]
+    for sid, by_attribute in values.items():
+        modes = {node: roles.split(":")[1:2] for node, roles in by_attribute.get("roles", {}).items()}
+        failed = [node for node, state in by_attribute.get("sync_state", {}).items() if state == "SFAIL"]
         yield Replication(sid, failed, [node for node, mode in modes.items() if mode == [_NO_REPLICATION]])
 
 
@@ -81,7 +81,7 @@ def _is_hana_database(failure: Failure) -> bool:
     return "saphana" in failure.resource.lower() and "topology" not in failure.resource.lower()
 
 
-def _state(replication: Replication) -> str:
+def _state_clause(replication: Replication) -> str:
     if replication.without_replication:
         return Phrase(
             "HANA is not part of any system replication on {nodes} (role N, standalone)",
@@ -97,7 +97,7 @@ def _draft(incident: Incident, replication: Replication) -> Finding:
     show = sap.HANA_REPLICATION.filled({"sid": replication.sid})
     return Finding(
         confidence=CERTAIN,
-        title=_state(replication),
+        title=_state_clause(replication),
         remedy=(
             Phrase("Check the replication state on each node:"),
             *([show] if show else []),
@@ -111,6 +111,6 @@ def _draft(incident: Incident, replication: Replication) -> Finding:
     )
 
 
-def _lines(incident: Incident, replication: Replication) -> tuple[Evidence, ...]:
+def _attribute_lines(incident: Incident, replication: Replication) -> tuple[Evidence, ...]:
     roles = status_line_of(incident, f"hana_{replication.sid}_roles", ":N:") if replication.without_replication else ()
     return (*status_line_of(incident, "SFAIL"), *roles)

@@ -41,16 +41,16 @@ def known_issue(incident: Incident) -> Iterator[Finding]:
     for each version.
     """
     for (program, version), source in _versions(incident).items():
-        listed = []
+        undetected = []
         for issue in issues_of(program, version):
-            symptom = SYMPTOMS.get(issue.id)
-            proof = symptom(incident) if symptom else ()
+            detector = DETECTORS.get(issue.id)
+            proof = detector(incident) if detector else ()
             if proof:
-                yield _with_symptom(issue, version, (*proof, *source))
-            elif issue.cve or not symptom:
-                listed.append(issue)
-        if listed:
-            yield _without_symptom(listed, version, source)
+                yield _detected_bug_finding(issue, version, (*proof, *source))
+            elif issue.cve or not detector:
+                undetected.append(issue)
+        if undetected:
+            yield _version_notice(undetected, version, source)
 
 
 def issue_sentence(issue: KnownIssue, version: str) -> Phrase:
@@ -66,33 +66,36 @@ def issue_sentence(issue: KnownIssue, version: str) -> Phrase:
 def _versions(incident: Incident) -> dict[tuple[str, str], tuple[Evidence, ...]]:
     """Return the versions of all programs that have known issues, with the line that shows each, if there is one."""
     programs = {issue.program for issue in base.known_issues()}
-    found: dict[tuple[str, str], tuple[Evidence, ...]] = {}
+    versions: dict[tuple[str, str], tuple[Evidence, ...]] = {}
     for file in incident.facts:
         packages = file.facts.packages if isinstance(file.facts, VersionFacts) else {}
         for package, (version, source) in sorted(packages.items()):
             key = program_of(package), version.rpartition(":")[2]  # without Debian's epoch
-            if key[0] in programs and key not in found:
-                found[key] = quotes(incident, [source])
-    installed = {program for program, _ in found}
+            if key[0] in programs and key not in versions:
+                versions[key] = quotes(incident, [source])
+    installed = {program for program, _ in versions}
     reported = incident.cluster.versions.items()
-    return found | {(name, version): () for name, version in reported if name in programs - installed}
+    return versions | {(name, version): () for name, version in reported if name in programs - installed}
 
 
-def _with_symptom(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) -> Finding:
+def _detected_bug_finding(issue: KnownIssue, version: str, proof: tuple[Evidence, ...]) -> Finding:
     bug, doubt = _title([issue], version), Phrase("Other causes can produce the same lines.")
     return Finding(
         severity="warning",
-        confidence=POSSIBLE if issue.id in UNSPECIFIC else LIKELY,
+        confidence=POSSIBLE if issue.id in ISSUES_WITH_WEAK_EVIDENCE else LIKELY,
         title=Phrase("{bug}: {what}", bug=bug, what=Phrase(issue.what)),
         cause=Phrase("The quoted lines match this bug."),
-        parts=(Part(Aspect.OPEN, doubt if issue.id in UNSPECIFIC else ""), Part(Aspect.OPEN, _backport_note(version))),
+        parts=(
+            Part(Aspect.OPEN, doubt if issue.id in ISSUES_WITH_WEAK_EVIDENCE else ""),
+            Part(Aspect.OPEN, _backport_note(version)),
+        ),
         evidence=tuple(dict.fromkeys(proof)),
-        remedy=(_update([issue], version),),
+        remedy=(_update_step([issue], version),),
         references=(_reference(issue),),
     )
 
 
-def _without_symptom(issues: Sequence[KnownIssue], version: str, source: tuple[Evidence, ...]) -> Finding:
+def _version_notice(issues: Sequence[KnownIssue], version: str, source: tuple[Evidence, ...]) -> Finding:
     unseen = Phrase("Nothing in these files shows that it caused a problem.")
     return Finding(
         severity="notice",
@@ -101,7 +104,7 @@ def _without_symptom(issues: Sequence[KnownIssue], version: str, source: tuple[E
         cause=Phrase.joined(issue_sentence(issue, version) for issue in issues),
         parts=(Part(Aspect.OPEN, Phrase.joined([unseen, _backport_note(version)])),),
         evidence=source,
-        remedy=(_update(issues, version),),
+        remedy=(_update_step(issues, version),),
         references=tuple(map(_reference, issues)),
     )
 
@@ -139,16 +142,16 @@ def _backport_note(version: str) -> Phrase:
     return Phrase("If it is a distribution package, it may already contain the fix.")
 
 
-def _update(issues: Sequence[KnownIssue], version: str) -> Phrase:
+def _update_step(issues: Sequence[KnownIssue], version: str) -> Phrase:
     program, release = issues[0].program, best_release(issues, version)
     if release is None:
-        return _without_update(issues, version)
+        return _no_fixed_release_step(issues, version)
     unfixed_names = ", ".join(issue.cve or issue.id for issue in remaining_issues(issues, release))
     unfixed = Phrase("Upstream has no fix for {issues} in that release.", issues=unfixed_names) if unfixed_names else ""
-    return Phrase.joined([_update_to(program, release), unfixed])
+    return Phrase.joined([_update_to_release_step(program, release), unfixed])
 
 
-def _update_to(program: str, release: str) -> Phrase:
+def _update_to_release_step(program: str, release: str) -> Phrase:
     if release.startswith(">"):
         return Phrase(
             "Update {program} to a release after {release}, or to a distribution package that has the fix.",
@@ -162,7 +165,7 @@ def _update_to(program: str, release: str) -> Phrase:
     )
 
 
-def _without_update(issues: Sequence[KnownIssue], version: str) -> Phrase:
+def _no_fixed_release_step(issues: Sequence[KnownIssue], version: str) -> Phrase:
     """Return the remedy if no release of the same major version has a fix."""
     ranges = (affected_range(issue, version) for issue in issues)
     if any(affected and affected.fixed for affected in ranges):
@@ -178,7 +181,7 @@ def _reference(issue: KnownIssue) -> str:
     return f"{issue.id} {issue.cve}: {issue.reference}" if issue.cve else f"{issue.id}: {issue.reference}"
 
 
-def _event(pattern: str, *kinds: str) -> BugDetector:
+def _event_detector(pattern: str, *kinds: str) -> BugDetector:
     """Return a detector for events of these kinds whose text matches `pattern`."""
     regex = lazy_compile(pattern)
 
@@ -190,12 +193,12 @@ def _event(pattern: str, *kinds: str) -> BugDetector:
     return search
 
 
-def _crash(daemon: str) -> BugDetector:
+def _crash_detector(daemon: str) -> BugDetector:
     """Return a detector for a crash of a daemon."""
-    return _event(daemon, "daemon-died", "segfault")
+    return _event_detector(daemon, "daemon-died", "segfault")
 
 
-def _agent_message(pattern: str, applies: Callable[[Failure], bool] = lambda _failure: True) -> BugDetector:
+def _agent_message_detector(pattern: str, applies: Callable[[Failure], bool] = lambda _failure: True) -> BugDetector:
     """Return a detector for failed operations with an agent message that matches `pattern`."""
     regex = lazy_compile(pattern)
 
@@ -209,7 +212,7 @@ def _agent_message(pattern: str, applies: Callable[[Failure], bool] = lambda _fa
     return search
 
 
-def _address_not_found(incident: Incident) -> tuple[Evidence, ...]:
+def _detect_address_not_found(incident: Incident) -> tuple[Evidence, ...]:
     """Return the monitor that did not find an IPv6 address which is not in its shortest form."""
     for failure in failures(incident):
         monitored = failure.operation == "monitor" and failure.rc == OcfRc.NOT_RUNNING
@@ -220,7 +223,7 @@ def _address_not_found(incident: Incident) -> tuple[Evidence, ...]:
     return ()
 
 
-def _repeated_reason(incident: Incident) -> tuple[Evidence, ...]:
+def _detect_repeated_reason(incident: Incident) -> tuple[Evidence, ...]:
     """Return a failure that has the exit reason of an earlier failure of another operation of its resource."""
     reasons: dict[tuple[str | None, ...], str | None] = {}
     for failure in failures(incident):
@@ -230,29 +233,29 @@ def _repeated_reason(incident: Incident) -> tuple[Evidence, ...]:
     return ()
 
 
-def _impossible_token_time(incident: Incident) -> tuple[Evidence, ...]:
+def _detect_impossible_token_time(incident: Incident) -> tuple[Evidence, ...]:
     """Return warnings of a token that was late by more than a week."""
     late = events_of(incident, "token-lost", "process-paused")
     wrong = [event for event in late if (whole_number((event.value or "").split(".")[0]) or 0) > _WEEK_MS]
     return quotes(incident, wrong[:_MAX_QUOTED])
 
 
-SYMPTOMS: dict[str, BugDetector] = {
-    "I-10": _agent_message("More than 1 routes match"),
-    "I-24": _agent_message("lvs_ipv6_addrlabel|does not support lvs"),
-    "I-25": _address_not_found,
-    "R-4": _agent_message("address collision", lambda failure: failure.rc == OcfRc.NOT_CONFIGURED),
-    "GLUE-1.0.9": _agent_message(
+DETECTORS: dict[str, BugDetector] = {
+    "I-10": _agent_message_detector("More than 1 routes match"),
+    "I-24": _agent_message_detector("lvs_ipv6_addrlabel|does not support lvs"),
+    "I-25": _detect_address_not_found,
+    "R-4": _agent_message_detector("address collision", lambda failure: failure.rc == OcfRc.NOT_CONFIGURED),
+    "GLUE-1.0.9": _agent_message_detector(
         "syntax error|unexpected EOF|not found",
         lambda failure: failure.is_fence_device and "ipmi" in (failure.agent or ""),
     ),
-    "K-8": _repeated_reason,
-    "K-9": _event("pengine", "daemon-died", "daemon-respawned"),
-    "K-18": _event("[Rr]emote", "fencing-scheduled"),
-    "K-19": _crash("controld"),
-    "K-23": _crash("schedulerd"),
-    "K-26": _event("Truncated", "output-truncated"),
-    "K-29": _crash("based"),
-    "C-8": _impossible_token_time,
+    "K-8": _detect_repeated_reason,
+    "K-9": _event_detector("pengine", "daemon-died", "daemon-respawned"),
+    "K-18": _event_detector("[Rr]emote", "fencing-scheduled"),
+    "K-19": _crash_detector("controld"),
+    "K-23": _crash_detector("schedulerd"),
+    "K-26": _event_detector("Truncated", "output-truncated"),
+    "K-29": _crash_detector("based"),
+    "C-8": _detect_impossible_token_time,
 }
-UNSPECIFIC = frozenset({"K-9", "K-19", "K-23", "K-29"})  # a daemon can crash for other reasons
+ISSUES_WITH_WEAK_EVIDENCE = frozenset({"K-9", "K-19", "K-23", "K-29"})  # a daemon can crash for other reasons

@@ -19,20 +19,20 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
-def _logs(incident: Incident) -> dict[str, list[InputFile]]:
+def _logs_by_node(incident: Incident) -> dict[str, list[InputFile]]:
     """Return the logs of each node that have cluster messages."""
-    found: dict[str, list[InputFile]] = defaultdict(list)
+    logs: dict[str, list[InputFile]] = defaultdict(list)
     for file in incident.inputs:
         if file.node and file.events and file.last_time_us is not None and file.is_log:
-            found[file.node].append(file)
-    return found
+            logs[file.node].append(file)
+    return logs
 
 
 @rule("log-gap", topic=Topic.MISSING_DATA, depth=Depth.ADVICE)
 def log_gap(incident: Incident) -> Iterator[Finding]:
     """Say for which nodes there is no log, or none from the time of the failure."""
-    yield from _absent_files(incident)
-    logs = _logs(incident)
+    yield from _absent_file_findings(incident)
+    logs = _logs_by_node(incident)
     if not logs:
         return
     hosts = {
@@ -46,7 +46,7 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
     )  # a central log has lines from several nodes
     missing = [node for node in missing if hosts[node].isdisjoint(writers)]
     if missing:
-        yield _gap(
+        yield _gap_finding(
             Phrase("No logs from {missing} were read", missing=listed(missing)),
             "",
             missing[0],
@@ -56,7 +56,7 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
     for failure in failures(incident):
         files = logs.get(failure.node or "")
         if files and failure.time_us is not None and not _covers(files, failure.time_us):
-            yield _gap(
+            yield _gap_finding(
                 Phrase(
                     "The logs from {node} do not cover {time}, when {resource} failed",
                     node=failure.node,
@@ -70,7 +70,7 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
             break
     truncated = [file for file in incident.inputs if (file.skipped or "").startswith(PARTLY_READ)]
     if truncated:
-        yield _gap(
+        yield _gap_finding(
             Phrase(
                 "{count} could not be read to the end: {paths}",
                 count=plural(len(truncated), "file"),
@@ -82,10 +82,10 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def _absent_files(incident: Incident) -> Iterator[Finding]:
+def _absent_file_findings(incident: Incident) -> Iterator[Finding]:
     absent = [file.path for file in incident.inputs if file.skipped == NOT_IN_BUNDLE]
     if absent:
-        yield _gap(
+        yield _gap_finding(
             Phrase("The bundle lacks {count} that its manifest lists", count=plural(len(absent), "file")),
             Phrase("The following were collected, but are not among these files: {paths}.", paths=listed(absent)),
             None,
@@ -107,7 +107,7 @@ def _why_not_covered(files: list[InputFile], time_us: int) -> str:
     return Phrase("They begin only at {time}, so the lines that show the reason are missing.", time=begin)
 
 
-def _gap(title: str, cause: str, node: str | None, remedy: tuple[str, ...], impact: str = "") -> Finding:
+def _gap_finding(title: str, cause: str, node: str | None, remedy: tuple[str, ...], impact: str = "") -> Finding:
     parts = (Part(Aspect.MEANING, impact),)
     return Finding(
         severity="notice", confidence=CERTAIN, title=title, cause=cause, node=node, remedy=remedy, parts=parts

@@ -20,7 +20,7 @@ from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.confidence import CERTAIN
 
 # Checks by subject and id. Checks whose faults other rules already diagnose run only in `audit`.
-_ALWAYS = (
+_GENERAL_CHECKS = (
     ("fencing", "fencing-action"),
     ("corosync", "quorum-policy"),
     ("spares", "interface-names"),
@@ -30,12 +30,12 @@ _ALWAYS = (
     ("resources", "on-fail-block"),
     ("resources", "short-timeouts"),
 )
-_WITHOUT_LOSS = (("fencing", "fencing-enabled"),)  # after a loss, fencing-unconfigured says it
-_AFTER_LOSS = (("corosync", "token"), ("corosync", "consensus"))
-_AFTER_SPLIT = (("fencing", "fence-delay"), ("storage", "drbd-fencing"))
-_AFTER_FENCING = (("sbd", "sbd-msgwait"), ("sbd", "sbd-fencing-timeout"))
-_AFTER_FAILURE = (("resources", "order-and-colocation"), ("machines", "mounted-at-boot"))
-_AFTER_TIMEOUT = (("resources", "advised-timeouts"),)
+_CHECKS_WITHOUT_LOSS = (("fencing", "fencing-enabled"),)  # after a loss, fencing-unconfigured says it
+_CHECKS_AFTER_LOSS = (("corosync", "token"), ("corosync", "consensus"))
+_CHECKS_AFTER_SPLIT = (("fencing", "fence-delay"), ("storage", "drbd-fencing"))
+_CHECKS_AFTER_FENCING = (("sbd", "sbd-msgwait"), ("sbd", "sbd-fencing-timeout"))
+_CHECKS_AFTER_FAILURE = (("resources", "order-and-colocation"), ("machines", "mounted-at-boot"))
+_CHECKS_AFTER_TIMEOUT = (("resources", "advised-timeouts"),)
 
 
 @rule("risky-configuration", topic=Topic.RISK, depth=Depth.ADVICE)
@@ -46,21 +46,21 @@ def risky_configuration(incident: Incident) -> Iterator[Finding]:
     """
     if not any(configurations(incident)):
         return
-    is_lost = any(departure.kind == "lost" for departure in departures(incident))
+    has_lost_node = any(departure.kind == "lost" for departure in departures(incident))
     checks = [
-        *(_AFTER_LOSS if is_lost else _WITHOUT_LOSS),
-        *(_AFTER_SPLIT if is_lost and partitions(incident) else ()),
-        *(_AFTER_FENCING if fencings(incident) else ()),
-        *_ALWAYS,
+        *(_CHECKS_AFTER_LOSS if has_lost_node else _CHECKS_WITHOUT_LOSS),
+        *(_CHECKS_AFTER_SPLIT if has_lost_node and partitions(incident) else ()),
+        *(_CHECKS_AFTER_FENCING if fencings(incident) else ()),
+        *_GENERAL_CHECKS,
     ]
     for subject, check in checks:
         yield from (
             _finding(violation_result(incident, subject, check, row)) for row in violations_of(incident, subject, check)
         )
-    yield from _on_failed_resources(incident)
+    yield from _failed_resource_findings(incident)
 
 
-def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
+def _failed_resource_findings(incident: Incident) -> Iterator[Finding]:
     failed = {base_name(row.resource) for row in incident.failed_operations}
     timed_out = {
         (base_name(row.resource), row.operation) for row in incident.failed_operations if row.status == TIMED_OUT
@@ -71,14 +71,14 @@ def _on_failed_resources(incident: Incident) -> Iterator[Finding]:
         if failure.timed_out and has_given_up(incident, from_failures.trouble_of_failure(incident, failure))
     }
 
-    def is_relevant(fault: Violation) -> bool:
-        if "operation" in fault.words:
-            return (fault.resource, fault.words["operation"]) in timed_out
-        return not failed.isdisjoint(primitives_in(incident, fault.resource or ""))
+    def is_relevant(violation: Violation) -> bool:
+        if "operation" in violation.words:
+            return (violation.resource, violation.words["operation"]) in timed_out
+        return not failed.isdisjoint(primitives_in(incident, violation.resource or ""))
 
-    for subject, check in (*(_AFTER_FAILURE if failed else ()), *(_AFTER_TIMEOUT if timed_out else ())):
-        faults = filter(is_relevant, violations_of(incident, subject, check))
-        yield from (_finding(violation_result(incident, subject, check, fault)) for fault in faults)
+    for subject, check in (*(_CHECKS_AFTER_FAILURE if failed else ()), *(_CHECKS_AFTER_TIMEOUT if timed_out else ())):
+        violations = filter(is_relevant, violations_of(incident, subject, check))
+        yield from (_finding(violation_result(incident, subject, check, violation)) for violation in violations)
 
 
 def _finding(result: CheckResult) -> Finding:
