@@ -21,7 +21,7 @@ if sys.version_info >= (3, 11):
 else:
     import tomli as tomllib
 
-ASK = "import sys; sys.prefix = {!r}; from ha_report.fleet.optional_packages import missing; print(missing('duckdb').message)"
+ASK = "import sys; sys.prefix = {!r}; from ha_report.fleet.optional_packages import missing_package_error; print(missing_package_error('duckdb').message)"
 
 
 def hint(prefix):
