@@ -29,6 +29,7 @@ from ha_report.incident.tolerances import (
     LONGEST_STOP,
     LONGEST_TOKEN,
     LOSS_REPORTED,
+    MEMBERSHIP_COMPLETE,
     NEW_MEMBERSHIP,
     ONE_MOMENT,
     ROUNDING,
@@ -320,6 +321,8 @@ def _begin_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bou
         return Bounds(None, first.begin_us)
     is_unnoticed = first.state in (Membership.BOOTED, Membership.STARTING, Membership.FENCED)
     seen_us = _last_alive_us(absence) if is_unnoticed else run.before.end_us
+    if seen_us and not first.is_exact:  # a status shows a dead node as online until its loss is noticed
+        seen_us = last_of(run.before.begin_us, seen_us - MEMBERSHIP_COMPLETE)
     quorum = logged_by(incident, absence.node, run.before.begin_us or 0, seen_us or 0, "quorum")
     may_be_cut_off = quorum and quorum[-1].value in ("lost", "non-primary")
     if may_be_cut_off and absence.onset in (Onset.UNKNOWN, Onset.ABRUPT):
