@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import fields
 from typing import NamedTuple
 
-from ha_report.diagnosis.advice.command_type import filled_in
+from ha_report.diagnosis.advice.command_type import fill_template
 from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.investigation.daemon_problems import symptom_of
@@ -123,9 +123,9 @@ def _placeholder_errors(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
     for place, text in _texts(row):
         known = dict.fromkeys(_known_placeholders(row, place), "x")
         names = _PLACEHOLDER.findall(text)
-        if text in row.sentences and "{" in (filled_in(text, dict.fromkeys(names, "x")) or ""):
+        if text in row.sentences and "{" in (fill_template(text, dict.fromkeys(names, "x")) or ""):
             yield place, "a { does not begin a name such as {node} or {node|the node}"
-        elif not row.agents and filled_in(text, known) is None:  # an agent's row also has the resource's parameters
+        elif not row.agents and fill_template(text, known) is None:  # an agent's row also has the resource's parameters
             name = next(name for name in names if name not in known)
             yield place, f"nothing fills {{{name}}}{did_you_mean(name, [*known])}"
 

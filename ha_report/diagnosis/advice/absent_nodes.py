@@ -65,7 +65,7 @@ def rejoin(incident: Incident, node: str, left_us: int | None = None) -> Iterato
         return
     for unit in (unit for unit in outside.disabled if unit.state == "masked"):
         yield Phrase("If {unit} is no longer meant to be masked, unmask it:", unit=unit.name)
-        yield system.UNMASK.given(unit=unit.name).on(node)
+        yield system.UNMASK.fill(unit=unit.name).on(node)
     if not outside.is_unit_state_known:
         yield Phrase("On {name}, check whether Pacemaker is running, and what it logs:", name=node)
         yield from (command.on(node) for command in (cluster_daemons.CLUSTER_SERVICES, cluster_daemons.CLUSTER_LOG))

@@ -47,7 +47,7 @@ def _adapt_command(incident: Incident, command: Command) -> Command | None:
     adapted = command if runs_pacemaker(incident) else _without_pacemaker(incident, command)
     if adapted and _SYSTEMD_COMMAND.search(adapted.text) and not has_systemd(incident):
         text = _SYSTEMD_COMMAND.match(adapted.text) and _without_systemd(incident, shlex.split(adapted.text))
-        return adapted.reworded(text) if text else None
+        return adapted.with_text(text) if text else None
     return None if adapted and "&& systemctl " in adapted.text and not has_systemd(incident) else adapted
 
 
@@ -61,10 +61,10 @@ def _without_pacemaker(incident: Incident, command: Command) -> Command | None:
         return QUORUM.on(command.node)
     if _PACEMAKERS_UNIT.fullmatch(command.text):
         if is_absent:
-            return command.reworded(" ".join([*command.text.split()[:2], "corosync"]))
-        return command.warned(Phrase("Without Pacemaker, specify only corosync in the next command."))
+            return command.with_text(" ".join([*command.text.split()[:2], "corosync"]))
+        return command.with_warning(Phrase("Without Pacemaker, specify only corosync in the next command."))
     if command.tool in ("pacemaker", "crm", "pcs") or command.text.startswith(_PACEMAKERS_PROGRAMS):
-        return None if is_absent else command.warned(Phrase("Without Pacemaker, skip its tools in this step."))
+        return None if is_absent else command.with_warning(Phrase("Without Pacemaker, skip its tools in this step."))
     return command
 
 

@@ -102,18 +102,18 @@ class Command(str):
         """Return the same command, to be run on `node`."""
         return Command(self.text, self._effect, node, self.warning)
 
-    def reworded(self, text: str) -> Command:
+    def with_text(self, text: str) -> Command:
         """Return a copy with a different text."""
         return Command(text, self._effect, self.node, self.warning)
 
-    def warned(self, warning: str) -> Command:
+    def with_warning(self, warning: str) -> Command:
         """Return the same command with a warning."""
         return Command(self.text, self._effect, self.node, warning)
 
-    def filled(self, names: Mapping[str, str]) -> Command | None:
+    def fill_or_none(self, names: Mapping[str, str]) -> Command | None:
         """Fill in the placeholders, or return None if a value is missing."""
-        text = filled_in(self.text, {name: shlex.quote(value) for name, value in concrete_values(names).items()})
-        return None if text is None else self.reworded(text)
+        text = fill_template(self.text, {name: shlex.quote(value) for name, value in concrete_values(names).items()})
+        return None if text is None else self.with_text(text)
 
     def for_each_disk(self, names: Mapping[str, str]) -> tuple[Command, ...]:
         """Fill in the placeholders once for each disk of a list. The result is empty if a value is missing."""
@@ -123,12 +123,12 @@ class Command(str):
             if list_parameter
             else [names]
         )
-        return tuple(dict.fromkeys(filter(None, map(self.filled, variants))))
+        return tuple(dict.fromkeys(filter(None, map(self.fill_or_none, variants))))
 
-    def given(self, **names: str | None) -> Command:
+    def fill(self, **names: str | None) -> Command:
         """Fill in the placeholders. A missing value appears in capitals for the reader to replace, as in "ADDRESS"."""
-        known = {name: value or name.upper() for name, value in names.items()}
-        return self.filled(known) or self
+        values = {name: value or name.upper() for name, value in names.items()}
+        return self.fill_or_none(values) or self
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Command, (self.text, self._effect, self.node, self.warning)
@@ -139,7 +139,7 @@ def concrete_values(names: Mapping[str, str]) -> dict[str, str]:
     return {name: value for name, value in names.items() if value and not isinstance(value, Phrase)}
 
 
-def filled_in(template: str, names: Mapping[str, str]) -> str | None:
+def fill_template(template: str, names: Mapping[str, str]) -> str | None:
     """Fill in a template's placeholders, innermost first, or return None if a value is missing.
 
     Values are not filled in again, even if they contain a name in braces.

@@ -139,7 +139,7 @@ def lost_node_steps(incident: Incident, node: str, reporter: str | None, *, fenc
     else:
         yield Phrase("Check whether {node} responds:", node=name)
         other = reporter if reporter and reporter != name else Phrase("another node")
-        yield networking.REACHABLE.given(ip=name).on(other)
+        yield networking.REACHABLE.fill(ip=name).on(other)
         yield from _steps_to_rejoin(incident, name) if fenced else _steps_to_stop_duplicates(incident, name)
     yield Phrase(
         "If it does not respond, check its power and console (BMC or hypervisor), and start it. Its logs will be"
@@ -212,4 +212,4 @@ def install_package(incident: Incident, package: str, *, again: bool = False) ->
     if again:
         commands = {"apt": repairs.REINSTALL_DEB, "yum": repairs.REINSTALL_YUM, "zypper": repairs.REINSTALL_ZYPPER}
     manager = package_manager(incident)
-    return tuple(command.given(package=package) for name, command in commands.items() if manager in (name, None))
+    return tuple(command.fill(package=package) for name, command in commands.items() if manager in (name, None))

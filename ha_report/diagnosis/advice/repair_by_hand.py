@@ -111,7 +111,7 @@ def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Ite
     yield Phrase(
         "The status may still show it, because its stop fails. Continue only when this lists no server on each node:",
     )
-    yield databases.POSTGRESQL_PROCESSES.filled(configured) or databases.POSTGRESQL_PROCESSES
+    yield databases.POSTGRESQL_PROCESSES.fill_or_none(configured) or databases.POSTGRESQL_PROCESSES
     yield Phrase("On {node}, start it only to run recovery. It exits when done:", node=node)
     yield Command(f"runuser -u postgres -- postgres --single -D {quote(pgdata)} postgres </dev/null", "destroys", node)
     yield Phrase("Clean up, and let the cluster run {resource} again:", resource=resource)
@@ -126,7 +126,9 @@ def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
         instance.node for instance in instances if instance.role in PROMOTED and not instance.failed and instance.node
     ]
     configured = parameters_of(incident, resource) or {}
-    show_data = databases.POSTGRESQL_DATA.filled({"pgdata": configured.get("pgdata", "")}) or databases.POSTGRESQL_DATA
+    show_data = (
+        databases.POSTGRESQL_DATA.fill_or_none({"pgdata": configured.get("pgdata", "")}) or databases.POSTGRESQL_DATA
+    )
     if promoted_nodes:
         yield Phrase(
             "Leave {nodes} promoted: new changes are being written there. Compare the timeline and the latest checkpoint of all nodes:",

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 
 from ha_report.diagnosis import advice
-from ha_report.diagnosis.advice.command_type import Command, concrete_values, filled_in, is_command
+from ha_report.diagnosis.advice.command_type import Command, concrete_values, fill_template, is_command
 from ha_report.incident.incident import Incident
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import Advice, CommandStep, Shell, Step
@@ -43,6 +43,6 @@ def _expand_step(incident: Incident, step: Step, names: Mapping[str, str]) -> It
 
 def _call_advice(incident: Incident, step: Advice, names: Mapping[str, str]) -> Iterable[str]:
     """Call the advice function that a step names. The result is empty if an argument has a missing value."""
-    values = [filled_in(argument, concrete_values(names)) for argument in step.arguments]
+    values = [fill_template(argument, concrete_values(names)) for argument in step.arguments]
     lines = None if None in values else getattr(advice, step.function)(incident, *values)
     return (lines,) if isinstance(lines, str) else lines or ()

@@ -84,19 +84,23 @@ def _value(setting: Setting | None) -> str:
 
 @check("corosync-same-files", _needs_corosync)
 def _check_same_files(incident: Incident) -> Verdicts:
-    files = {node: _comparable_settings(rows) for node, rows in corosync_files(incident, "settings").items() if node}
+    files = {
+        node: _comparable_settings(settings) for node, settings in corosync_files(incident, "settings").items() if node
+    }
     yield PASSED if len(files) >= min(TWO_NODES, node_count(incident)) else MissingInput("corosync.conf")
-    names = dict.fromkeys(name for rows in files.values() for name in rows)
-    different = [name for name in names if len({_value(rows.get(name)) for rows in files.values()}) > 1]
+    names = dict.fromkeys(name for settings in files.values() for name in settings)
+    different = [name for name in names if len({_value(settings.get(name)) for settings in files.values()}) > 1]
     for name in different[:_MAX_SETTINGS]:
-        sources = [rows[name].source for rows in files.values() if name in rows]
-        values = format_values_by_node({node: _value(rows.get(name)) for node, rows in files.items()})
+        sources = [settings[name].source for settings in files.values() if name in settings]
+        values = format_values_by_node({node: _value(settings.get(name)) for node, settings in files.items()})
         yield Violation("differ", sources, [COROSYNC_FILES], setting=name, values=values)
 
 
 @check("corosync-loaded", _needs_corosync)
 def _check_loaded(incident: Incident) -> Verdicts:
-    dumps = {node: rows for node, rows in corosync_files(incident, "loaded").items() if "totem.version" in rows}
+    dumps = {
+        node: settings for node, settings in corosync_files(incident, "loaded").items() if "totem.version" in settings
+    }
     files = corosync_files(incident, "settings")
     yield PASSED if dumps.keys() & files.keys() else MissingInput("corosync.dump" if files else "corosync.conf")
     for node in (node for node in dumps if node in files):
@@ -104,7 +108,7 @@ def _check_loaded(incident: Incident) -> Verdicts:
         names = [*file, *(name for name in running if name not in file and _FILE_ONLY_KEY.fullmatch(name))]
         different = [name for name in names if _value(file.get(name)) != _value(running.get(name))]
         for name in different[:_MAX_SETTINGS]:
-            sources = [rows[name].source for rows in (file, running) if name in rows]
+            sources = [settings[name].source for settings in (file, running) if name in settings]
             words: Words = {"written": _value(file.get(name)), "running": _value(running.get(name))}
             yield Violation("differs", sources, node=node, setting=name, **words)
 
@@ -134,9 +138,9 @@ def _vendor_guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str,
     """
     return next(
         (
-            row
-            for row in guides
-            if (resources_with_agent(incident, *row["agents"]) if row["agents"] else is_suse(incident))
+            guide
+            for guide in guides
+            if (resources_with_agent(incident, *guide["agents"]) if guide["agents"] else is_suse(incident))
         ),
         None,
     )

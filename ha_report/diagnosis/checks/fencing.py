@@ -269,9 +269,11 @@ def _check_fence_delay(incident: Incident) -> Verdicts:
     elif len({_fixed_delay_ms(incident, node) for node in full_nodes(incident)}) > 1:
         yield PASSED
     else:
-        steps = [step for row in switches for step in set_parameter(incident, row.id, "pcmk_delay_max", _RANDOM_DELAY)]
+        steps = [
+            step for switch in switches for step in set_parameter(incident, switch.id, "pcmk_delay_max", _RANDOM_DELAY)
+        ]
         yield Violation(
-            "none", [device.source for device in switches], steps, devices=listed(row.id for row in switches)
+            "none", [device.source for device in switches], steps, devices=listed(switch.id for switch in switches)
         )
 
 

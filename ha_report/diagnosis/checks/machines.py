@@ -44,12 +44,12 @@ _CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "
 @check("hosts-file")
 def _check_hosts_file(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
-    files = {node: rows for node in nodes if (rows := system_of(incident, node).hosts)}
+    files = {node: hosts for node in nodes if (hosts := system_of(incident, node).hosts)}
     yield PASSED if nodes and len(files) == len(nodes) else MissingInput("hosts")
     links = [address for member in corosync_node_list(incident) for address in member.addresses]
     names = [link for link in links if ip_of(link) is None]
     for name in dict.fromkeys([*nodes, *names]):
-        entries = {node: _entries(rows, name) for node, rows in files.items()}
+        entries = {node: _entries(hosts, name) for node, hosts in files.items()}
         if lacking := [node for node, node_entries in entries.items() if not node_entries]:
             level = CheckLevel.AT_RISK if name in names else CheckLevel.ADVICE
             sources = [files[node][0].source for node in lacking]
@@ -58,8 +58,8 @@ def _check_hosts_file(incident: Incident) -> Verdicts:
         yield from _conflicting_addresses(name, entries)
 
 
-def _entries(rows: tuple[HostEntry, ...], name: str) -> list[HostEntry]:
-    return [row for row in rows if name.lower() in map(str.lower, row.names)]
+def _entries(entries: tuple[HostEntry, ...], name: str) -> list[HostEntry]:
+    return [entry for entry in entries if name.lower() in map(str.lower, entry.names)]
 
 
 def _conflicting_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Verdicts:
@@ -68,12 +68,13 @@ def _conflicting_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Ve
     Loopback addresses, such as Debian's 127.0.1.1, are ignored.
     """
     non_loopback = {
-        node: [row for row in rows if not row.address.startswith(("127.", "::1"))] for node, rows in entries.items()
+        node: [entry for entry in node_entries if not entry.address.startswith(("127.", "::1"))]
+        for node, node_entries in entries.items()
     }
-    known = {node: rows for node, rows in non_loopback.items() if rows}
-    if known and not set.intersection(*({row.address for row in rows} for rows in known.values())):
-        values = format_values_by_node({node: rows[0].address for node, rows in known.items()})
-        sources = [rows[0].source for rows in known.values()]
+    known = {node: node_entries for node, node_entries in non_loopback.items() if node_entries}
+    if known and not set.intersection(*({entry.address for entry in node_entries} for node_entries in known.values())):
+        values = format_values_by_node({node: node_entries[0].address for node, node_entries in known.items()})
+        sources = [node_entries[0].source for node_entries in known.values()]
         yield Violation("differs", sources, [cluster_daemons.HOSTS_FILE], node=name, values=values)
 
 
@@ -81,8 +82,8 @@ def _conflicting_addresses(name: str, entries: dict[str, list[HostEntry]]) -> Ve
 def _check_free_space(incident: Incident) -> Verdicts:
     disks: dict[str | None, dict[tuple[str, bool], FileSystem]] = defaultdict(dict)
     for node, facts in machine_facts(incident):
-        for row in facts.file_systems:
-            disks[node][row.mount, row.of_inodes] = row
+        for disk in facts.file_systems:
+            disks[node][disk.mount, disk.of_inodes] = disk
     is_truncated = any(file.is_cut_off and file.path.endswith("disks.txt") for file in incident.inputs)
     yield (
         PASSED
@@ -93,13 +94,13 @@ def _check_free_space(incident: Incident) -> Verdicts:
         resource.parameters.get("directory", "").rstrip("/")
         for resource in resources_with_agent(incident, "Filesystem")
     }
-    for node, rows in disks.items():
-        used = managed | {_mount_of(folder, {mount for mount, _ in rows}) for folder in _CLUSTER_FOLDERS}
-        for row in rows.values():
-            if row.used_percent > _FULL_PERCENT and row.mount in used:
-                steps = [(system.FREE_INODES if row.of_inodes else system.FREE_SPACE).on(node)]
-                kind = "inodes" if row.of_inodes else "blocks"
-                yield Violation(kind, [row.source], steps, node=node, mount=row.mount, percent=row.used_percent)
+    for node, node_disks in disks.items():
+        used = managed | {_mount_of(folder, {mount for mount, _ in node_disks}) for folder in _CLUSTER_FOLDERS}
+        for disk in node_disks.values():
+            if disk.used_percent > _FULL_PERCENT and disk.mount in used:
+                steps = [(system.FREE_INODES if disk.of_inodes else system.FREE_SPACE).on(node)]
+                kind = "inodes" if disk.of_inodes else "blocks"
+                yield Violation(kind, [disk.source], steps, node=node, mount=disk.mount, percent=disk.used_percent)
 
 
 def _mount_of(folder: str, mounts: set[str]) -> str | None:
@@ -131,15 +132,15 @@ def _enabled_unit_verdicts(incident: Incident, resource: ConfiguredResource, usu
         for unit in filter(None, [*units, unit_of(incident, node, resource.agent)]):
             if unit.state == "enabled":
                 enabled[unit.name][node] = unit
-    for name, rows in enabled.items():
+    for name, by_node in enabled.items():
         yield Violation(
             "usual" if usual_units else "enabled",
-            [row.source for row in rows.values()],
-            [system.NOT_AT_BOOT.given(unit=name).on(node) for node in rows],
+            [row.source for row in by_node.values()],
+            [system.NOT_AT_BOOT.fill(unit=name).on(node) for node in by_node],
             at_most=CheckLevel.ADVICE if clone_of(incident, resource.id) else CheckLevel.AT_RISK,
             resource=resource.id,
             unit=name,
-            nodes=listed(rows),
+            nodes=listed(by_node),
         )
 
 
@@ -156,11 +157,15 @@ def _check_mounted_at_boot(incident: Incident) -> Verdicts:
 def _fstab_verdict(incident: Incident, node: str, resource: ConfiguredResource) -> Verdict:
     fstab = system_of(incident, node).fstab
     directory, device = resource.parameters.get("directory", "").rstrip("/"), resource.parameters.get("device", "")
-    for row in fstab:
-        is_same = row.directory.rstrip("/") == directory != "" or (device.startswith("/dev/") and row.device == device)
-        if is_same and "noauto" not in row.options:
-            steps = [system.MOUNTS_AT_BOOT.given(directory=row.directory).on(node)]
-            return Violation("listed", [row.source], steps, resource=resource.id, node=node, directory=row.directory)
+    for mount in fstab:
+        is_same = mount.directory.rstrip("/") == directory != "" or (
+            device.startswith("/dev/") and mount.device == device
+        )
+        if is_same and "noauto" not in mount.options:
+            steps = [system.MOUNTS_AT_BOOT.fill(directory=mount.directory).on(node)]
+            return Violation(
+                "listed", [mount.source], steps, resource=resource.id, node=node, directory=mount.directory
+            )
     return PASSED if fstab else MissingInput("fstab")
 
 
@@ -168,13 +173,17 @@ def _fstab_verdict(incident: Incident, node: str, resource: ConfiguredResource) 
 def _check_same_versions(incident: Incident) -> Verdicts:
     compared = list(_versions(incident))
     yield PASSED if compared else MissingInput("versions.txt")
-    different = {package: rows for package, rows in compared if len({row.version for row in rows.values()}) > 1}
-    for package, rows in different.items():
-        is_same_feature_release = len({feature_release(row.version) for row in rows.values()}) == 1
+    different = {
+        package: by_node
+        for package, by_node in compared
+        if len({installed.version for installed in by_node.values()}) > 1
+    }
+    for package, by_node in different.items():
+        is_same_feature_release = len({feature_release(installed.version) for installed in by_node.values()}) == 1
         if is_same_feature_release and not package.startswith(_STACK_PACKAGES):
             continue
-        values = format_values_by_node({node: row.version for node, row in rows.items()})
-        yield Violation("differ", [row.source for row in rows.values()], package=package, values=values)
+        values = format_values_by_node({node: installed.version for node, installed in by_node.items()})
+        yield Violation("differ", [installed.source for installed in by_node.values()], package=package, values=values)
 
 
 def _versions(incident: Incident) -> Iterator[tuple[str, dict[str, Version]]]:
@@ -184,4 +193,4 @@ def _versions(incident: Incident) -> Iterator[tuple[str, dict[str, Version]]]:
         if file.node and isinstance(file.facts, VersionFacts):
             for package, version in file.facts.packages.items():
                 versions[package, PurePosixPath(file.file).name][file.node] = version
-    yield from ((package, rows) for (package, _), rows in versions.items() if len(rows) > 1)
+    yield from ((package, by_node) for (package, _), by_node in versions.items() if len(by_node) > 1)

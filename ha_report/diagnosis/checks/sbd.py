@@ -116,7 +116,7 @@ def _check_msgwait(incident: Incident) -> Verdicts:
     yield PASSED if _headers(incident) else _NO_HEADER
     for header in _headers(incident):
         if header.msgwait_s < 2 * header.watchdog_s:
-            steps = [fence_devices.SBD_HEADER.given(sbd_device=header.disk)] if header.disk else []
+            steps = [fence_devices.SBD_HEADER.fill(sbd_device=header.disk)] if header.disk else []
             times: Words = {"msgwait": header.msgwait_s, "watchdog": header.watchdog_s, "least": 2 * header.watchdog_s}
             yield Violation("short", header.sources, steps, disk=header.disk, **times)
 
@@ -179,7 +179,7 @@ def _check_slots(incident: Incident) -> Verdicts:
             yield _missing_slot_violation(incident, node, {disk: disks[disk] for disk in lacking}, len(disks))
         messages = (slots[node.lower()] for slots in disks.values() if node.lower() in slots)
         if uncleared_slots := [slot for slot in messages if slot.message not in ("clear", "test")]:
-            steps = [fence_devices.CLEAR_SBD_SLOT.given(sbd_device=slot.disk, target=node) for slot in uncleared_slots]
+            steps = [fence_devices.CLEAR_SBD_SLOT.fill(sbd_device=slot.disk, target=node) for slot in uncleared_slots]
             yield Violation(
                 "message",
                 [slot.source for slot in uncleared_slots],
@@ -203,7 +203,7 @@ def _missing_slot_violation(
     return Violation(
         "missing",
         [slot.source for slots in lacking.values() for slot in slots.values()],
-        [fence_devices.ALLOCATE_SBD_SLOT.given(sbd_device=disk, target=node) for disk in lacking],
+        [fence_devices.ALLOCATE_SBD_SLOT.fill(sbd_device=disk, target=node) for disk in lacking],
         at_most=failing_if(is_majority and has_no_fallback and not fences_by_watchdog(incident)),
         node=node,
         disks=listed(filter(None, lacking)),

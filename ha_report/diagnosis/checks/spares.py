@@ -137,8 +137,8 @@ def _check_interface_names(incident: Incident) -> Verdicts:
         yield Violation(
             "differ",
             [resource.parameter_sources["ip"], *(source for _, source in interfaces.values())],
-            [networking.CONNECTED_ROUTE.given(ip=address)],
-            verify=[networking.CONNECTED_ROUTE.given(ip=address)],
+            [networking.CONNECTED_ROUTE.fill(ip=address)],
+            verify=[networking.CONNECTED_ROUTE.fill(ip=address)],
             resource=resource.id,
             address=address,
             told=format_values_by_node({node: name for node, (name, _) in interfaces.items()}),
@@ -170,17 +170,17 @@ def _check_files_present(incident: Incident, service: CheckedService) -> Verdict
     yield from _violations_on_spares(incident, service, "no-path")
     for parameter, path in resource.parameters.items():
         if path.startswith("/") and has_fixed_content(path) and not is_below(path, *cluster_mounts(incident)):
-            rows = {node: status_of(incident, node, path) for node in (*service.runs_on, *service.spares)}
-            yield from _data_verdicts(service, "paths.txt", rows.get)
-            sums = {node: row for node, row in rows.items() if row and row.checksum}
+            statuses = {node: status_of(incident, node, path) for node in (*service.runs_on, *service.spares)}
+            yield from _data_verdicts(service, "paths.txt", statuses.get)
+            sums = {node: status for node, status in statuses.items() if status and status.checksum}
             is_equivalent = all(has_same_settings(incident, path, *pair) for pair in pairwise(sums))
             if (
-                len({row.checksum for row in sums.values()}) > 1
+                len({status.checksum for status in sums.values()}) > 1
                 and not is_equivalent
                 and not _were_needs_tested(incident, service)
             ):
-                steps = [cluster_daemons.FILE_SUM.given(file=path)]
-                sources = [resource.parameter_sources.get(parameter), *(row.source for row in sums.values())]
+                steps = [cluster_daemons.FILE_SUM.fill(file=path)]
+                sources = [resource.parameter_sources.get(parameter), *(status.source for status in sums.values())]
                 yield Violation("differs", sources, steps, resource=resource.id, path=path, nodes=listed(sums))
 
 
@@ -189,16 +189,16 @@ def _check_accounts_present(incident: Incident, service: CheckedService) -> Verd
     resource = service.configured
     yield from _violations_on_spares(incident, service, "no-account")
     for account in filter(None, map(resource.parameters.get, _ACCOUNT_PARAMETERS)):
-        rows = {node: account_of(incident, node, account) for node in (*service.runs_on, *service.spares)}
-        yield from _data_verdicts(service, "accounts.txt", rows.get)
-        known = {node: row for node, row in rows.items() if row and row.uid is not None}
+        accounts = {node: account_of(incident, node, account) for node in (*service.runs_on, *service.spares)}
+        yield from _data_verdicts(service, "accounts.txt", accounts.get)
+        known = {node: row for node, row in accounts.items() if row and row.uid is not None}
         if (
             len({row.uid for row in known.values()}) > 1
             and resources_with_agent(incident, "Filesystem")
             and not _were_needs_tested(incident, service)
         ):
             ids = format_values_by_node({node: str(row.uid) for node, row in known.items()})
-            steps = [system.USER.given(name=account)]
+            steps = [system.USER.fill(name=account)]
             yield Violation(
                 "ids", [row.source for row in known.values()], steps, resource=resource.id, account=account, values=ids
             )
@@ -219,7 +219,7 @@ def _check_certificates(incident: Incident, service: CheckedService) -> Verdicts
 
 @per_incident
 def _servers(incident: Incident) -> dict[int, dict[str, ListeningPort]]:
-    """Return the resources that listen on each port; no clones, as those run on the other node already."""
+    """Map each port to the resources that listen on it. Resources that run on several nodes are omitted."""
     servers: dict[int, dict[str, ListeningPort]] = {}
     for service in services(incident):
         for port in ports_of(incident, service.runs_on[0], service.configured.id) if len(service.runs_on) == 1 else ():

@@ -73,7 +73,7 @@ def _check_drbd_fencing(incident: Incident) -> Verdicts:
             continue
         options, source = drbd_config
         has_policy = _value(options, "fencing", "dont-care") != "dont-care"
-        steps = [storage.DRBD_CONFIGURATION.given(name=resource.parameters["drbd_resource"])]
+        steps = [storage.DRBD_CONFIGURATION.fill(name=resource.parameters["drbd_resource"])]
         if _value(options, "quorum", "off") != "off" or (
             has_policy and {"fence-peer", "outdate-peer"} & options.keys()
         ):
@@ -91,7 +91,7 @@ def _check_drbd_protocol(incident: Incident) -> Verdicts:
         elif (protocol := _value(drbd_config[0], "protocol", "C").upper()) == "C":
             yield PASSED
         else:
-            steps = [storage.DRBD_CONFIGURATION.given(name=resource.parameters["drbd_resource"])]
+            steps = [storage.DRBD_CONFIGURATION.fill(name=resource.parameters["drbd_resource"])]
             yield Violation(
                 "asynchronous", [drbd_config[0]["protocol"].source], steps, resource=resource.id, protocol=protocol
             )
@@ -104,18 +104,20 @@ def _check_drbd_state(incident: Incident) -> Verdicts:
     newest = {node: facts.drbd_connections for node, facts in machine_facts(incident) if facts.drbd_connections}
     yield PASSED if newest else MissingInput("drbd_info.txt")
     for node, connections in newest.items():
-        faults = {
-            row.device: fault for row in connections if (fault := _drbd_violation(incident, row.host or node, row))
+        violations = {
+            connection.device: violation
+            for connection in connections
+            if (violation := _drbd_violation(incident, connection.host or node, connection))
         }
-        yield from faults.values()
+        yield from violations.values()
 
 
-def _drbd_violation(incident: Incident, node: str | None, row: DrbdConnection) -> Violation | None:
+def _drbd_violation(incident: Incident, node: str | None, connection: DrbdConnection) -> Violation | None:
     steps = [storage.DRBD_CONNECTIONS.on(node), storage.DRBD_DISKS.on(node)]
-    is_connected = _CONNECTED.match(row.state) is not None
-    if row.state == "Unconfigured" or (is_connected and row.disk in ("UpToDate", "Diskless", None)):
+    is_connected = _CONNECTED.match(connection.state) is not None
+    if connection.state == "Unconfigured" or (is_connected and connection.disk in ("UpToDate", "Diskless", None)):
         return None
-    if row.disk in ("Inconsistent", "Outdated"):
+    if connection.disk in ("Inconsistent", "Outdated"):
         # DRBD refuses to promote such a copy when it has no peer.  One that is being synchronized will recover.
         is_only_spare = (
             not is_connected
@@ -123,10 +125,18 @@ def _drbd_violation(incident: Incident, node: str | None, row: DrbdConnection) -
             and len(resources_with_agent(incident, "drbd")) == 1
         )
         return Violation(
-            "stale", [row.source], steps, at_most=failing_if(is_only_spare), node=node, device=row.device, disk=row.disk
+            "stale",
+            [connection.source],
+            steps,
+            at_most=failing_if(is_only_spare),
+            node=node,
+            device=connection.device,
+            disk=connection.disk,
         )
     return (
-        None if is_connected else Violation("apart", [row.source], steps, node=node, device=row.device, state=row.state)
+        None
+        if is_connected
+        else Violation("apart", [connection.source], steps, node=node, device=connection.device, state=connection.state)
     )
 
 
@@ -224,7 +234,7 @@ def _check_hana_replication(incident: Incident) -> Verdicts:
             incident, re.compile(rf"hana_{re.escape(sid)}_(?:sync_state|site_sr(?:Hook|Poll)_.+)")
         )
         modes = _hana_attributes(incident, re.compile(rf"hana_{re.escape(sid)}_(?:srmode|site_srMode_.+)"))
-        steps, verify = [sap.HANA_REPLICATION.given(sid=sid)], [watch_attributes(incident)]
+        steps, verify = [sap.HANA_REPLICATION.fill(sid=sid)], [watch_attributes(incident)]
         if "SFAIL" in states:
             level = failing_if("SOK" not in states)  # else the hook and the agent disagree, or there is a third site
             yield Violation("failed", [states["SFAIL"]], steps, at_most=level, verify=verify, resource=resource.id)

@@ -55,12 +55,16 @@ def apply_explanation(
     If the investigation chose another cause, it replaces the draft's cause and open questions; the other parts are
     kept. `peer_explanations` holds the explanations of the same trouble on other nodes.
     """
-    cause, symptom_cause = explanation.cause, explanation.known
+    cause, symptom_cause = explanation.cause, explanation.symptom_cause
     is_rule_cause = cause.basis is Basis.RULE
-    symptom = symptom_cause.row if symptom_cause else None
+    symptom = symptom_cause.symptom if symptom_cause else None
     sources = (
         *cause.sources,
-        *(other.known.message.source for other in peer_explanations if other.known and other.known.message),
+        *(
+            other.symptom_cause.message.source
+            for other in peer_explanations
+            if other.symptom_cause and other.symptom_cause.message
+        ),
     )
     tested = (
         Tested(
@@ -103,7 +107,9 @@ def apply_explanation(
             faulty=cause.culprit if cause.basis is Basis.FAULT else draft.claim.faulty,
             tested=tuple(hypothesis for hypothesis in tested if hypothesis.clause),
             only_quotes=_only_quotes(draft, explanation),
-            only_restates=bool(cause.basis is Basis.ROW and cause.row and cause.row.restates and not explanation.fault),
+            only_restates=bool(
+                cause.basis is Basis.SYMPTOM and cause.symptom and cause.symptom.restates and not explanation.fault
+            ),
         ),
     )
 
@@ -115,7 +121,7 @@ def _only_quotes(draft: Finding, explanation: Explanation) -> bool:
         return False
     if cause.basis is Basis.RULE:
         return draft.claim.only_quotes
-    if cause.basis is not Basis.ROW or not (cause.row and cause.row.restates):
+    if cause.basis is not Basis.SYMPTOM or not (cause.symptom and cause.symptom.restates):
         return False
     return bool(explanation.headline or (unit_name(explanation.trouble.agent) and not cause.cause))
 
@@ -129,7 +135,7 @@ def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str
     if cause.basis is Basis.RULE:
         title = draft.title
     elif (
-        (symptom_cause := explanation.known)
+        (symptom_cause := explanation.symptom_cause)
         and symptom_cause is not cause
         and explanation.trouble.agent is None
         and not explanation.trouble.failure
@@ -151,7 +157,9 @@ def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str
     if len(full_title) <= LONGEST_HEADLINE or explanation.trouble.failure is None:
         return full_title
     if is_address(explanation.trouble.failure) or (
-        cause.row and not cause.row.restates and (cause.row.title_names or cause.confidence != CAUSE_UNKNOWN)
+        cause.symptom
+        and not cause.symptom.restates
+        and (cause.symptom.title_names or cause.confidence != CAUSE_UNKNOWN)
     ):
         return title
     return frame.title_for(_attributed_quote(headline) if _has_speaker(headline) else headline.words)
@@ -193,10 +201,12 @@ def _quotations(
     incident: Incident, explanation: Explanation, peer_explanations: Sequence[Explanation]
 ) -> Iterator[Part]:
     """Yield quotations of the programs' messages, the decisive one first, without repeats."""
-    trouble, symptom_cause, fault = explanation.trouble, explanation.known, explanation.fault
+    trouble, symptom_cause, fault = explanation.trouble, explanation.symptom_cause, explanation.fault
     message = (
         symptom_cause.message
-        if symptom_cause and symptom_cause.row and not (symptom_cause.row.restates or symptom_cause.row.event)
+        if symptom_cause
+        and symptom_cause.symptom
+        and not (symptom_cause.symptom.restates or symptom_cause.symptom.event)
         else None
     )
     reason = explanation.reason if symptom_cause is None or (fault and message is None) else None
@@ -284,7 +294,7 @@ def _supporting_parts(explanation: Explanation) -> Iterator[Part]:
     candidates = [
         candidate
         for candidate in explanation.hypotheses
-        if candidate.basis is Basis.CANDIDATE and cause.basis is Basis.ROW
+        if candidate.basis is Basis.CANDIDATE and cause.basis is Basis.SYMPTOM
     ]
     for candidate in candidates:
         for fact in (

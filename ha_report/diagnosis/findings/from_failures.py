@@ -160,7 +160,7 @@ def _investigate_failures(
             group,
             key=lambda explanation: (
                 explanation.cause.basis is not Basis.FAULT,
-                explanation.known is None,
+                explanation.symptom_cause is None,
                 rank_of(explanation.cause.confidence),
             ),
         )
@@ -169,7 +169,7 @@ def _investigate_failures(
             best = explain(incident, best.trouble, hypothesis_of(group_draft), nodes=nodes)
         finding = apply_explanation(incident, group_draft, best, _frame(incident, group_failures, best), group)
         other_faulty_nodes = (
-            node for hypothesis in (best.known, best.fault) if hypothesis for node in hypothesis.also_on
+            node for hypothesis in (best.symptom_cause, best.fault) if hypothesis for node in hypothesis.also_on
         )
         yield _with_consequences(incident, group_failures, finding, tuple(other_faulty_nodes))
 
@@ -182,7 +182,7 @@ def finding_from(incident: Incident, failures: list[Failure], conclusion: Findin
 def _group_by_cause(explanations: Iterable[Explanation]) -> list[list[Explanation]]:
     """Group the explanations by cause, since two nodes can fail for different reasons."""
     groups: list[list[Explanation]] = []
-    for explanation in sorted(explanations, key=lambda explanation: explanation.known is None):
+    for explanation in sorted(explanations, key=lambda explanation: explanation.symptom_cause is None):
         if group := next(
             (group for group in groups if all(_have_same_cause(explanation, other) for other in group)), None
         ):
@@ -204,15 +204,15 @@ def _have_same_cause(first: Explanation, second: Explanation) -> bool:
         return first.cause.key == second.cause.key
     if is_unit and (any(proved) or _has_cause(first) != _has_cause(second)):
         return first.trouble.node in second.cause.also_on or second.trouble.node in first.cause.also_on
-    if first.known and second.known:
-        return first.known.key == second.known.key
-    have_no_reason = not (first.known or second.known or first.reason or second.reason)
+    if first.symptom_cause and second.symptom_cause:
+        return first.symptom_cause.key == second.symptom_cause.key
+    have_no_reason = not (first.symptom_cause or second.symptom_cause or first.reason or second.reason)
     return have_no_reason or first.trouble.rc == second.trouble.rc
 
 
 def _has_cause(explanation: Explanation) -> bool:
     cause = explanation.cause
-    return cause.basis is not Basis.RULE and not (cause.row and cause.row.restates)
+    return cause.basis is not Basis.RULE and not (cause.symptom and cause.symptom.restates)
 
 
 def _frame(incident: Incident, failures: list[Failure], explanation: Explanation) -> FindingFrame:
@@ -221,7 +221,9 @@ def _frame(incident: Incident, failures: list[Failure], explanation: Explanation
         device_title = Phrase("The fence device {title}", title=title)
         return device_title if failures[0].is_fence_device and len(device_title) <= LONGEST_HEADLINE else title
 
-    is_fault = explanation.fault is not None and (explanation.known is None or explanation.fault is explanation.cause)
+    is_fault = explanation.fault is not None and (
+        explanation.symptom_cause is None or explanation.fault is explanation.cause
+    )
     before = still_running_warning(incident, failures) if is_fault and failures[0].operation == "stop" else ()
     data_steps = steps_for_data(incident, failures[0]) if is_fault else ()
     return FindingFrame(title_for, before, (*data_steps, *cleanup_steps(incident, failures)))

@@ -46,7 +46,7 @@ def remedy_for(
     """
     trouble, symptom_cause, fault, headline = (
         explanation.trouble,
-        explanation.known,
+        explanation.symptom_cause,
         explanation.fault,
         explanation.headline,
     )
@@ -60,7 +60,9 @@ def remedy_for(
         else rule_steps
     )
     message = headline or (
-        symptom_cause.message if symptom_cause and symptom_cause.row and not symptom_cause.row.restates else None
+        symptom_cause.message
+        if symptom_cause and symptom_cause.symptom and not symptom_cause.symptom.restates
+        else None
     )
     is_log_available = has_log(incident, trouble.node, trouble.time_us) or (
         message
@@ -75,8 +77,8 @@ def remedy_for(
             searches = set(diagnostic_steps(incident, trouble.resource, trouble.node, trouble.time_us))
             steps = tuple(step for step in steps if step not in searches)
         elif (
-            symptom_cause.row
-            and symptom_cause.row.restates
+            symptom_cause.symptom
+            and symptom_cause.symptom.restates
             and reason.origin is MessageOrigin.SERVICE
             and not symptom_cause.longer_timeout_may_help
         ):
@@ -108,8 +110,8 @@ def _with_advice(advice: tuple[str, ...], fault: Hypothesis) -> tuple[str, ...]:
 
 def _program_advice_steps(explanation: Explanation) -> tuple[str, ...]:
     """Return a step that quotes the program's own advice, unless a known symptom provides a remedy."""
-    symptom_cause, trouble = explanation.known, explanation.trouble
-    if trouble.failure is None or (symptom_cause and symptom_cause.row and not symptom_cause.row.restates):
+    symptom_cause, trouble = explanation.symptom_cause, explanation.trouble
+    if trouble.failure is None or (symptom_cause and symptom_cause.symptom and not symptom_cause.symptom.restates):
         return ()
     for line in filter(None, (explanation.headline, *explanation.leads, explanation.reason)):
         if line.origin <= MessageOrigin.AGENT and (words := advice_in(line.hint) or advice_in(line.words)):

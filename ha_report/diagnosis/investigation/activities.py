@@ -58,7 +58,7 @@ def activities_before(incident: Incident, node: str, end_us: int) -> list[Activi
         for change in changes
         if change.kind in (COMMAND, FILE, PACKAGE) and not _IGNORED_COMMAND.match(change.command or "")
     )
-    activities = [*map(_change_activity, edits), *_logged_activities(incident, node, end_us)]
+    activities = [*map(_activity_of_change, edits), *_logged_activities(incident, node, end_us)]
     scripts = gathered_sections(incident, node, "culprits.txt")
     for activity in activities:
         activity.texts += [
@@ -85,7 +85,7 @@ def was_running(activity: Activity, time_us: int) -> bool:
     return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
 
 
-def _change_activity(change: Change) -> Activity:
+def _activity_of_change(change: Change) -> Activity:
     name = posixpath.basename(change.subject)
     if change.kind == PACKAGE:
         clause = Phrase("the package {package} was changed", package=name)

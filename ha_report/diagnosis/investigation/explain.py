@@ -51,7 +51,7 @@ def explain(
     if node_causes := node_hypotheses(incident, trouble, has_symptom=symptom_match is not None):
         return Explanation(trouble, node_causes[0], (rule_hypothesis, *node_causes), fault=node_causes[0])
     symptom_causes = symptom_hypotheses(incident, trouble, symptom_match, nodes) if symptom_match else []
-    confirmed = (candidate for candidate in symptom_causes[1:] if candidate.row)
+    confirmed = (candidate for candidate in symptom_causes[1:] if candidate.symptom)
     symptom_cause = (
         _with_adjusted_confidence(next(confirmed, symptom_causes[0]), symptom_match, rule_hypothesis)
         if symptom_match
@@ -125,13 +125,13 @@ def _earlier_failure_cause(incident: Incident, trouble: Trouble, confidence: Con
         confidence=CAUSE_UNKNOWN if confidence == CAUSE_UNKNOWN else LIKELY,
         clause=Phrase("it had just failed its monitor, as {why}", why=cause.clause),
         message=cause.message or explanation.headline,
-        row=None,
+        symptom=None,
         longer_timeout_may_help=False,
     )
 
 
 def _only_restates_failure(hypothesis: Hypothesis) -> bool:
-    return hypothesis.row is not None and hypothesis.row.restates and hypothesis.basis is Basis.ROW
+    return hypothesis.symptom is not None and hypothesis.symptom.restates and hypothesis.basis is Basis.SYMPTOM
 
 
 def _is_fence_symptom(symptom_match: FoundSymptom) -> bool:
@@ -173,8 +173,10 @@ def _new_leads(
 ) -> list[ProgramMessage]:
     """Return the best leads, excluding the symptom's own message and the rule's evidence."""
     symptom = (
-        symptom_cause.row
-        if symptom_cause and symptom_cause.row and not (symptom_cause.row.error_class and symptom_cause.row.restates)
+        symptom_cause.symptom
+        if symptom_cause
+        and symptom_cause.symptom
+        and not (symptom_cause.symptom.error_class and symptom_cause.symptom.restates)
         else None
     )
     leads = (
@@ -198,7 +200,9 @@ def _leads_to_quote(
     If that error was not fatal, add the service's most severe other one.
     """
     if not leads or (
-        baseline.row and not _only_restates_failure(baseline) and not _has_new_information(trouble, baseline, leads[0])
+        baseline.symptom
+        and not _only_restates_failure(baseline)
+        and not _has_new_information(trouble, baseline, leads[0])
     ):
         return ()
     lead, later = leads[0], [line for line in leads[1:] if line.origin is MessageOrigin.SERVICE]
@@ -228,8 +232,8 @@ def _has_new_information(trouble: Trouble, symptom_cause: Hypothesis, lead: Prog
     ) or lead.origin > MessageOrigin.AGENT:
         return False
     if (
-        symptom_cause.row
-        and symptom_cause.row.error_class
+        symptom_cause.symptom
+        and symptom_cause.symptom.error_class
         and symptom_cause.message
         and symptom_cause.message.origin is MessageOrigin.SERVICE
     ):
@@ -274,8 +278,10 @@ def _title_needs_lead(
         return False
     is_service_error = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
     is_final = is_service_error and trouble.timed_out and has_given_up(incident, trouble)
-    if baseline.row:
-        has_ended = bool(baseline.row.programs) and baseline.row.down != FAULT and baseline.confidence == CAUSE_UNKNOWN
+    if baseline.symptom:
+        has_ended = (
+            bool(baseline.symptom.programs) and baseline.symptom.down != FAULT and baseline.confidence == CAUSE_UNKNOWN
+        )
         is_exit_message = has_ended and lead.origin is MessageOrigin.SERVICE
         return _only_restates_failure(baseline) or is_exit_message or (is_final and baseline.confidence != CERTAIN)
     if trouble.timed_out or trouble.failure is None:
@@ -319,7 +325,7 @@ def _lines_to_explain(
 
     A service error of a known class excludes other classes.
     """
-    first = baseline.message if baseline.row and not _only_restates_failure(baseline) else reason
+    first = baseline.message if baseline.symptom and not _only_restates_failure(baseline) else reason
     lines = [
         line for line in (first, *leads[:1], *(line for line in leads if line.origin <= MessageOrigin.AGENT)) if line
     ]

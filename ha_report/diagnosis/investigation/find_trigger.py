@@ -60,7 +60,7 @@ class Trigger(NamedTuple):
     words: str = ""
     source: Source | None = None
     parent: Activity | None = None  # the job or package of which it was a part
-    is_implicated: bool = True  # False: it changed a file of the service, but no message points to that
+    is_implicated: bool = True  # False if it changed a file of the service that no message mentions
     changed_files: str = ""  # the files that changed while it ran
 
 

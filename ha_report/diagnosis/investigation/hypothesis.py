@@ -15,7 +15,7 @@ class Basis(Enum):
     """Where a hypothesis comes from."""
 
     RULE = "rule"  # the rule's conclusion from the result or state alone
-    ROW = "row"  # a known symptom
+    SYMPTOM = "row"  # a known symptom
     CANDIDATE = "candidate"  # one of the causes that a symptom lists
     FAULT = "fault"  # a fault in a node's collected data
     EARLIER = "earlier"  # the cause of the trouble before it
@@ -36,7 +36,7 @@ class Hypothesis(NamedTuple):
     sources: tuple[Source, ...] = ()  # further proof
     fix: tuple[str, ...] = ()
     verify: tuple[str, ...] = ()
-    row: Symptom | None = None
+    symptom: Symptom | None = None
     key: tuple[str, ...] = ()  # identifies the same cause across nodes
     culprit: str | None = None  # what is faulty, such as a path or a port
     also_on: tuple[str, ...] = ()  # other nodes with the same fault
@@ -52,7 +52,7 @@ class Explanation(NamedTuple):
     trouble: Trouble
     cause: Hypothesis
     hypotheses: tuple[Hypothesis, ...]  # all that were tested
-    known: Hypothesis | None = None  # from the matching symptom, or its confirmed candidate cause
+    symptom_cause: Hypothesis | None = None  # from the matching symptom, or its confirmed candidate cause
     fault: Hypothesis | None = None  # the fault to fix first; it is also the cause if it has a clause
     other_faults: tuple[Hypothesis, ...] = ()  # secondary faults worth reporting
     reason: ProgramMessage | None = None  # the agent's exit reason

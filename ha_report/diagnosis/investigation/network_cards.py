@@ -68,16 +68,16 @@ class CardFault(NamedTuple):
                 "Check the card's state and error counters. Update its driver and firmware, or replace it. If the link"
                 " is down, check the cable and switch:"
             ),
-            networking.INTERFACE_COUNTERS.given(nic=self.nic),
-            networking.CARRIER.given(nic=self.nic),
+            networking.INTERFACE_COUNTERS.fill(nic=self.nic),
+            networking.CARRIER.fill(nic=self.nic),
         )
         if any("Unit Hang" in line.text for line in self.lines):
-            steps = (*steps, _OFFLOAD_ADVICE, networking.NO_OFFLOADS.given(nic=self.nic))
+            steps = (*steps, _OFFLOAD_ADVICE, networking.NO_OFFLOADS.fill(nic=self.nic))
         if self.bond is not None:
             steps = (
                 *steps,
                 Phrase("Check why no other card of {bond} took over:", bond=self.bond),
-                networking.BOND.given(nic=self.bond),
+                networking.BOND.fill(nic=self.bond),
             )
         return (
             *steps,

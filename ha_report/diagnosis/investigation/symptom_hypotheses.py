@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import groupby
 
-from ha_report.diagnosis.advice.command_type import concrete_values, filled_in
+from ha_report.diagnosis.advice.command_type import concrete_values, fill_template
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.investigation.error_classes import placeholder_values_in
@@ -67,8 +67,8 @@ def symptom_hypotheses(
     logged = Phrase("At that time the log says: {line}.", line=without_header(proof[0])) if proof else ""
     affects_all_nodes = symptom.is_configuration_error and symptom.confidence == CERTAIN
     symptom_hypothesis = Hypothesis(
-        Basis.ROW,
-        LIKELY if users and symptom_match.proof == CAUSE_UNKNOWN else symptom_match.proof,
+        Basis.SYMPTOM,
+        LIKELY if users and symptom_match.confidence == CAUSE_UNKNOWN else symptom_match.confidence,
         _fill_text(symptom, symptom.title, inquiry.named),
         _fill_text(symptom, symptom.cause, inquiry.named),
         locate_message(incident, trouble, symptom_match.message),
@@ -76,7 +76,7 @@ def symptom_hypotheses(
         sources=tuple(user.source for user in users),
         fix=_steps_after_reboot(inquiry, symptom) or _remedy(inquiry, (*checks, *symptom.remedy)),
         verify=tuple(expand_steps(incident, symptom.verify, inquiry.named)),
-        row=symptom,
+        symptom=symptom,
         key=(symptom.id, fill_sentence(symptom.title, symptom_match.groups)),
         also_on=tuple(cluster_nodes(incident)) if affects_all_nodes else (),
         longer_timeout_may_help=trouble.timed_out
@@ -114,7 +114,7 @@ def _apply_test_result(
                 confidence=LIKELY if hypothesis.confidence == CERTAIN else hypothesis.confidence,
                 parts=(*hypothesis.parts, doubt),
             )
-            if hypothesis.row
+            if hypothesis.symptom
             else hypothesis
             for hypothesis in hypotheses
         ]
@@ -203,7 +203,7 @@ def _placeholder_values(
     names["sid"] = (names.get("sap_sid") or names.get("SID", "")).lower()  # SAP's account names use the lower-case SID
     if users := _processes_using_path(incident, trouble, symptom, names):
         names["users"] = Phrase(" by {processes}", processes=describe_processes(users))
-    subject = filled_in(symptom.subject, concrete_values(names))
+    subject = fill_template(symptom.subject, concrete_values(names))
     return {**names, "subject": subject} if subject else names
 
 

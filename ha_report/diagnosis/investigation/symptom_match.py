@@ -38,10 +38,10 @@ class FoundSymptom(NamedTuple):
     is_from_service: bool = False  # the service wrote the message, not its agent
 
     @property
-    def proof(self) -> str:
+    def confidence(self) -> str:
         """Return the confidence in the cause."""
-        proof = self.symptom.confidence_with(self.groups)
-        return proof if self.agent_known or proof == POSSIBLE else LIKELY
+        confidence = self.symptom.confidence_with(self.groups)
+        return confidence if self.agent_known or confidence == POSSIBLE else LIKELY
 
 
 def symptom_in_messages(

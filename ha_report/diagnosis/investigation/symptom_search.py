@@ -143,7 +143,7 @@ def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | Non
 
 def _is_client_error(symptom_match: FoundSymptom) -> bool:
     """Say whether the agent only reports, as a client, that its service did not respond or rejected the login."""
-    is_down = symptom_match.proof != CERTAIN and only_finds_service_down(symptom_match.message)
+    is_down = symptom_match.confidence != CERTAIN and only_finds_service_down(symptom_match.message)
     return not symptom_match.symptom.is_site_specific and (
         is_down or Error.LOGIN in classify_message(symptom_match.message).errors
     )

@@ -69,7 +69,7 @@ def _ping_reason(incident: Incident, setter: ConfiguredResource, value: str | No
     if blocks := tuple(blocked_ping_reasons(incident, reason.node, hosts)):
         return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(), because=blocks)
     step = Phrase("Bring the ping target back, or correct the host_list of {resource}. Test it on each node:", **words)
-    pings = (networking.REACHABLE.given(ip=host) for host in hosts[:_MAX_TARGETS] or ["ADDRESS"])
+    pings = (networking.REACHABLE.fill(ip=host) for host in hosts[:_MAX_TARGETS] or ["ADDRESS"])
     return reason._replace(kind="no-connectivity", text=clause, clause=clause, steps=(step, *pings))
 
 

@@ -103,7 +103,10 @@ def obstacles(incident: Incident) -> dict[str, Obstacles]:
 
 
 def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
-    """Return why no running instance of a resource may be promoted, and why it runs nowhere else; None if one may be."""
+    """Return why no running instance may be promoted, and why the resource runs on no other node.
+
+    Return None if no instance runs, or if any may be promoted.
+    """
     answers = [
         answer for answer in latest_answers(incident, name) if answer.reasons or answer.verdict == NodeVerdict.RUNS
     ]

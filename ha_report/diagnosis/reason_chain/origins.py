@@ -123,7 +123,7 @@ def _ticket_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
         clause = Phrase("the ticket {ticket} is in standby", ticket=ticket)
         steps = (
             Phrase("Confirm that no other site runs the service, then activate the ticket:"),
-            cluster_daemons.ACTIVATE_TICKET.given(ticket=ticket),
+            cluster_daemons.ACTIVATE_TICKET.fill(ticket=ticket),
         )
         yield Reason("ticket-standby", Phrase("The ticket is granted, but in standby"), clause=clause, steps=steps)
     elif problems := list(daemon_problem_reasons(incident, "boothd", max(grant_times, default=0))):

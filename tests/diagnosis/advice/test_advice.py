@@ -15,13 +15,13 @@ from tests.support.incidents import DATA, copied, diagnosed, incident_of
 
 
 def test_a_command_keeps_what_it_knows_between_processes():
-    command = Command("fsck {device}", "interrupts", "node01").filled({"device": "/dev/sdb1"})
+    command = Command("fsck {device}", "interrupts", "node01").fill_or_none({"device": "/dev/sdb1"})
     again = pickle.loads(pickle.dumps(command))  # noqa: S301 -- made here
     assert (again, again.effect, again.node, again.tool) == ("$ fsck /dev/sdb1", "interrupts", "node01", "system")
 
 
 def test_a_value_that_looks_like_a_name_in_braces_stays_as_it_is():
-    assert Command("ls {path}").filled({"path": "{x|; reboot}"}) == "$ ls '{x|; reboot}'"
+    assert Command("ls {path}").fill_or_none({"path": "{x|; reboot}"}) == "$ ls '{x|; reboot}'"
 
 
 def test_pcs_repeats_the_options_of_an_operation_which_it_would_reset():

@@ -84,7 +84,7 @@ def test_a_monitor_is_run_by_hand_only_if_it_is_known_not_to_act(agent, paramete
     [
         (storage.DRBD_STATUS, "usage.drbd.org"),
         (storage.DRBD_CONNECTIONS, "usage.drbd.org"),
-        (services.NGINX_CONFIGURATION.filled({"httpd": "/opt/web server"}), "create logs"),
+        (services.NGINX_CONFIGURATION.fill_or_none({"httpd": "/opt/web server"}), "create logs"),
         (Command("corosync -t"), "create its log"),
         (networking.NFTABLES_RULES, "kernel module"),
         (networking.LISTENERS, "kernel module"),

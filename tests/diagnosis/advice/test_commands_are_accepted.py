@@ -96,7 +96,7 @@ def test_every_command_can_be_read_by_a_shell():
 
 def filled(command):
     names = dict.fromkeys(re.findall(r"\{(\w+)", command), "a b;c")
-    return command.filled(names).text
+    return command.fill_or_none(names).text
 
 
 @pytest.mark.commands

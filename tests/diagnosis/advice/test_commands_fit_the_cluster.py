@@ -97,7 +97,7 @@ def test_a_system_without_systemd_gets_none_of_its_commands(version):
         ("pacemaker\t1.1.18-3.el6", cluster_daemons.COROSYNC_LOG, "$ grep -i -e corosync /var/log/messages | less"),
         ("pacemaker\t1.1.7-1+deb7u1", cluster_daemons.LAST_BOOT_LOG, "$ less /var/log/syslog"),
         ("pacemaker\t1.1.12\ncorosync\t1.4.7", cluster_daemons.SBD_SERVICE, "$ service sbd status"),
-        ("pacemaker\t1.1.18-3.el6", system.NOT_AT_BOOT.given(unit="httpd"), "$ chkconfig httpd off"),
+        ("pacemaker\t1.1.18-3.el6", system.NOT_AT_BOOT.fill(unit="httpd"), "$ chkconfig httpd off"),
         ("pacemaker\t1.1.18-3.el6", cluster_daemons.SYSTEMD_JOBS, None),
         ("pacemaker\t1.1.18-11.el7", cluster_daemons.COROSYNC_LOG, cluster_daemons.COROSYNC_LOG),
     ],

@@ -158,8 +158,8 @@ def test_what_an_agent_says_before_it_is_killed_is_the_cause_only_if_it_can_wait
 
 def test_what_is_to_be_pasted_is_quoted_for_the_shell():
     names = {"directory": "/srv/a b; reboot"}
-    assert Command("ls -ld {directory}").filled(names) == "$ ls -ld '/srv/a b; reboot'"
-    assert Command("ls -ld {device}").filled(names) is None
+    assert Command("ls -ld {directory}").fill_or_none(names) == "$ ls -ld '/srv/a b; reboot'"
+    assert Command("ls -ld {device}").fill_or_none(names) is None
 
 
 def test_the_cases_are_those_of_the_symptoms():

@@ -44,9 +44,11 @@ def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
 def _second_instance_fault(inquiry: Inquiry) -> Fault | None:
     """Report a process of the service that listens on a node where no resource accounts for it."""
     service_listeners = (
-        row for row in listeners_on(inquiry.incident, inquiry.node) if row.pid and _belongs_to_service(inquiry, row)
+        listener
+        for listener in listeners_on(inquiry.incident, inquiry.node)
+        if listener.pid and _belongs_to_service(inquiry, listener)
     )
-    copy = next((row for row in service_listeners if not _possible_owning_resources(inquiry, row)), None)
+    copy = next((listener for listener in service_listeners if not _possible_owning_resources(inquiry, listener)), None)
     if copy is None or inquiry.node in resource_location(inquiry.incident, inquiry.resource).running:
         return None
     process = f"{copy.process} (pid {copy.pid})"

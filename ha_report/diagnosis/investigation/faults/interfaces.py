@@ -66,7 +66,7 @@ def _is_routed_by_other_address(inquiry: Inquiry, address: str) -> bool:
 
 def _missing_interface_fault(inquiry: Inquiry, network: NodeNetwork, address: str, nic: str) -> Fault:
     words = {"node": inquiry.node, "nic": nic}
-    lines = [row.source for row in network.interfaces if row.name != "lo"][:_MAX_LINES]
+    lines = [interface.source for interface in network.interfaces if interface.name != "lo"][:_MAX_LINES]
     actual_interfaces = listed(name for name, _ in network.in_segment(address))
     fact = inquiry.fact(Phrase("{node} has no interface {nic}.", **words), *lines)
     fix = inquiry.on_node(
@@ -125,7 +125,7 @@ def _interface_down_fault(inquiry: Inquiry, network: NodeNetwork, address: str) 
         )
     )
     fix = inquiry.on_node(
-        Phrase("Set it up, also for the next boot:"), *(networking.SET_UP.given(nic=nic) for nic in down)
+        Phrase("Set it up, also for the next boot:"), *(networking.SET_UP.fill(nic=nic) for nic in down)
     )
     title = Phrase("{interfaces} in {segment} is down", interfaces=words["nic"], segment=words["segment"])
     return Fault(
@@ -179,7 +179,10 @@ def _has_static_address(incident: Incident, address: str) -> bool:
     """Say whether any node has a static address in the network of `address`."""
     floating = {ip_of(other) for _, other in address_resources(incident)}
     static = [
-        row for network in last_networks(incident) for row in network.addresses if ip_of(row.address) not in floating
+        assigned
+        for network in last_networks(incident)
+        for assigned in network.addresses
+        if ip_of(assigned.address) not in floating
     ]
     return bool(NodeNetwork("", None, addresses=static).in_segment(address))
 
@@ -200,4 +203,4 @@ def step_to_add_interface(nodes: str, segment: str, peer_hint: str = "") -> str:
 def connected_route_command(address: str | None) -> Command:
     """Return the command that shows the connected route to an address."""
     route = networking.CONNECTED_ROUTE_IPV6 if ":" in (address or "") else networking.CONNECTED_ROUTE
-    return route.given(ip=address or "ADDRESS")
+    return route.fill(ip=address or "ADDRESS")

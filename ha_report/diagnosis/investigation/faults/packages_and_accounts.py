@@ -89,7 +89,7 @@ def agent_fault(inquiry: Inquiry) -> Fault | None:
 def masked_unit_fault(inquiry: Inquiry, unit: str, source: Source | None) -> Fault:
     """Report that a unit is masked, as `source` shows."""
     fact = inquiry.fact(Phrase("The unit {unit} is masked on {node}.", unit=unit, node=inquiry.node), source)
-    fix = inquiry.on_node(Phrase("Unmask it. That starts nothing:"), system.UNMASK.given(unit=unit))
+    fix = inquiry.on_node(Phrase("Unmask it. That starts nothing:"), system.UNMASK.fill(unit=unit))
     return Fault(LIKELY, unit, "", (fact,), fix, kind="unit-masked")
 
 
@@ -107,7 +107,7 @@ def missing_account_fault(
     """Return a fault for a missing account. If no node has it, it may be a database account."""
     local_account = account_of(inquiry.incident, inquiry.node, name)
     others = ((peer, account_of(inquiry.incident, peer, name)) for peer in inquiry.peers)
-    peer, peer_account = next(((peer, row) for peer, row in others if row and row.exists), (None, None))
+    peer, peer_account = next(((peer, account) for peer, account in others if account and account.exists), (None, None))
     if local_account is None or local_account.exists or (needs_peer and not peer):
         return None
     words = {"account": name, "node": inquiry.node}
@@ -117,7 +117,7 @@ def missing_account_fault(
         differs = Phrase("{peer} has the account {account}; {node} does not.", peer=peer, **words)
         part = inquiry.difference(differs, local_account.source, peer_account.source)
         fix = _steps_to_create_account(inquiry, name, peer_account.uid, peer)
-    verify = inquiry.on_node(Phrase("The account must be listed:"), system.USER.given(name=name))
+    verify = inquiry.on_node(Phrase("The account must be listed:"), system.USER.fill(name=name))
     title = Phrase("the account {account} does not exist", **words)
     return Fault(confidence if peer else weakest(confidence, LIKELY), name, title, (part,), fix, verify, "no-account")
 
@@ -125,7 +125,9 @@ def missing_account_fault(
 def _steps_to_create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -> tuple[str, ...]:
     """Return the step that creates an account with the UID that it has on `peer`, unless that is known to be taken."""
     words = {"account": name, "node": inquiry.node, "peer": peer}
-    holder = next((row.name for row in system_of(inquiry.incident, inquiry.node).accounts if row.uid == uid), None)
+    holder = next(
+        (account.name for account in system_of(inquiry.incident, inquiry.node).accounts if account.uid == uid), None
+    )
     if holder:
         step = Phrase(
             "Create {account} on {node} with a free UID; {uid}, its UID on {peer}, belongs to {holder}. If it owns shared data, give it the new UID on all nodes.",
@@ -135,7 +137,7 @@ def _steps_to_create_account(inquiry: Inquiry, name: str, uid: int, peer: str) -
         )
         return (step,)
     step = Phrase("Create {account} on {node}, with the same UID as on {peer}:", **words)
-    return inquiry.on_node(step, repairs.ADD_ACCOUNT.given(uid=str(uid), name=name))
+    return inquiry.on_node(step, repairs.ADD_ACCOUNT.fill(uid=str(uid), name=name))
 
 
 def steps_to_create_group(inquiry: Inquiry, name: str) -> tuple[str, ...]:
@@ -143,8 +145,8 @@ def steps_to_create_group(inquiry: Inquiry, name: str) -> tuple[str, ...]:
     step = Phrase(
         "Create the group {group} on {node}, with the same ID as on the other nodes:", group=name, node=inquiry.node
     )
-    lookup_commands = (system.GROUP.given(name=name).on(peer) for peer in inquiry.peers[:1])
-    return inquiry.on_node(step, *lookup_commands, units.ADD_GROUP.given(gid=None, name=name))
+    lookup_commands = (system.GROUP.fill(name=name).on(peer) for peer in inquiry.peers[:1])
+    return inquiry.on_node(step, *lookup_commands, units.ADD_GROUP.fill(gid=None, name=name))
 
 
 def missing_package_fault(inquiry: Inquiry) -> Fault | None:

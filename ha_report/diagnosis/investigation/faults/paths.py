@@ -184,7 +184,7 @@ def missing_path_fault(inquiry: Inquiry, path: str, confidence: Confidence) -> F
         return None  # the service would make it
     words = {"path": missing.path, "node": inquiry.node}
     title = Phrase("the directory {path} is missing", **words) if is_folder else Phrase("{path} is missing", **words)
-    verify = inquiry.on_node(Phrase("{path} must exist:", **words), system.PATH_PARTS.given(path=missing.path))
+    verify = inquiry.on_node(Phrase("{path} must exist:", **words), system.PATH_PARTS.fill(path=missing.path))
     if peer_and_status is not None:
         peer, peer_status = peer_and_status
         differs = Phrase("{peer} has {path}; {node} does not.", peer=peer, **words)
@@ -222,7 +222,7 @@ def _steps_to_create_directory(inquiry: Inquiry, peer_status: PathStatus) -> tup
     tmpfiles_note = Phrase("/run is emptied at each boot, so add the directory to /etc/tmpfiles.d, too.")
     return inquiry.on_node(
         step,
-        repairs.CREATE_DIRECTORY.given(**names),
+        repairs.CREATE_DIRECTORY.fill(**names),
         tmpfiles_note if is_below(peer_status.path, "/run", "/var/run") else None,
     )
 
@@ -237,7 +237,7 @@ def _steps_to_copy_from_peer(inquiry: Inquiry, peer: str, path: str) -> tuple[st
         return (Phrase("Attach the disk to {node}, under the name {path}.", **words),)
     if not has_fixed_content(path):
         return (Phrase("Restore or create {path} on {node}, with the same owner and mode as on {peer}.", **words),)
-    copy = repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}"))
+    copy = repairs.COPY_FROM.fill(peer=peer, remote=shlex.quote(f".{path}"))
     return inquiry.on_node(Phrase("Copy {path} from {peer} to {node}:", **words), copy)
 
 
@@ -264,8 +264,8 @@ def content_difference_fault(inquiry: Inquiry, path: str, confidence: Confidence
     fault = differing_file_fault(inquiry, peer, local_status, peer_status)
     replace = inquiry.on_node(
         Phrase("If the file should be the same on all nodes, back it up and copy the one from {peer}:", peer=peer),
-        repairs.KEEP_COPY.given(path=path),
-        repairs.COPY_FROM.given(peer=peer, remote=shlex.quote(f".{path}")),
+        repairs.KEEP_COPY.fill(path=path),
+        repairs.COPY_FROM.fill(peer=peer, remote=shlex.quote(f".{path}")),
     )
     return fault if confidence == POSSIBLE else fault._replace(confidence=LIKELY, fix=(*fault.fix, *replace))
 
@@ -277,7 +277,7 @@ def differing_file_fault(inquiry: Inquiry, peer: str, local_status: PathStatus, 
         Phrase("{path} differs between {node} and {peer}.", **words), local_status.source, peer_status.source
     )
     step = Phrase("Compare {path} on {node} with the one on {peer}:", **words)
-    compare = repairs.COMPARE_WITH.given(peer=peer, remote=shlex.quote(local_status.path), path=local_status.path)
+    compare = repairs.COMPARE_WITH.fill(peer=peer, remote=shlex.quote(local_status.path), path=local_status.path)
     return inquiry.risk("other-content", local_status.path, differs, step, compare)
 
 
@@ -308,7 +308,7 @@ def no_space_fault(inquiry: Inquiry, disk: FileSystem, confidence: Confidence) -
         Phrase("{mount} must be below 100 %:", **words),
         system.FREE_INODES if disk.of_inodes else system.FREE_SPACE,
     )
-    fix = inquiry.on_node(step, search.given(path=disk.mount))
+    fix = inquiry.on_node(step, search.fill(path=disk.mount))
     return Fault(
         confidence, disk.mount, title, (inquiry.fact(fact, disk.source),), fix, inquiry.on_node(*verify), "no-space"
     )
@@ -324,7 +324,10 @@ def _read_only_mount_fault(inquiry: Inquiry, path: str, confidence: Confidence) 
 
 
 def generic_fix_steps(node: str, error: str, files: Sequence[str] = ()) -> tuple[str, ...]:
-    """Return the step, if any, for an error that no fact explains; `files` are those of the service's configuration."""
+    """Return a step, if any, for an error that no collected fact explains.
+
+    `files` are the service's configuration files.
+    """
     message = classify_message(error)
     words = {"node": node}
     paths = [

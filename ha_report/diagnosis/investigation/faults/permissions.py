@@ -147,24 +147,38 @@ def foreign_owner_fault(inquiry: Inquiry) -> Fault | None:
     if account is None or account.uid == 0:
         return None
     paths = [path for message in inquiry.messages for path in message.paths]
-    rows = system_of(inquiry.incident, inquiry.node).folder_entries  # one for each owner and mode
-    for row in rows:
-        folder = status_of(inquiry.incident, inquiry.node, row.folder)
-        is_relevant = any(is_below(path, row.folder) for path in paths) or not paths
-        if is_relevant and folder and folder.owner == account.name != row.owner and "w" not in row.mode[4:]:
-            words = {"path": row.folder, "owner": row.owner, "account": account.name, "node": inquiry.node}
+    entry_groups = system_of(inquiry.incident, inquiry.node).folder_entries  # one for each owner and mode
+    for entry_group in entry_groups:
+        folder = status_of(inquiry.incident, inquiry.node, entry_group.folder)
+        is_relevant = any(is_below(path, entry_group.folder) for path in paths) or not paths
+        if (
+            is_relevant
+            and folder
+            and folder.owner == account.name != entry_group.owner
+            and "w" not in entry_group.mode[4:]
+        ):
+            words = {
+                "path": entry_group.folder,
+                "owner": entry_group.owner,
+                "account": account.name,
+                "node": inquiry.node,
+            }
             fact = Phrase(
                 "{path} belongs to {account}, but {owner} owns {count} of the entries in it on {node}.",
-                count=sum(entry.number for entry in rows if (entry.folder, entry.owner) == (row.folder, row.owner)),
+                count=sum(
+                    entry.number
+                    for entry in entry_groups
+                    if (entry.folder, entry.owner) == (entry_group.folder, entry_group.owner)
+                ),
                 **words,
             )
-            part = inquiry.fact(fact, row.source)
-            if uid_fault := _uid_mismatch_fault(inquiry, account, row.folder):
+            part = inquiry.fact(fact, entry_group.source)
+            if uid_fault := _uid_mismatch_fault(inquiry, account, entry_group.folder):
                 return uid_fault._replace(parts=(part, *uid_fault.parts))
             title = Phrase("files in {path} belong to {owner} instead of {account}", **words)
             step = Phrase("Make {account} the owner of these files on {node}:", **words)
-            fix = inquiry.on_node(step, repairs.GIVE_ALL_TO.given(**words))
-            return Fault(LIKELY, row.folder, title, (part,), fix)
+            fix = inquiry.on_node(step, repairs.GIVE_ALL_TO.fill(**words))
+            return Fault(LIKELY, entry_group.folder, title, (part,), fix)
     return None
 
 
@@ -221,11 +235,11 @@ def _peer_difference_fault(inquiry: Inquiry, local_status: PathStatus, confidenc
     commands = []
     if modes[0] != modes[1]:
         title = Phrase("{path} has mode {own} instead of {good}", own=modes[0], good=modes[1], **words)
-        commands.append(repairs.SET_MODE.given(mode=modes[1], path=local_status.path))
+        commands.append(repairs.SET_MODE.fill(mode=modes[1], path=local_status.path))
     if owners[0] != owners[1]:
         title = Phrase("{path} belongs to {own} instead of {good}", own=owners[0], good=owners[1], **words)
         commands.insert(
-            0, repairs.SET_OWNER.given(owner=peer_status.owner, group=peer_status.group, path=local_status.path)
+            0, repairs.SET_OWNER.fill(owner=peer_status.owner, group=peer_status.group, path=local_status.path)
         )
     differs = Phrase(
         "{path} is {own} on {node}, and {good} on {peer}.",
@@ -255,7 +269,7 @@ def _access_fault(
         title = Phrase("{path} is not executable", **words)
         fix = (
             Phrase("Make {path} executable on {node}:", **words),
-            repairs.SET_MODE.given(mode="a+x", path=local_status.path),
+            repairs.SET_MODE.fill(mode="a+x", path=local_status.path),
         )
     else:
         title = Phrase("the permissions of {path} deny {account} access", **words)
@@ -297,7 +311,7 @@ def group_membership_fault(inquiry: Inquiry, name: str, group: str, path: str) -
     words = {"account": name, "group": group, "path": path, "node": inquiry.node}
     title = Phrase("{account} is not in the group {group}, so it may not use {path}", **words)
     step = Phrase("Add {account} to the group {group} on {node}:", **words)
-    fix = inquiry.on_node(step, repairs.ADD_TO_GROUP.given(group=group, name=name))
+    fix = inquiry.on_node(step, repairs.ADD_TO_GROUP.fill(group=group, name=name))
     return Fault(POSSIBLE, path, title, (proof,), fix, kind="no-access")
 
 
@@ -340,11 +354,11 @@ def _grant_commands(account: Account, local_status: PathStatus, letters: str) ->
     )
     return (
         *(
-            [repairs.GIVE_TO.given(owner=account.name, path=local_status.path)]
+            [repairs.GIVE_TO.fill(owner=account.name, path=local_status.path)]
             if local_status.owner != account.name
             else ()
         ),
-        *([repairs.SET_MODE.given(mode=f"u+{letters}", path=local_status.path)] if is_still_denied else ()),
+        *([repairs.SET_MODE.fill(mode=f"u+{letters}", path=local_status.path)] if is_still_denied else ()),
     )
 
 
@@ -358,7 +372,7 @@ def _build_permission_fault(
             node=inquiry.node,
         )
         fix = (step,)
-    verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.given(path=local_status.path)
+    verify = Phrase("This shows owner and mode:"), system.PATH_PARTS.fill(path=local_status.path)
     return Fault(
         confidence, local_status.path, title, (part,), inquiry.on_node(*fix), inquiry.on_node(*verify), "no-access"
     )

@@ -141,9 +141,9 @@ def steps_to_free_port(inquiry: Inquiry, holder: ListeningPort, process: str) ->
             "Stop {process} on {node}, or give it another port. If it has a unit, disable that too. This shows the unit:",
             **words,
         )
-        return inquiry.on_node(step, system.UNIT.given(unit=str(holder.pid)))
+        return inquiry.on_node(step, system.UNIT.fill(unit=str(holder.pid)))
     step = Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words)
-    return inquiry.on_node(step, system.PROCESS.filled({"pid": str(holder.pid or "")}) or networking.LISTENERS)
+    return inquiry.on_node(step, system.PROCESS.fill_or_none({"pid": str(holder.pid or "")}) or networking.LISTENERS)
 
 
 def unresolved_name_fault(inquiry: Inquiry, name: str, confidence: Confidence) -> Fault | None:
@@ -159,10 +159,10 @@ def unresolved_name_fault(inquiry: Inquiry, name: str, confidence: Confidence) -
                 title = Phrase("the name {name} is missing from /etc/hosts", **words)
             differs = Phrase("{name} is in /etc/hosts on {peer}, but not on {node}.", **words)
             parts = (inquiry.difference(differs, entry.source),)
-            add = repairs.ADD_NAME.given(line=" ".join([entry.address, *entry.names]))
+            add = repairs.ADD_NAME.fill(line=" ".join([entry.address, *entry.names]))
             fix = inquiry.on_node(Phrase("Add the entry from {peer} to /etc/hosts on {node}:", **words), add)
             verify = inquiry.on_node(
-                Phrase("This must print an address:"), networking.ADDRESSES_OF_NAME.given(name=name)
+                Phrase("This must print an address:"), networking.ADDRESSES_OF_NAME.fill(name=name)
             )
             return Fault(confidence, name, title, parts, fix, verify, "no-host-name")
     return None
@@ -185,7 +185,7 @@ def _nonlocal_address_fault(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> F
             differs = Phrase("{name} is 1 on {peer}, and 0 on {node}.", peer=peer, **words)
             fix = inquiry.on_node(
                 Phrase("Set {name} on {node}, and add it to /etc/sysctl.d to make it persistent:", **words),
-                repairs.SET_SYSCTL.given(setting=f"{name}=1"),
+                repairs.SET_SYSCTL.fill(setting=f"{name}=1"),
             )
             return Fault(
                 CERTAIN, name, title, (inquiry.difference(differs, local_setting.source, peer_setting.source),), fix
@@ -226,12 +226,12 @@ def _no_route_fault(inquiry: Inquiry, network: NodeNetwork, ip: Ip, confidence: 
         return None
     words = {"address": str(ip), "node": inquiry.node}
     title = Phrase("there is no route to {address}", **words)
-    verify = inquiry.on_node(Phrase("This must print a route:"), repairs.ROUTE_TO.given(ip=str(ip)))
+    verify = inquiry.on_node(Phrase("This must print a route:"), repairs.ROUTE_TO.fill(ip=str(ip)))
     if reject_route := _reject_route(network, ip):
         kind, _, destination = reject_route.destination.partition(" ")
         fact = Phrase("{node} has the route {route}, which discards packets.", route=reject_route.destination, **words)
         step = Phrase("Unless it is wanted, delete that route on {node}:", **words)
-        fix = inquiry.on_node(step, repairs.DELETE_ROUTE.given(type=kind, network=destination))
+        fix = inquiry.on_node(step, repairs.DELETE_ROUTE.fill(type=kind, network=destination))
         return Fault(confidence, str(ip), title, (inquiry.fact(fact, reject_route.source),), fix, verify)
     local_route = route_to(network, ip)
     if local_route and local_route.destination != "default":
@@ -277,4 +277,4 @@ def _add_route_steps(inquiry: Inquiry, peer_route: Route) -> tuple[str, ...]:
     if peer_route.gateway is None:
         return (Phrase("Set up an address in {network} on {node}, as on the other node.", **words),)
     step = Phrase("Add the route on {node}, and put it in the network configuration to make it persistent:", **words)
-    return inquiry.on_node(step, repairs.ADD_ROUTE.given(network=peer_route.destination, gateway=peer_route.gateway))
+    return inquiry.on_node(step, repairs.ADD_ROUTE.fill(network=peer_route.destination, gateway=peer_route.gateway))

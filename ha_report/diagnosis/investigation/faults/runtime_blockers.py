@@ -53,7 +53,7 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
                 lock[3],
                 Phrase("{process} holds the lock on {path}", **words),
                 (inquiry.fact(fact, Source(line.file, line.line)),),
-                inquiry.on_node(step, system.PROCESS.given(pid=lock[1])),
+                inquiry.on_node(step, system.PROCESS.fill(pid=lock[1])),
             )
 
 

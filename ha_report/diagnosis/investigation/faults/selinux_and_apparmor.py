@@ -112,9 +112,9 @@ def _apparmor_fault(inquiry: Inquiry, denial: DeniedAccess, target: str | None) 
         Phrase(
             'If the service should have this access, add "{rule}" to its profile on {node}. To find the file:', **words
         ),
-        units.PROFILE_FILE.given(profile=profile.partition("//")[0]),
+        units.PROFILE_FILE.fill(profile=profile.partition("//")[0]),
         Phrase("Then load that file again:"),
-        units.RELOAD_PROFILE.given(file=file),
+        units.RELOAD_PROFILE.fill(file=file),
     )
     return Fault(CERTAIN, target, title, (inquiry.fact(fact, denial.source),), inquiry.on_node(*fix), kind="denied")
 
@@ -132,7 +132,7 @@ def _selinux_fault(inquiry: Inquiry, denial: DeniedAccess, target: str | None) -
     fix = (
         *_selinux_repair_steps(denial, target, inquiry.node),
         Phrase("This names the boolean that allows the access, if there is one:"),
-        units.WHY_DENIED.given(program=denial.fields.get("comm")),
+        units.WHY_DENIED.fill(program=denial.fields.get("comm")),
     )
     return Fault(CERTAIN, target, title, (inquiry.fact(fact, denial.source),), inquiry.on_node(*fix), kind="denied")
 
@@ -150,12 +150,12 @@ def _selinux_repair_steps(denial: DeniedAccess, target: str, node: str) -> Itera
             port=target,
             node=node,
         )
-        yield units.LABEL_PORT.given(action=action, type=_PORT_TYPES[domain], protocol=protocol, port=target)
+        yield units.LABEL_PORT.fill(action=action, type=_PORT_TYPES[domain], protocol=protocol, port=target)
     elif "dest" in denial.fields and domain in _CONNECT_BOOLEANS:
         yield Phrase(
             "Allow the service to open connections on {node}, and on each other node that can run it:", node=node
         )
-        yield units.SET_BOOLEAN.given(name=_CONNECT_BOOLEANS[domain])
+        yield units.SET_BOOLEAN.fill(name=_CONNECT_BOOLEANS[domain])
     elif target.startswith("/"):
         yield Phrase(
             "Restore the labels of {path} on {node}, while its file system is mounted there. Outside the service's usual"
@@ -163,4 +163,4 @@ def _selinux_repair_steps(denial: DeniedAccess, target: str, node: str) -> Itera
             path=target,
             node=node,
         )
-        yield units.RESTORE_LABELS.given(path=target)
+        yield units.RESTORE_LABELS.fill(path=target)

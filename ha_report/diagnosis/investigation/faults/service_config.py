@@ -251,7 +251,7 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
         step = Phrase(
             "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
         )
-        fix = inquiry.on_node(step, repairs.SHOW_LINE.given(line=str(number), path=path))
+        fix = inquiry.on_node(step, repairs.SHOW_LINE.fill(line=str(number), path=path))
         if message.errors <= {Error.SYNTAX} and unit_name(inquiry.trouble.agent):
             title = Phrase("it rejects line {line} of {path}", line=number, path=path)
             return Fault(LIKELY, path, title, (), fix, only_locates=True)

@@ -134,7 +134,7 @@ def _file_system_of(event: Event) -> str | None:
 
 
 def _disk_of(event: Event, stack: dict[str, Source | None]) -> str | None:
-    """Return the device of an I/O error if it is in a stack; a partition stands for its disk."""
+    """Return the device of an I/O error, if that device or one of its partitions is in `stack`."""
     disk = event.value or ""
     return disk if any(re.fullmatch(rf"{re.escape(disk)}(?:(?<=\d)p\d+|(?<!\d)\d+)?", name) for name in stack) else None
 

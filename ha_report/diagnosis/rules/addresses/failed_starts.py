@@ -307,7 +307,7 @@ def _no_nic_finding(incident: Incident, attempts: list[Attempt]) -> Finding:
         parts=parts,
         evidence=quotes(incident, sources),
         remedy=(*fix, *cleanup_steps(incident, failures)),
-        verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.given(nic=nic)),
+        verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.fill(nic=nic)),
         references=("findif.sh of resource-agents: an interface that does not exist is OCF_ERR_CONFIGURED (6)",),
     )
     return finding_from(incident, [*failed_monitors, *failures], conclusion)

@@ -104,7 +104,7 @@ def _only_address_finding(
         ),
         verify=(
             Phrase("On each node, the interface must have another address besides the cluster's:"),
-            networking.ADDRESSES_OF_INTERFACE.given(nic=locations[0][1]),
+            networking.ADDRESSES_OF_INTERFACE.fill(nic=locations[0][1]),
         ),
         references=(
             'IPaddr2, meta-data: "There must be at least one static IP address, which is not managed by the cluster"',
@@ -181,16 +181,16 @@ def _interface_down_finding(
         remedy=(
             Phrase("On {node}:", node=node),
             *(
-                [networking.SET_UP.given(nic=name)]
+                [networking.SET_UP.fill(nic=name)]
                 if interface.up is False
-                else [networking.INTERFACE_COUNTERS.given(nic=name), networking.CARRIER.given(nic=name)]
+                else [networking.INTERFACE_COUNTERS.fill(nic=name), networking.CARRIER.fill(nic=name)]
             ),
             Phrase(
                 "To have the cluster notice it, monitor the link (a clone of ocf:heartbeat:ethmonitor or ocf:pacemaker:ping,"
                 " and a location rule), or use a bond."
             ),
         ),
-        verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.given(nic=name)),
+        verify=(Phrase("Check on each node that the interface is UP:"), networking.INTERFACE.fill(nic=name)),
     )
 
 
@@ -234,7 +234,7 @@ def _missing_address_finding(
         time=utc(snapshot.time_us),
         evidence=(*status_lines, *lines, *quotes(incident, [resource.parameter_sources["ip"]])),
         remedy=(Phrase("Let the cluster check the resource again:"), reprobe_command(incident, resource.id)),
-        verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.given(ip=address), watch(incident)),
+        verify=(Phrase("On {node}:", node=node), networking.ADDRESS_HELD.fill(ip=address), watch(incident)),
     )
 
 

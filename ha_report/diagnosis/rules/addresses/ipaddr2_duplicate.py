@@ -150,7 +150,7 @@ def _change_address_steps(incident: Incident, resources: list[ConfiguredResource
 def _verify_steps(address: str) -> tuple[str, ...]:
     return (
         Phrase("Check on each node; only one of them should have the address:"),
-        networking.ADDRESS_HELD.given(ip=address),
+        networking.ADDRESS_HELD.fill(ip=address),
     )
 
 
@@ -190,7 +190,7 @@ def _collision_finding(incident: Incident, failures: list[Failure]) -> Finding:
     names = {base_interface_name(name) for network in node_networks for name, _ in network.in_segment(address)}
     in_segment = names.pop() if len(names) == 1 else "INTERFACE"
     nic = base_interface_name((parameters_of(incident, first.resource) or {}).get("nic", "")) or in_segment
-    ask_for_holder = networking.OTHER_HOLDER.given(nic=nic, ip=address)
+    ask_for_holder = networking.OTHER_HOLDER.fill(nic=nic, ip=address)
     conclusion = Finding(
         confidence=CERTAIN,
         title=Phrase(
@@ -247,7 +247,7 @@ def _up_twice_finding(
             ),
             locate(incident, resource.id),
             Phrase("On the other node, remove it. This interrupts connections to that node:"),
-            networking.REMOVE_ADDRESS.given(ip=address, cidr_netmask="PREFIX", nic="INTERFACE"),
+            networking.REMOVE_ADDRESS.fill(ip=address, cidr_netmask="PREFIX", nic="INTERFACE"),
         ),
         verify=_verify_steps(address),
     )

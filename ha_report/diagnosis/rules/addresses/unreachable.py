@@ -71,7 +71,7 @@ def _ping_outage_finding(incident: Incident, node: str | None, ping: Ping) -> Fi
         ),
         verify=(
             Phrase("Run this during the next move; it stops after five minutes:"),
-            networking.PINGS.given(ip=ping.target),
+            networking.PINGS.fill(ip=ping.target),
         ),
     )
 
@@ -159,7 +159,7 @@ def _outside_network_finding(
         ),
         verify=(
             Phrase("From another machine:"),
-            networking.REACHABLE.given(ip=intended[0] if len(intended) == 1 else assigned.address),
+            networking.REACHABLE.fill(ip=intended[0] if len(intended) == 1 else assigned.address),
         ),
     )
 

@@ -98,11 +98,11 @@ def _finding(incident: Incident, problem: DaemonProblem) -> Finding:
     names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
     symptom_match = FoundSymptom(symptom, problem.names, agent_known=True, message=first.text)
     card = card_fault(incident, problem.node, problem.first_us) if symptom.needs_network else None
-    concurrent_errors = [] if symptom_match.proof == CERTAIN else [*_concurrent_error_parts(incident, problem)]
+    concurrent_errors = [] if symptom_match.confidence == CERTAIN else [*_concurrent_error_parts(incident, problem)]
     proof = (*problem.events[:_MAX_QUOTED], problem.events[-1], *problem.consequences[:_MAX_QUOTED], problem.restarted)
     draft = Finding(
         severity=problem.severity,
-        confidence=symptom_match.proof,
+        confidence=symptom_match.confidence,
         parts=(
             *(
                 [

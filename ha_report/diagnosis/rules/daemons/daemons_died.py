@@ -238,7 +238,7 @@ def _killed_by_agent_finding(incident: Incident, resource: str, hits: list[tuple
             Phrase("Let the agent kill only processes that have files open below the mount point:"),
             *set_parameter(incident, name, "force_unmount", "safe"),
             Phrase("Check what is using it on {node}:", node=node),
-            system.USERS_OF_MOUNT.given(directory=parameters.get("directory")),
+            system.USERS_OF_MOUNT.fill(directory=parameters.get("directory")),
             Phrase("Start the cluster on {node} again, if it is not running:", node=node),
             start_cluster(incident),
         ),

@@ -68,9 +68,9 @@ def _frozen_finding(incident: Incident, node: str | None, process: RunningProces
         evidence=quotes(incident, [process.source]),
         remedy=(
             Phrase("Check the daemon's state on {node} (T means stopped, D means waiting for I/O):", node=where),
-            cluster_daemons.DAEMON_STATE.given(daemon=process.name),
+            cluster_daemons.DAEMON_STATE.fill(daemon=process.name),
             Phrase("Quit the debugger, or resume the process. The cluster may then move resources or fence the node:"),
-            cluster_daemons.CONTINUE_PROCESS.given(pid=str(process.pid)).on(node),
+            cluster_daemons.CONTINUE_PROCESS.fill(pid=str(process.pid)).on(node),
         ),
         verify=(Phrase("This must respond immediately on {node}:", node=where), watch(incident)),
     )

@@ -57,7 +57,10 @@ class DeviceAttempt(NamedTuple):
 
 
 def device_attempts(incident: Incident, fencing: Fencing) -> list[DeviceAttempt]:
-    """Return an attempt for each device that failed, in the order in which they were tried; one if no line names any."""
+    """Return an attempt for each failed device, in the order in which they were tried.
+
+    If the logs name no device, return a single attempt.
+    """
     device_failures = [failure for failure in failures(incident) if failure.is_fence_device]
     only_failed_device = (
         device_failures[0].resource if len({failure.resource for failure in device_failures}) == 1 else None

@@ -96,7 +96,7 @@ def _steps_to_delay_corosync(incident: Incident) -> Iterator[str]:
     seconds = round((token + (corosync_number(incident, "totem.consensus") or 1.2 * token)) / 1000) + _MARGIN_S
     longer = [f"TimeoutStartSec={2 * seconds}"] if seconds + _MARGIN_S > _START_TIMEOUT_S else []
     for setting in (f"ExecStartPre=/bin/sleep {seconds}", *longer):
-        command = units.ADD_SETTING.given(folder="/etc/systemd/system/corosync.service.d", setting=setting)
+        command = units.ADD_SETTING.fill(folder="/etc/systemd/system/corosync.service.d", setting=setting)
         yield command.on(Phrase("each node"))
 
 

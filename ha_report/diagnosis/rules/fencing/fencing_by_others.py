@@ -59,7 +59,7 @@ def broken_handler_sentence(event: Event) -> Phrase:
 def steps_to_repair_handler() -> Iterator[str]:
     """Yield the steps to repair the handler."""
     yield Phrase("Check the path and permissions of the fence-peer script in the DRBD configuration:")
-    yield storage.DRBD_CONFIGURATION.given()
+    yield storage.DRBD_CONFIGURATION.fill()
 
 
 def broken_handler_findings(incident: Incident) -> Iterator[Finding]:

@@ -148,7 +148,10 @@ def _failure_fact(incident: Incident, fencing: Fencing) -> Fact | None:
 
 
 def _device_failures(incident: Incident, attempts: list[DeviceAttempt]) -> list[Failure]:
-    """Return the failed starts and monitors of the devices that were tried; of all devices, if none fenced the node."""
+    """Return the failed starts and monitors of the devices that were tried.
+
+    If the node was not fenced, include the failures of all other fence devices.
+    """
     tried_failures = [failure for attempt in attempts for failure in attempt.failures]
     others = (
         failure for failure in failures(incident) if failure.is_fence_device and not attempts[0].fencing.succeeded

@@ -275,7 +275,10 @@ def _nothing_starts_finding(incident: Incident, stopped: list[str], proof: tuple
 
 
 def _unusable_devices(incident: Incident, node: str) -> list[UnusableDevice]:
-    """Return why each device cannot fence `node`, those to be corrected first; nothing if any may be able to."""
+    """Return why each device cannot fence `node`, misconfigured devices first.
+
+    The list is empty if any device may be able to fence it.
+    """
     devices = [
         _unusable_if_node_unlisted(incident, name, node) or _unusable_if_disabled(incident, name, node)
         for name in fence_devices(incident)

@@ -125,8 +125,14 @@ def _unpromoted_clone_findings(incident: Incident, stopped: list[str]) -> Iterat
         unrelated = stopped if not dependents and next(configurations(incident), None) is None else []
         where = listed(instance.node for instance in instances if instance.node)
         locations = constraints_on(incident, name, "location")
-        bans = [row for row in locations if row.score in MINUS_INFINITY and is_for_promoted_role(row)]
-        colocations = [row for row in constraints(incident, "colocation") if clone_id in row.resources]
+        bans = [
+            constraint
+            for constraint in locations
+            if constraint.score in MINUS_INFINITY and is_for_promoted_role(constraint)
+        ]
+        colocations = [
+            constraint for constraint in constraints(incident, "colocation") if clone_id in constraint.resources
+        ]
         title = Phrase(
             "No instance of {clone} is promoted, although it is running on {nodes}",
             clone=_clone_label(clone_id, name),
@@ -147,7 +153,7 @@ def _unpromoted_clone_findings(incident: Incident, stopped: list[str]) -> Iterat
             cause=cause + _promotion_ban_sentence(bans) + _newer_data_sentence(offline),
             resource=name,
             claim=Claim(resources=(name, *dependents)),
-            evidence=quotes(incident, [row.source for row in (*bans, clone, *colocations) if row]),
+            evidence=quotes(incident, [constraint.source for constraint in (*bans, clone, *colocations) if constraint]),
             remedy=(
                 Phrase("Check the promotion scores. If there are none, the agent's log shows why:"),
                 show_scores(incident),

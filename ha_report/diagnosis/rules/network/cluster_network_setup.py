@@ -178,6 +178,6 @@ def _steps_to_open_port(node: str, port: int, *, with_firewalld: bool) -> tuple[
     opening = "service=high-availability" if port == _DEFAULT_PORT else f"port={port}/udp"
     return (
         Phrase("Open it on {node}. Add --zone if corosync's interface is not in the default zone:", node=node),
-        networking.OPEN_FIREWALLD.given(opening=opening).on(node),
-        networking.OPEN_FIREWALLD_PERMANENTLY.given(opening=opening).on(node),
+        networking.OPEN_FIREWALLD.fill(opening=opening).on(node),
+        networking.OPEN_FIREWALLD_PERMANENTLY.fill(opening=opening).on(node),
     )

@@ -186,7 +186,7 @@ def _steps_to_choose_side(incident: Incident, partition: Partition, names: list[
                 resource=later.resource,
             )
             address = (parameters_of(incident, later.resource) or {}).get("ip")
-            yield networking.NEIGHBOUR.given(ip=address).on(Phrase("a client"))
+            yield networking.NEIGHBOUR.fill(ip=address).on(Phrase("a client"))
             return
 
 
@@ -313,7 +313,7 @@ def _steps_to_end_separation(incident: Incident, separated: SeparatedNodes) -> I
             "On {nodes}, check which addresses the nodes' names resolve to, and correct /etc/hosts:",
             nodes=listed(names),
         )
-        yield from filter(None, (networking.ADDRESSES_OF_NAME.filled({"name": node}) for node in separated.nodes))
+        yield from filter(None, (networking.ADDRESSES_OF_NAME.fill_or_none({"name": node}) for node in separated.nodes))
     elif separated.refused:
         if not (only_key := _keys_differ(incident, separated)):
             yield Phrase("Compare the keys and the settings; they must be the same on all nodes:")
@@ -327,7 +327,7 @@ def _steps_to_end_separation(incident: Incident, separated: SeparatedNodes) -> I
             " (127...), correct the entry in /etc/hosts that maps the node's name to it:"
         )
         yield LINKS
-        yield from filter(None, (networking.ADDRESSES_OF_NAME.filled({"name": node}) for node in separated.nodes))
+        yield from filter(None, (networking.ADDRESSES_OF_NAME.fill_or_none({"name": node}) for node in separated.nodes))
         yield Phrase("Check whether a firewall drops UDP 5404 to 5412:")
         yield from (networking.NFTABLES_RULES, networking.IPTABLES_RULES)
     if both_run_resources(incident, separated):

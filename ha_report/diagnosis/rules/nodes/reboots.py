@@ -71,7 +71,10 @@ def _was_fenced(incident: Incident, end: BootEnd) -> bool:
 
 
 def _absence_or_boot_fact(incident: Incident, end: BootEnd) -> Fact:
-    """Return the absence that began when the machine went down; the boot, if the node had left the cluster before."""
+    """Return the absence that began when the machine went down.
+
+    If the node had already left the cluster, return its boot instead.
+    """
     absence = absence_at(incident, end.boot.node, end.boot.time_us)
     is_first = absence is not None and absence.boots[:1] == (end,)
     if absence and is_first and absence.onset.value == end.how.value and end.how is not ShutdownKind.UNKNOWN:
@@ -151,7 +154,7 @@ def _not_rejoined_finding(incident: Incident, node: str, outside: NodeOutsideClu
     job = request.job if request and outside.disabled else None
     job_steps = (
         Phrase("Check what the job {unit} does to the cluster's units, or this will happen again:", unit=job),
-        system.UNIT_FILE.given(unit=job).on(node),
+        system.UNIT_FILE.fill(unit=job).on(node),
     )
     why = not_enabled_clause(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
     unknown = (

@@ -126,8 +126,8 @@ def _not_executable_finding(incident: Incident, failures: list[Failure]) -> Find
                 "Check the file and its interpreter on {nodes}, and compare with a node where the agent works:",
                 nodes=nodes,
             ),
-            system.AGENT_FILE.given(path=path),
-            system.AGENT_INTERPRETER.given(path=path),
+            system.AGENT_FILE.fill(path=path),
+            system.AGENT_INTERPRETER.fill(path=path),
             *cleanup_steps(incident, failures),
         ),
         verify=(*check(incident, first.resource), watch(incident)),
@@ -229,7 +229,7 @@ def _unknown_agent_sentence(agent: str) -> Phrase:
 def _steps_to_replace_agent(incident: Incident, first: Failure) -> Iterator[str]:
     """Yield the steps to give a resource the agent that was meant."""
     yield Phrase("Check which agents are installed, and how {resource} is configured:", resource=first.resource)
-    yield system.AGENT_FILES.given(reason="heartbeat")
+    yield system.AGENT_FILES.fill(reason="heartbeat")
     yield show_resource(incident, first.resource)
     if (nearest := nearest_agent(first.agent or "")) is not None:
         yield Phrase(

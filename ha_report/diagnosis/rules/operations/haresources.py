@@ -136,7 +136,7 @@ def _non_lsb_stop_finding(failed: FailedScript, node: str) -> Finding:
                 node=node,
                 script=failed.name,
             ),
-            cluster_daemons.HEARTBEAT_SCRIPT_STOP.given(file=_script_path(failed)),
+            cluster_daemons.HEARTBEAT_SCRIPT_STOP.fill(file=_script_path(failed)),
         ),
     )
 
@@ -158,7 +158,7 @@ def _missing_program_finding(resource: str, node: str, program: str) -> Finding:
         ),
         remedy=(
             Phrase("Look for the program on {node}:", node=node),
-            system.PROGRAM.given(program=program),
+            system.PROGRAM.fill(program=program),
             Phrase("Install the package {package|that provides it} on all nodes.", package=_PACKAGES.get(program)),
         ),
     )

@@ -235,7 +235,7 @@ def silent_result_meaning(failure: Failure) -> SilentResultMeaning | None:
 def silent_result_steps(incident: Incident, failure: Failure, meaning: SilentResultMeaning) -> tuple[str, ...]:
     """Return the steps to look closer, with the parameters of the resource in the command."""
     parameters = parameters_of(incident, failure.resource) or {}
-    return meaning.instruction, meaning.command.filled(parameters) or meaning.command
+    return meaning.instruction, meaning.command.fill_or_none(parameters) or meaning.command
 
 
 def not_installed_parts(incident: Incident, failure: Failure) -> Iterator[Part]:

@@ -119,7 +119,7 @@ def _address_remedy(address: str | None, nodes: str) -> Iterator[str]:
         " network configuration of {nodes} (NetworkManager, systemd-networkd, /etc/network/interfaces):",
         nodes=nodes,
     )
-    yield system.ADDRESS_AT_BOOT.given(ip=address or "ADDRESS")
+    yield system.ADDRESS_AT_BOOT.fill(ip=address or "ADDRESS")
 
 
 def _parts(running: FoundRunning, *, is_address: bool) -> Iterator[Part]:
@@ -150,9 +150,9 @@ def _service_remedy(incident: Incident, running: FoundRunning, agent: str | None
     )
     if kind in ("systemd", "lsb", "service"):
         yield disable
-        yield system.NOT_AT_BOOT.given(unit=unit)
+        yield system.NOT_AT_BOOT.fill(unit=unit)
     else:
         yield Phrase("Find what starts it at boot on {nodes}:", nodes=nodes)
         yield system.UNITS_AT_BOOT
         yield disable
-        yield system.NOT_AT_BOOT.given(unit=None)
+        yield system.NOT_AT_BOOT.fill(unit=None)

@@ -104,7 +104,7 @@ def _was_stopped_by_cluster(incident: Incident, failure: Failure) -> bool:
 
 
 def _last_good_result(incident: Incident, failure: Failure) -> Event | None:
-    """Return the last line before the failure that shows it running."""
+    """Return the resource's last successful start, monitor or promote before the failure."""
     operations = ("start", "monitor", "promote")
     return next(
         (
@@ -152,7 +152,7 @@ def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         verify=(
             Phrase("On the node that runs {resource}, this must show the address:", resource=first.resource),
-            networking.ADDRESS_HELD.given(ip=address or "ADDRESS"),
+            networking.ADDRESS_HELD.fill(ip=address or "ADDRESS"),
         ),
         references=("IPaddr2: monitor answers 7 when the address is on no interface",),
     )

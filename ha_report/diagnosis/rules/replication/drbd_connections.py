@@ -50,7 +50,7 @@ def drbd_disconnected(incident: Incident) -> Iterator[Finding]:
 def _finding(incident: Incident, device: str, sides: list[_Side]) -> Finding:
     resource = _drbd_resource_name(incident, device)
     # DRBD 9 shows no connections in /proc/drbd.
-    show_state = storage.DRBD_STATUS.given(drbd_resource=resource) if resource == device else storage.DRBD_STATE
+    show_state = storage.DRBD_STATUS.fill(drbd_resource=resource) if resource == device else storage.DRBD_STATE
     failed = failures_caused_by_disconnection(incident)
     detected = events_of(incident, "drbd-split-brain")[-1:]
     name = failed[0].resource if failed else None
@@ -166,7 +166,7 @@ def _steps_to_reconnect(
             "Decide which node has the data to keep. On the other node, which must be Secondary, discard its changes. They are lost for good:"
         )
     if not (current and behind) or any(connection.state != STANDALONE for _, connection in behind):
-        yield storage.DISCONNECT_DRBD.given(drbd_resource=resource)
-    yield storage.DISCARD_DRBD_CHANGES.given(drbd_resource=resource)
+        yield storage.DISCONNECT_DRBD.fill(drbd_resource=resource)
+    yield storage.DISCARD_DRBD_CHANGES.fill(drbd_resource=resource)
     yield Phrase("On the node whose data you keep, reconnect if it is also StandAlone:")
-    yield storage.CONNECT_DRBD.given(drbd_resource=resource)
+    yield storage.CONNECT_DRBD.fill(drbd_resource=resource)

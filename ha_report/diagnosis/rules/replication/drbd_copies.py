@@ -38,7 +38,7 @@ class DrbdCopy(NamedTuple):
 @rule("drbd-out-of-sync")
 def drbd_out_of_sync(incident: Incident) -> Iterator[Finding]:
     """Say that a node's copy of a DRBD resource is not up to date, so that it cannot replace the current one."""
-    standalone = {row.device for _, row in drbd_connections(incident) if row.state == STANDALONE}
+    standalone = {connection.device for _, connection in drbd_connections(incident) if connection.state == STANDALONE}
     copies = (copy for copy in _stale_copies(incident) if copy.device not in standalone)
     for reports in grouped(copies, lambda copy: copy.device).values():
         named = [copy for copy in reports if copy.node] or reports  # DRBD 8 does not name its peer
@@ -47,12 +47,17 @@ def drbd_out_of_sync(incident: Incident) -> Iterator[Finding]:
 
 
 def _last_connections(incident: Incident) -> list[tuple[str | None, DrbdConnection]]:
-    return list({(node, row.device, row.peer): (node, row) for node, row in drbd_connections(incident)}.values())
+    return list(
+        {
+            (node, connection.device, connection.peer): (node, connection)
+            for node, connection in drbd_connections(incident)
+        }.values()
+    )
 
 
 def _last_changes(incident: Incident, kind: str) -> list[Event]:
     """Return the last state change for each device and peer, unless a status shows more, or the device or node is down."""
-    devices_in_status = {row.device for _, row in drbd_connections(incident)}
+    devices_in_status = {connection.device for _, connection in drbd_connections(incident)}
     last: dict[tuple[str | None, str | None], dict[str | None, Event]] = {}
     for event in events_of(incident, kind, "drbd-detached"):
         if event.kind != kind:
@@ -64,12 +69,24 @@ def _last_changes(incident: Incident, kind: str) -> list[Event]:
 
 
 def _stale_copies(incident: Incident) -> Iterator[DrbdCopy]:
-    for node, row in _last_connections(incident):
-        if row.disk in _UNUSABLE_DISK_STATES:
-            yield DrbdCopy(row.device, node, row.disk, row.disk_source or row.source, row.synced_percent)
+    for node, connection in _last_connections(incident):
+        if connection.disk in _UNUSABLE_DISK_STATES:
+            yield DrbdCopy(
+                connection.device,
+                node,
+                connection.disk,
+                connection.disk_source or connection.source,
+                connection.synced_percent,
+            )
         # DRBD also marks a peer as Outdated when it leaves cleanly, as for a standby.
-        if row.peer_disk in _UNUSABLE_DISK_STATES and row.state not in ("Connecting", "WFConnection"):
-            yield DrbdCopy(row.device, row.peer, row.peer_disk, row.peer_disk_source or row.source, row.synced_percent)
+        if connection.peer_disk in _UNUSABLE_DISK_STATES and connection.state not in ("Connecting", "WFConnection"):
+            yield DrbdCopy(
+                connection.device,
+                connection.peer,
+                connection.peer_disk,
+                connection.peer_disk_source or connection.source,
+                connection.synced_percent,
+            )
     for event in _last_changes(incident, "drbd-peer-disk"):
         if event.value == "Inconsistent":
             yield DrbdCopy(event.reason or "", event.node, event.value, Source(event.file, event.line))
@@ -103,15 +120,17 @@ def _stale_finding(incident: Incident, copy: DrbdCopy) -> Finding:
 @rule("drbd-no-quorum")
 def drbd_no_quorum(incident: Incident) -> Iterator[Finding]:
     """Say that DRBD has lost its own quorum on a node, and which peers the node cannot reach."""
-    inquorate = ((node, row) for node, row in _last_connections(incident) if not row.has_quorum)
+    inquorate = ((node, connection) for node, connection in _last_connections(incident) if not connection.has_quorum)
     for (node, device), sides in grouped(inquorate, lambda side: (side[0], side[1].device)).items():
-        rows = [row for _, row in sides]
-        disconnected = [row for row in rows if row.state != "Connected"]
-        peers = listed(row.peer for row in disconnected if row.peer)
+        connections = [connection for _, connection in sides]
+        disconnected = [connection for connection in connections if connection.state != "Connected"]
+        peers = listed(connection.peer for connection in disconnected if connection.peer)
         yield _quorum_finding(node, device)._replace(
-            severity="error" if rows[0].role == "Primary" else "warning",
+            severity="error" if connections[0].role == "Primary" else "warning",
             cause=Phrase("It is not connected to {peers}.", peers=peers) if peers else "",
-            evidence=quotes(incident, [rows[0].disk_source, *(row.source for row in disconnected)]),
+            evidence=quotes(
+                incident, [connections[0].disk_source, *(connection.source for connection in disconnected)]
+            ),
         )
     for event in _last_changes(incident, "drbd-quorum"):
         if event.value == "no":
@@ -120,7 +139,7 @@ def drbd_no_quorum(incident: Incident) -> Iterator[Finding]:
 
 
 def _quorum_finding(node: str | None, device: str | None) -> Finding:
-    status = storage.DRBD_STATUS.given(drbd_resource=device)
+    status = storage.DRBD_STATUS.fill(drbd_resource=device)
     return Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase("DRBD lost quorum for {device} on {node}", device=device, node=node or Phrase("this node")),

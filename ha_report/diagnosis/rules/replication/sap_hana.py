@@ -94,7 +94,7 @@ def _state_clause(replication: Replication) -> str:
 
 def _draft(incident: Incident, replication: Replication) -> Finding:
     """Return the draft finding that is used whether or not operations failed."""
-    show = sap.HANA_REPLICATION.filled({"sid": replication.sid})
+    show = sap.HANA_REPLICATION.fill_or_none({"sid": replication.sid})
     return Finding(
         confidence=CERTAIN,
         title=_state_clause(replication),

@@ -55,15 +55,18 @@ def risky_configuration(incident: Incident) -> Iterator[Finding]:
     ]
     for subject, check in checks:
         yield from (
-            _finding(violation_result(incident, subject, check, row)) for row in violations_of(incident, subject, check)
+            _finding(violation_result(incident, subject, check, violation))
+            for violation in violations_of(incident, subject, check)
         )
     yield from _failed_resource_findings(incident)
 
 
 def _failed_resource_findings(incident: Incident) -> Iterator[Finding]:
-    failed = {base_name(row.resource) for row in incident.failed_operations}
+    failed = {base_name(operation.resource) for operation in incident.failed_operations}
     timed_out = {
-        (base_name(row.resource), row.operation) for row in incident.failed_operations if row.status == TIMED_OUT
+        (base_name(operation.resource), operation.operation)
+        for operation in incident.failed_operations
+        if operation.status == TIMED_OUT
     }
     timed_out -= {  # more time would not have helped these
         (failure.resource, failure.operation)

@@ -123,11 +123,11 @@ def _grant_steps(service: SpareComparison, path: str, account: str, on_spare: Ow
     elif on_active and on_active.rights != on_spare.rights:
         fix = (Phrase("On {peer} it is {rights}. Correct it:", rights=on_active.rights, **service.nodes),)
         if (on_active.owner, on_active.group) != (on_spare.owner, on_spare.group):
-            fix += (repairs.SET_OWNER.given(owner=on_active.owner, group=on_active.group, path=path),)
+            fix += (repairs.SET_OWNER.fill(owner=on_active.owner, group=on_active.group, path=path),)
         if on_active.mode != on_spare.mode and not (
             on_spare.owner != on_active.owner == account and on_spare.mode[-3:-2] == on_active.mode[-3:-2]
         ):
-            fix += (repairs.SET_MODE.given(mode=on_active.mode, path=path),)
+            fix += (repairs.SET_MODE.fill(mode=on_active.mode, path=path),)
     elif on_active:
         fix = (
             Phrase(
@@ -189,7 +189,7 @@ def unwritable_storage_fault(service: SpareComparison, need: Need) -> Fault | No
         return None
     words = {"setting": f"{setting}={shown.value}", "path": path, "unit": name, **service.nodes}
     sentence = Phrase("On {node}, {setting} keeps {unit} from writing to {path}.", **words)
-    fix = Phrase("Add the directory to ReadWritePaths=. This shows the unit:"), system.UNIT_FILE.given(unit=name)
+    fix = Phrase("Add the directory to ReadWritePaths=. This shows the unit:"), system.UNIT_FILE.fill(unit=name)
     return service.fault("no-access", name, sentence, [shown.source], *fix)
 
 
@@ -255,6 +255,6 @@ def _world_readable_key_fault(service: SpareComparison, need: Need) -> Fault | N
     )
     fix = (
         Phrase("On {peer} it is {rights}. Correct it:", rights=on_active.rights, **service.nodes),
-        repairs.SET_MODE.given(mode=on_active.mode, path=path),
+        repairs.SET_MODE.fill(mode=on_active.mode, path=path),
     )
     return service.fault("no-access", path, sentence, [on_spare.source], *fix, is_certain=False)

@@ -169,7 +169,7 @@ def _sysctl_fault(service: SpareComparison, name: str, endpoint: str) -> Fault:
         "{name} is {own} on {node} ({peer}: {good}), so the service cannot listen on {endpoint}.", **words
     )
     row = sysctl_of(service.incident, service.inquiry.node, name)
-    fix = Phrase("Set it, also in /etc/sysctl.d:"), repairs.SET_SYSCTL.given(setting=f"{name}={on_active}")
+    fix = Phrase("Set it, also in /etc/sysctl.d:"), repairs.SET_SYSCTL.fill(setting=f"{name}={on_active}")
     return service.fault("kernel-setting", name, sentence, [row.source if row else None], *fix)
 
 

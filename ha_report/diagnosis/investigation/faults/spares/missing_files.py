@@ -94,11 +94,11 @@ def _fault_if_path_is_needed(service: SpareComparison, need: Need, missing: str)
 def _is_dispensable(service: SpareComparison, need: Need, missing: str) -> bool:
     """Say whether a file of settings has only comments, or is optional for the unit and holds no need or secret."""
     path = need.word(0)
-    digest = next((row for row in service.on_active("digest") if row.word(0) == path), None)
+    digest = next((other for other in service.on_active("digest") if other.word(0) == path), None)
     if digest is None:
         return need.kind == "usual" and DIRECTORY not in service.active.access(missing)
-    is_optional = need.kind in _OPTIONAL_KINDS and any(row.thing == path for row in service.on_spare("optional"))
-    holds_need = any(row.word(1) == path for row in service.on_active("names", "host", "binds", "port", "setting"))
+    is_optional = need.kind in _OPTIONAL_KINDS and any(other.thing == path for other in service.on_spare("optional"))
+    holds_need = any(other.word(1) == path for other in service.on_active("names", "host", "binds", "port", "setting"))
     return is_optional and not holds_need and digest.word(SECRETS_CHECKSUM) == "-"
 
 
@@ -147,7 +147,7 @@ def _missing_directory_fault(service: SpareComparison, need: Need, missing: str)
         return _missing_path_fault(service, need, missing, is_certain=False)
     is_stock_agent = (service.inquiry.trouble.agent or "").startswith("ocf:heartbeat:")
     may_be_made = bool(service.on_spare("makes")) or not service.starts_as_root
-    is_named = any(is_below(row.word(0), missing) for row in service.on_spare("names", "mentions"))
+    is_named = any(is_below(other.word(0), missing) for other in service.on_spare("names", "mentions"))
     if (
         not _predates_start(service, missing)
         or not (is_named or is_log_path(missing))
@@ -198,11 +198,11 @@ def _provision_steps(service: SpareComparison, need: Need, missing: str) -> tupl
     if status and is_below(missing, "/run"):
         return (_step_to_create_at_boot(service, missing),)
     if status and DIRECTORY in service.active.access(missing) and not has_fixed_content(path):
-        create = repairs.CREATE_DIRECTORY.given(path=missing, owner=status.owner, group=status.group, mode=status.mode)
+        create = repairs.CREATE_DIRECTORY.fill(path=missing, owner=status.owner, group=status.group, mode=status.mode)
         return Phrase("Create it:") if is_log_path(missing) else Phrase(
             "Create it, then add any data that belongs there:"
         ), create
-    copy = repairs.COPY_FROM.given(peer=service.nodes["peer"], remote=shlex.quote(f".{missing}"))
+    copy = repairs.COPY_FROM.fill(peer=service.nodes["peer"], remote=shlex.quote(f".{missing}"))
     if need.kind == "code" and service.active.row("library", posixpath.basename(path)):
         return Phrase("Copy it from {peer}, then run ldconfig:", **service.nodes), copy
     return Phrase("Copy it from {peer}:", **service.nodes), copy

@@ -65,8 +65,12 @@ def _interface(inquiry: Inquiry, node: str) -> Interface | None:
         if parameters.get("nic")
         else [name for name, _ in network.in_segment(parameters.get("ip", ""))]
     )
-    interfaces = [row for row in network.interfaces if base_interface_name(row.name) in map(base_interface_name, names)]
-    return max(interfaces, key=lambda row: bool(row.carrier), default=None)
+    interfaces = [
+        interface
+        for interface in network.interfaces
+        if base_interface_name(interface.name) in map(base_interface_name, names)
+    ]
+    return max(interfaces, key=lambda interface: bool(interface.carrier), default=None)
 
 
 def _link_fault(inquiry: Inquiry) -> Fault | None:
@@ -80,7 +84,7 @@ def _link_fault(inquiry: Inquiry) -> Fault | None:
             "{nic} of {node} has no carrier: the address would start there, and nobody would reach it.", **words
         )
         step = Phrase("Check the cable and the switch port of {nic}. This must then show LOWER_UP:", **words)
-        fix = step, networking.INTERFACE.given(nic=nic)
+        fix = step, networking.INTERFACE.fill(nic=nic)
         return inquiry.risk("no-carrier", nic, inquiry.fact(fact, on_spare.source), *fix)
     if on_active and on_spare.mtu and on_active.mtu and on_spare.mtu != on_active.mtu:
         differs = Phrase(
@@ -89,7 +93,7 @@ def _link_fault(inquiry: Inquiry) -> Fault | None:
             good=str(on_active.mtu),
             **words,
         )
-        fix = (Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.given(nic=nic))
+        fix = (Phrase("Set the same MTU on all nodes. Then check:"), networking.INTERFACE.fill(nic=nic))
         return inquiry.risk("other-mtu", nic, inquiry.difference(differs, on_spare.source, on_active.source), *fix)
     return None
 
@@ -99,10 +103,10 @@ def _port_in_use_fault(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
     configured = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "binds")
     usable = {wanted.address, *(need.word(0).partition(":")[0] for need in configured)}
     holders = (
-        row
-        for row in listeners_on(inquiry.incident, inquiry.node)
-        if (row.port, row.protocol) == (wanted.port, wanted.protocol)
-        and (row.address in usable or is_on_all_addresses(row) or is_on_all_addresses(wanted))
+        listener
+        for listener in listeners_on(inquiry.incident, inquiry.node)
+        if (listener.port, listener.protocol) == (wanted.port, wanted.protocol)
+        and (listener.address in usable or is_on_all_addresses(listener) or is_on_all_addresses(wanted))
     )
     if (holder := next(holders, None)) is None:
         return None

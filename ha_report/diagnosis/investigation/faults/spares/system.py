@@ -171,7 +171,7 @@ def _dependency_faults(inquiry: Inquiry) -> Iterator[Fault]:
             words = {"unit": name, "state": state.value, "node": inquiry.node}
             fact = inquiry.fact(Phrase("The unit requires {unit}, which is {state} on {node}.", **words), state.source)
             step = Phrase("Repair {unit} on {node}. This shows its state:", **words)
-            yield inquiry.risk("no-dependency", name, fact, step, system.UNIT.given(unit=name))
+            yield inquiry.risk("no-dependency", name, fact, step, system.UNIT.fill(unit=name))
 
 
 def _difference_sentence(inquiry: Inquiry, on_spare: Setting, on_active: Setting) -> str:

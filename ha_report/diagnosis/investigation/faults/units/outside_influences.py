@@ -294,5 +294,5 @@ def peer_difference_faults(service: UnitInquiry) -> Iterator[Fault]:
     ]
     if parts:
         step = Phrase("Compare the unit on {node} with the one on {peer}:", node=service.node, peer=peer[0])
-        fix = service.inquiry.on_node(step, system.UNIT_FILE.given(unit=service.unit.name))
+        fix = service.inquiry.on_node(step, system.UNIT_FILE.fill(unit=service.unit.name))
         yield Fault(LIKELY, f"{service.unit.name}.d", "", tuple(parts), fix, kind=UNIT_RUN_FAULT)

@@ -134,7 +134,7 @@ def _invalid_unit_fault(service: UnitInquiry) -> Fault:
         )
         script = r"0,/^ExecStart=/s//ExecStart=\n&/"
         title = Phrase("a drop-in adds a second ExecStart= instead of replacing the first")
-        return service.fault(CERTAIN, title, last, (step, units.EDIT_FILE.given(script=script, path=last.path)), [fact])
+        return service.fault(CERTAIN, title, last, (step, units.EDIT_FILE.fill(script=script, path=last.path)), [fact])
     names = dict.fromkeys(line.name for line in reversed(service.unit.lines))
     setting = service.untried_setting(*(name for name in names if not log_match or f"{name}=" in log_match[0][1]))
     reason = (
@@ -143,7 +143,7 @@ def _invalid_unit_fault(service: UnitInquiry) -> Fault:
         else Phrase("its unit is not valid")
     )
     check = Phrase("Have systemd show the error on {node}, and correct it:", node=service.node)
-    fix = service.undo_steps(setting) if log_match and setting else (check, units.VERIFY.given(unit=service.unit.name))
+    fix = service.undo_steps(setting) if log_match and setting else (check, units.VERIFY.fill(unit=service.unit.name))
     return service.fault(CERTAIN, reason, setting, fix, [fact])
 
 
@@ -200,7 +200,7 @@ def unmet_condition_fault(service: UnitInquiry) -> Fault | None:
     if setting is None:
         step = Phrase("On {node}, find the condition that is not met:", node=service.node)
         title = Phrase("systemd skipped it, as a condition of its unit is not met")
-        return service.fault(CERTAIN, title, None, (step, system.UNIT.given(unit=service.unit.name)), [fact])
+        return service.fault(CERTAIN, title, None, (step, system.UNIT.fill(unit=service.unit.name)), [fact])
     title = Phrase("systemd skipped it, as the condition {setting} is not met", setting=setting.text)
     path = next(iter(paths_in(setting)), None)
     if path and "!" not in setting.value and (missing := _absent_path_fault(service, setting, path)):
@@ -263,7 +263,7 @@ def _is_setting_mentioned(setting: UnitSetting, message: str) -> bool:
 
 
 def _required_paths(setting: UnitSetting) -> list[str]:
-    """Return the paths that must exist; systemd creates a file for output, but not its directory."""
+    """Return the paths that a setting needs. For an output file that is its directory, since systemd creates the file."""
     is_output = setting.name in ("StandardOutput", "StandardError")
     return [posixpath.dirname(path) if is_output else path for path in paths_in(setting)]
 
@@ -297,7 +297,7 @@ def _setting_fault(
             path=path,
             node=service.node,
         )
-        fix = check, system.PATH_PARTS.given(path=path)
+        fix = check, system.PATH_PARTS.fill(path=path)
     elif Error.MISSING in classify_message(error).errors and (paths := _required_paths(setting)):
         if all(status_of(service.inquiry.incident, service.node, path) for path in paths):
             return None  # it has been created since
@@ -331,7 +331,7 @@ def _absent_path_fault(service: UnitInquiry, setting: UnitSetting, path: str) ->
 def _create_steps(service: UnitInquiry, path: str) -> tuple[str, ...]:
     user = service.unit.get("User")
     step = Phrase("Create the directory {path} on {node}:", path=path, node=service.node)
-    return step, repairs.CREATE_FOR.given(owner=user.value if user else "root", path=path)
+    return step, repairs.CREATE_FOR.fill(owner=user.value if user else "root", path=path)
 
 
 def _user_fault(service: UnitInquiry, user: UnitSetting) -> Fault | None:
@@ -380,7 +380,7 @@ def _exec_fault(service: UnitInquiry, program: str | None, error: str, line: Jou
     else:
         return None
     step = Phrase("On {node}, correct the first line of {path}, or install what it names:", **words)
-    fix = inquiry.on_node(step, units.FIRST_LINE.given(path=program))
+    fix = inquiry.on_node(step, units.FIRST_LINE.fill(path=program))
     fact = inquiry.fact(why, line.source, status.source)
     if other := content_difference_fault(inquiry, program, CERTAIN):
         return other._replace(title=title, parts=(fact, *other.parts), kind=UNIT_RUN_FAULT)

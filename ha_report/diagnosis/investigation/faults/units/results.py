@@ -48,7 +48,7 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
         step = Phrase(
             "Check whether its unit has a memory limit on {node}. If not, the node ran out:", node=service.node
         )
-        fix: tuple[str, ...] = step, units.PROPERTIES.given(names="MemoryMax,MemoryLimit,Slice", unit=service.unit.name)
+        fix: tuple[str, ...] = step, units.PROPERTIES.fill(names="MemoryMax,MemoryLimit,Slice", unit=service.unit.name)
         return service.fault(LIKELY, title, None, fix)
     owner = cgroup[0][1] if cgroup else service.unit.name
     setting = setting if owner == service.unit.name else None
@@ -69,7 +69,7 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
         is_overruled = setting and is_drop_in(setting.path) and not is_set_by_command(setting)
         fix = (
             step,
-            service.override_steps(higher)[1] if is_overruled else units.SET_PROPERTY.given(unit=owner, setting=higher),
+            service.override_steps(higher)[1] if is_overruled else units.SET_PROPERTY.fill(unit=owner, setting=higher),
         )
     return service.fault(CERTAIN if cgroup else LIKELY, title, setting, fix, parts)
 
@@ -127,7 +127,7 @@ def start_limit_fault(service: UnitInquiry) -> Fault | None:
     setting = service.untried_setting("StartLimitBurst", "StartLimitIntervalSec", "StartLimitInterval")
     title = Phrase("systemd refused the start, as it was started too often in a short time")
     why = service.inquiry.fact(Phrase("Manual starts and those by the cluster also count."), log_match[1].source)
-    reset = Phrase("Reset the counter on {node}:", node=service.node), units.RESET_FAILED.given(unit=service.unit.name)
+    reset = Phrase("Reset the counter on {node}:", node=service.node), units.RESET_FAILED.fill(unit=service.unit.name)
     return service.fault(
         CERTAIN,
         title,

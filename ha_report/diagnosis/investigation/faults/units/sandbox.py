@@ -182,7 +182,7 @@ def _unknown_sandbox_fault(service: UnitInquiry, folder: str, facts: list[Part])
     )
     fix = (
         step,
-        units.PROPERTIES.given(names="ProtectSystem,ProtectHome,ReadOnlyPaths,ReadWritePaths", unit=service.unit.name),
+        units.PROPERTIES.fill(names="ProtectSystem,ProtectHome,ReadOnlyPaths,ReadWritePaths", unit=service.unit.name),
     )
     if facts:
         title = Phrase("its unit's sandbox (ProtectSystem= or the like) makes {path} read-only", path=folder)
@@ -270,7 +270,10 @@ def _restriction_fault(service: UnitInquiry, words: str, names: str, *, is_sure:
 
 
 def _open_file_limit_fault(service: UnitInquiry, setting: UnitSetting | None) -> Fault | None:
-    """Report the limit of open files; without a setting the program may have raised systemd's default by itself."""
+    """Return a fault for the limit on open files.
+
+    Without an explicit setting it is only likely, because the program may have raised systemd's default itself.
+    """
     shown = service.unit.get_property("LimitNOFILESoft") or service.unit.get_property("LimitNOFILE")
     limit = setting or (UnitSetting("LimitNOFILE", shown.value, shown.source) if shown else None)
     if limit is None:

@@ -130,7 +130,7 @@ class UnitInquiry(NamedTuple):
         return max((run.begin_us for run in stable if node in (None, run.node)), default=0)
 
     def origin(self, setting: UnitSetting | None, *compared: str) -> Iterator[Part]:
-        """Yield which file has a setting, and what the other node has for it and for the `compared` ones."""
+        """Yield parts that say which file has a setting, and how it and the `compared` settings differ on the peer."""
         if setting is None:
             return
         words = {"node": self.node, "setting": setting.text, "path": setting.path, "unit": self.unit.name}
@@ -165,7 +165,7 @@ class UnitInquiry(NamedTuple):
     ) -> Fault:
         """Return the fault for a setting. The faulty object is the file that contains it."""
         culprit = (setting.path or setting.name) if setting else self.unit.name
-        verify = Phrase("It should be active on one node:"), system.UNIT.given(unit=self.unit.name)
+        verify = Phrase("It should be active on one node:"), system.UNIT.fill(unit=self.unit.name)
         all_parts = tuple(dict.fromkeys((*parts, *self.origin(setting))))
         return Fault(
             confidence,
@@ -180,7 +180,7 @@ class UnitInquiry(NamedTuple):
     def override_steps(self, text: str) -> tuple[str, ...]:
         """Return the step that adds a setting to the section [Service]."""
         step = Phrase("Set {setting} for {unit} on {node}:", setting=text, unit=self.unit.name, node=self.node)
-        return step, units.ADD_SETTING.given(folder=f"/etc/systemd/system/{self.unit.name}.d", setting=text)
+        return step, units.ADD_SETTING.fill(folder=f"/etc/systemd/system/{self.unit.name}.d", setting=text)
 
     def undo_steps(self, setting: UnitSetting) -> tuple[str, ...]:
         """Return the steps that revert a setting, without editing a packaged file or one shared with other units."""
@@ -189,7 +189,7 @@ class UnitInquiry(NamedTuple):
             is_one_of_many = sum(line.name == setting.name for line in self.unit.lines if line.path == setting.path) > 1
             if not is_one_of_many or setting.name == "ExecStart":
                 step = Phrase("Remove {setting} from {path} on {node}:", **words)
-                return step, units.EDIT_FILE.given(script=f"/^ *{setting.name} *=/d", path=setting.path)
+                return step, units.EDIT_FILE.fill(script=f"/^ *{setting.name} *=/d", path=setting.path)
         elif (value := self._replacement_value(setting)) is not None and not setting.name.startswith(
             _CUMULATIVE_PREFIXES
         ):
@@ -197,7 +197,7 @@ class UnitInquiry(NamedTuple):
         return Phrase("Correct {setting} in {path} on {node}. Then have systemd read it:", **words), units.RELOAD
 
     def _replacement_value(self, setting: UnitSetting) -> str | None:
-        """Return the value of the other node, else the one that restricts nothing."""
+        """Return the peer's value for a setting, or else a value that lifts the restriction."""
         peer = self.on_peer() if self.differs_on_peer(setting.name) else None
         neutral = next((value for names, value in _UNRESTRICTED_VALUES if re.fullmatch(names, setting.name)), None)
         other = (peer[1].get(setting.name) or peer[1].get_property(setting.name)) if peer and neutral != "" else None
@@ -209,7 +209,7 @@ class UnitInquiry(NamedTuple):
             return ()
         name = unit or self.unit.name
         step = Phrase("Read the journal of {unit} on {node}:", unit=name, node=self.node)
-        return step, system.UNIT_LOG.given(unit=name)
+        return step, system.UNIT_LOG.fill(unit=name)
 
 
 def first_match(pattern: str, lines: Sequence[JournalLine]) -> tuple[re.Match[str], JournalLine] | None:
