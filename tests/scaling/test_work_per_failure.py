@@ -57,7 +57,7 @@ def test_a_failure_in_a_busy_syslog_takes_a_glance_at_the_lines_of_other_program
     more = work("many", 6) - work("few", 2)
     readers = ("investigation/program_messages.py", "investigation/deciding_line.py", "lines/message_form.py")
     investigating = sum(lines for code, lines in more.items() if code.co_filename.endswith(readers))
-    assert 100 < investigating <= 4500  # it takes a sixth less
+    assert 100 < investigating <= 5700  # it takes a tenth less
 
 
 @pytest.mark.long

@@ -58,7 +58,7 @@ _STOP_COMMAND = lazy_compile(r"^p?kill(?:all)? |(?<!\S)(?:(?:graceful-)?stop|qui
 _ADDRESS_AGENT_TAG = lazy_compile(r"IP(?:addr2?|v6addr)\(([\w.-]+)\)")
 
 
-@rule("address-removed-outside")
+@rule("address-removed-outside", general=True)
 def address_removed(incident: Incident) -> Iterator[Finding]:
     """Say that an administrator or a program outside the cluster removed an address.
 
