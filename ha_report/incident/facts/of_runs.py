@@ -1,7 +1,7 @@
 """Facts on where resources ran and were promoted, with bounds on when each run began and ended."""
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
@@ -356,15 +356,13 @@ def dated_run_intervals(incident: Incident) -> list[RunInterval]:
     ]
 
 
-def dated_gaps(incident: Incident, gaps: Iterable[Downtime]) -> Iterator[Downtime]:
-    """Yield the history's downtimes, each beginning where `dated_run_intervals` ends the run before it."""
+def dated_gaps(incident: Incident, gaps: Sequence[Downtime]) -> Sequence[Downtime]:
+    """Return the history's downtimes, each beginning where `dated_run_intervals` ends the run before it."""
     ends = _corrected_ends(incident)
-    for gap in gaps:
-        begin_us = ends.get((gap.resource, gap.begin_us))
-        if begin_us is None:
-            yield gap
-        elif begin_us < (gap.end_us or END_OF_TIME):
-            yield gap._replace(begin_us=begin_us)
+    if not ends:
+        return gaps
+    dated = (gap._replace(begin_us=ends.get((gap.resource, gap.begin_us), gap.begin_us)) for gap in gaps)
+    return [gap for gap in dated if gap.begin_us < (gap.end_us or END_OF_TIME)]
 
 
 @per_incident
