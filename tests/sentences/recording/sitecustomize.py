@@ -3,11 +3,13 @@
 import sys
 from importlib.machinery import PathFinder, SourceFileLoader
 
+from template_recorder import (
+    start_recording,  # at once: multiprocessing replaces sys.path in the workers that it spawns
+)
+
 
 class RecordingLoader(SourceFileLoader):
     def exec_module(self, module):
-        from template_recorder import start_recording  # noqa: PLC0415 - most processes never get here
-
         super().exec_module(module)
         start_recording(module.Phrase)
 
