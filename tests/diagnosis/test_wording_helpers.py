@@ -3,7 +3,8 @@ from ha_report.diagnosis.rule_summaries import cause_in_words
 
 def test_a_cause_is_named_as_it_is_true_for_all_clusters():
     assert cause_in_words("split-brain") == "parts of the cluster ran separately, each with its own DC"
-    assert cause_in_words("start-failed", "httpd-port-taken") == "its port … is already in use"
+    assert cause_in_words("start-failed", "httpd-port-taken") == "its port is already in use"
+    assert cause_in_words("start-failed", "exportfs-no-directory") == "the directory … does not exist"
 
 
 def test_a_rule_of_another_version_keeps_its_name():
