@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from ha_report.incident.event_lookups import distinct_events, events_of
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.incident.grouping import grouped
+from ha_report.incident.history.absences import absences_of
 from ha_report.incident.history.final_status import last_status
 from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident
@@ -71,8 +72,9 @@ def _with_end(loss: Fact, change: Event) -> Fact:
 
 
 def _with_end_from_status(incident: Incident, loss: Fact) -> Fact:
-    """End a loss if a later status shows the attribute above 0."""
+    """End a loss if a later status shows the attribute above 0, or if its node has left, which erases the attribute."""
     status, value = last_status(incident), incident.attributes.get(loss.node or "", {}).get(loss.detail or "", "0")
     if status and value != "0" and (status.time_us or 0) > order_of(loss) + ATTRIBUTE_TO_STOP:
         return loss._replace(end=Bounds(loss.time_us, status.order_us))
-    return loss
+    has_left = any((absence.noticed_us or 0) > order_of(loss) for absence in absences_of(incident, loss.node or ""))
+    return loss._replace(end=Bounds(loss.time_us, None)) if has_left else loss

@@ -54,6 +54,11 @@ def test_a_ping_target_is_lost_while_the_attribute_is_zero_but_not_by_its_initia
     assert periods(incident, FactKind.PING_LOST) == [(20, 30), (40, None)]
 
 
+def test_the_ping_target_of_a_node_that_has_left_is_not_said_to_be_lost_now(read):
+    (loss,) = facts_of(read(ping(10, 1, 0), lost(60, "red", "blue")), FactKind.PING_LOST)
+    assert not loss.lasts
+
+
 def test_a_second_split_within_a_minute_is_a_fact_of_its_own(read):
     incident = read(split(10), rejoined(25), split(40), rejoined(55))
     assert periods(incident, FactKind.SPLIT) == [(10, 25), (40, 55)]
