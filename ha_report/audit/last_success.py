@@ -8,8 +8,8 @@ from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.fencing import fencing_succeeded
+from ha_report.incident.operations.failed_and_healthy_periods import last_good_run
 from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.run_periods import last_good_run
 from ha_report.incident.results.audit import ServiceImpact, ServiceOutcome
 from ha_report.times import SECOND, utc
 from ha_report.translation import Phrase

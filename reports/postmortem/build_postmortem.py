@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.changes.model import TICKET
-from ha_report.incident.facts.at_the_end import facts_at_end, ongoing_facts_of_services
 from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
+from ha_report.incident.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.model import FactStep

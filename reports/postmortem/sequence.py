@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from ha_report.incident.changes.model import CHANGED, COMMAND, CONFIGURATION_KINDS, NODE_KINDS
 from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.facts.at_the_end import facts_at_end
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES
+from ha_report.incident.facts.lasting_facts import facts_at_end
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_changes_and_jobs import change_facts
 from ha_report.incident.results.finding import Aspect

@@ -3,15 +3,15 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from ha_report.incident.facts.all_facts import facts_of, facts_of_node
-from ha_report.incident.facts.at_the_end import (
+from ha_report.incident.facts.effects import INTENDED_DOWNTIME
+from ha_report.incident.facts.interruptions import Interruption, interruptions
+from ha_report.incident.facts.lasting_facts import (
     facts_at_end,
     facts_of_services,
     ids_of,
     ongoing_facts_of_nodes,
     ongoing_facts_of_services,
 )
-from ha_report.incident.facts.effects import INTENDED_DOWNTIME
-from ha_report.incident.facts.interruptions import Interruption, interruptions
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.history.final_status import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
@@ -19,7 +19,7 @@ from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.tolerances import APPROXIMATE_TIME, ONE_GATHERING
-from ha_report.incident.wording.of_resources import how_often
+from ha_report.incident.wording.resource_sentences import how_often
 from ha_report.incident.wording.times import (
     common_since_phrase,
     duration_text,

@@ -4,7 +4,7 @@ import pytest
 from click.testing import CliRunner
 
 from ha_report.commands.show import show
-from ha_report.incident.operations.run_periods import timeout_ms_in
+from ha_report.incident.operations.failed_and_healthy_periods import timeout_ms_in
 from ha_report.incident.results.finding import Aspect
 from tests.support.incidents import diagnosed, set_date
 

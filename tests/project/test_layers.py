@@ -200,7 +200,7 @@ def test_a_rule_with_a_history_of_its_own_is_found(source):
 def test_tolerances_in_time_stand_in_one_module():
     length = re.compile(r"^([A-Z_, ]+) = .*(?:\d \* SECOND|timedelta\()", re.MULTILINE)
     units = {"MICROSECOND", "MINUTE", "HOUR", "DAY", "YEAR"}
-    checked = (path for path in SOURCES if path.name != "tolerances.py" and path.parent.name != "assistant")
+    checked = (path for path in SOURCES if path.name != "time_tolerances.py" and path.parent.name != "assistant")
     names = {
         (path.name, name) for path in checked for row in length.findall(path.read_text()) for name in row.split(", ")
     }

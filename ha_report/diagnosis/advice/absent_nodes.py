@@ -10,7 +10,7 @@ from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind
 from ha_report.incident.history.remaining_effects import outside_cluster, rejoined_after_boot
 from ha_report.incident.incident import Incident
-from ha_report.incident.nodes.stalls import SECOND_MS, token_timeout
+from ha_report.incident.nodes.token_timeout import SECOND_MS, token_timeout
 from ha_report.translation import Phrase
 
 _MARGIN, _STEP_S = 1.5, 5  # the advised timeout is the pause times the margin, rounded up to the step

@@ -8,9 +8,9 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import without_varying_numbers
 from ha_report.incident.model.core import Event
+from ha_report.incident.operations.failed_and_healthy_periods import period_of
 from ha_report.incident.operations.folded_failures import agent_message, failures, lines_of_agent
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_periods import period_of
 from ha_report.incident.results.finding import Finding
 
 MAX_SHORT_SERIES = 5  # shorter series are investigated in full, since one message can have several causes

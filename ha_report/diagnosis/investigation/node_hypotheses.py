@@ -15,11 +15,11 @@ from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, pani
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Panic
-from ha_report.incident.nodes.stalls import token_timeout
+from ha_report.incident.nodes.token_timeout import token_timeout
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.from_lost_nodes import NodeTrouble
 from ha_report.incident.troubles.model import Trouble
-from ha_report.incident.wording.of_nodes import stall_duration_phrase
+from ha_report.incident.wording.node_sentences import stall_duration_phrase
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 

@@ -11,9 +11,9 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_paths import owner_and_mode_of, status_of
 from ha_report.incident.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
+from ha_report.incident.operations.failed_and_healthy_periods import last_good_run, last_good_start
 from ha_report.incident.operations.folded_failures import failures_at, failures_of_resource
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_periods import last_good_run, last_good_start
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.tolerances import MIN_SERVICE_UPTIME, STOP_FOLLOWS_MONITOR
 from ha_report.incident.troubles import from_failures

@@ -33,9 +33,9 @@ from ha_report.incident.changes.revisions import unchanged_cib_proof
 from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import base_name
+from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_periods import last_good_start
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.tolerances import RECENT_CHANGE, RECENT_COMMAND
 from ha_report.incident.troubles import from_failures

@@ -14,7 +14,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.partitions import Partition
-from ha_report.incident.nodes.stalls import SECOND_MS
+from ha_report.incident.nodes.token_timeout import SECOND_MS
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.tolerances import (

@@ -15,8 +15,8 @@ from ha_report.incident.lines.timestamps import DAY_S, are_days_apart, second_of
 from ha_report.incident.model.core import Event, Evidence, InputFile, Source
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.node_system import denials_near
+from ha_report.incident.operations.failed_and_healthy_periods import good_periods, period_of
 from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.operations.run_periods import good_periods, period_of
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import SECOND
 

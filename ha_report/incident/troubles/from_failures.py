@@ -11,9 +11,9 @@ from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes import fence_devices
+from ha_report.incident.operations.failed_and_healthy_periods import period_of
 from ha_report.incident.operations.folded_failures import lines_of_agent
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_periods import period_of
 from ha_report.incident.tolerances import JUST_BEFORE_TROUBLE
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.incident.wording.phrases import format_time

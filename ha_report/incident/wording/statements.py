@@ -11,7 +11,7 @@ from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.tolerances import APPROXIMATE_TIME
-from ha_report.incident.wording import of_nodes, of_resources
+from ha_report.incident.wording import node_sentences, resource_sentences
 from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.incident.wording.times import (
@@ -26,9 +26,9 @@ from ha_report.incident.wording.times import (
 from ha_report.times import TimeWord
 from ha_report.translation import Phrase
 
-_START_WORDINGS = of_resources.START_WORDINGS | of_nodes.START_WORDINGS
-_END_WORDINGS = of_resources.END_WORDINGS | of_nodes.END_WORDINGS
-_STATE_WORDINGS = of_resources.STATE_WORDINGS | of_nodes.STATE_WORDINGS
+_START_WORDINGS = resource_sentences.START_WORDINGS | node_sentences.START_WORDINGS
+_END_WORDINGS = resource_sentences.END_WORDINGS | node_sentences.END_WORDINGS
+_STATE_WORDINGS = resource_sentences.STATE_WORDINGS | node_sentences.STATE_WORDINGS
 _TRANSFERS = (FactKind.MOVED, FactKind.RESTARTED)
 _MERGED_ACROSS_NODES = (
     FactKind.RAN,
@@ -120,7 +120,7 @@ def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) 
     if first.kind is FactKind.FENCING_FAILED and ordered[-1].occurrences > 1:  # only its first attempt is dated
         times = times._replace(last="")
     return statement_of(
-        of_resources.with_count_and_time(_START_WORDINGS[first.kind](slots) or Phrase(""), times), ordered
+        resource_sentences.with_count_and_time(_START_WORDINGS[first.kind](slots) or Phrase(""), times), ordered
     )
 
 
@@ -130,7 +130,7 @@ def describe_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
     slots = _slots(outages, [first_resource_outages[-1].begin], time_formatter(incident))
     total = first_resource_outages[-1]._replace(occurrences=len(first_resource_outages))
     return statement_of(
-        of_resources.describe_total_downtime(
+        resource_sentences.describe_total_downtime(
             slots._replace(fact=total, length=_total_duration_phrase(incident, first_resource_outages))
         ),
         outages,

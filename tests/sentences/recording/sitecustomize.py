@@ -3,9 +3,8 @@
 import sys
 from importlib.machinery import PathFinder, SourceFileLoader
 
-from template_recorder import (
-    start_recording,  # at once: multiprocessing replaces sys.path in the workers that it spawns
-)
+# Not lazily: multiprocessing replaces sys.path in the workers that it spawns.
+from template_recorder import start_recording
 
 
 class RecordingLoader(SourceFileLoader):

@@ -13,7 +13,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import PathStatus
-from ha_report.incident.operations.run_periods import last_good_start
+from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.troubles.model import Trouble
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence, rank_of

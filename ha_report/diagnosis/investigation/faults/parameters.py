@@ -18,8 +18,8 @@ from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.operations.agent_log import begin_of_run
+from ha_report.incident.operations.failed_and_healthy_periods import last_good_run, timeout_ms_in
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.operations.run_periods import last_good_run, timeout_ms_in
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE

@@ -36,7 +36,7 @@ from ha_report.incident.nodes.node_paths import (
 )
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_config_differences import config_files
-from ha_report.incident.operations.run_periods import last_good_start
+from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE, Confidence
 from ha_report.times import SECOND

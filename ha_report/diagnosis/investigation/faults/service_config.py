@@ -18,8 +18,8 @@ from ha_report.incident.model.node_system import ConfigLine
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.nodes.service_config_differences import LineDifference, config_files, differing_lines, key_of
 from ha_report.incident.nodes.unit_setup import unit_name
+from ha_report.incident.operations.failed_and_healthy_periods import last_good_run
 from ha_report.incident.operations.folded_failures import failures, failures_of_resource
-from ha_report.incident.operations.run_periods import last_good_run
 from ha_report.incident.results.finding import Part
 from ha_report.incident.wording.phrases import format_time, shortened
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE

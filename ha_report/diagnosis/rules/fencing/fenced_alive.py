@@ -28,7 +28,7 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, fencing_succeeded
-from ha_report.incident.nodes.stalls import DEFAULT_TOKEN_MS
+from ha_report.incident.nodes.token_timeout import DEFAULT_TOKEN_MS
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc

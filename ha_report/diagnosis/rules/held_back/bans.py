@@ -45,7 +45,7 @@ from ha_report.incident.cluster_config.lookups import (
 )
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of_resource
-from ha_report.incident.facts.at_the_end import facts_at_end
+from ha_report.incident.facts.lasting_facts import facts_at_end
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.history.waiting_resources import blocking_roots

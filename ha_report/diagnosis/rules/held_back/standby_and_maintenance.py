@@ -12,7 +12,7 @@ from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_main
 from ha_report.incident.cluster_config.lookups import FALSE, TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_of_node
-from ha_report.incident.facts.at_the_end import facts_at_end
+from ha_report.incident.facts.lasting_facts import facts_at_end
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import status_line_of

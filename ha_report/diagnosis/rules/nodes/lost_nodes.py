@@ -16,8 +16,8 @@ from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_findings
-from ha_report.diagnosis.rules.nodes.machine_endings import abrupt_log_end_part, loss_headline, no_rejoin_parts
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_node_findings
+from ha_report.diagnosis.rules.nodes.shutdown_sentences import abrupt_log_end_part, loss_headline, no_rejoin_parts
 from ha_report.incident.event_lookups import (
     logged_during,
     quotes,

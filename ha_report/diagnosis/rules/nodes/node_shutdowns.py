@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice import journal, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.nodes.machine_endings import with_requester_named
+from ha_report.diagnosis.rules.nodes.shutdown_sentences import with_requester_named
 from ha_report.incident.event_lookups import logged_during, quotes
 from ha_report.incident.facts.episodes import Episode, episodes
 from ha_report.incident.facts.of_daemons import death_facts

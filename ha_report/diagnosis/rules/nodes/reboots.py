@@ -10,7 +10,7 @@ from ha_report.diagnosis.findings.from_explanation import investigate_draft
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.nodes.machine_endings import (
+from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
     abrupt_log_end_part,
     loss_headline,
     no_rejoin_parts,

@@ -19,6 +19,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
+from ha_report.incident.operations.failed_and_healthy_periods import timeout_ms_in
 from ha_report.incident.operations.failure_wording import (
     failure_nodes_phrase,
     failure_predicate_values,
@@ -27,7 +28,6 @@ from ha_report.incident.operations.failure_wording import (
 from ha_report.incident.operations.folded_failures import sources_of
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import logged_for_run, timeout_events_of
-from ha_report.incident.operations.run_periods import timeout_ms_in
 from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.troubles import from_failures

@@ -2,8 +2,8 @@
 
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.wording.of_resources import with_count_and_time
 from ha_report.incident.wording.phrases import listed
+from ha_report.incident.wording.resource_sentences import with_count_and_time
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.translation import Phrase
 
