@@ -10,7 +10,7 @@ from tests.support.incidents import incident_of
 from tests.support.paths import ROOT
 
 OURS = tuple(f"{ROOT / name}/" for name in ("ha_report", "parsers", "reports"))
-LESS_WHEN_SMALL = ("clock_of", "last_lines", "merge_bars", "merge_marks")
+LESS_WHEN_SMALL = ("second_of_day_in", "agent_lines_before_result", "merge_bars", "merge_marks")
 READING = ("/parsers/logs/", "/knowledge/", "/return_codes.py")  # equal messages are parsed once
 
 
