@@ -9,7 +9,7 @@ from itertools import chain, pairwise
 
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import Event
-from ha_report.incident.tolerances import CLOCK_STEPPED_BACK
+from ha_report.incident.time_tolerances import CLOCK_STEPPED_BACK
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
 from parsers.file_kinds import BundleFile

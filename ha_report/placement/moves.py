@@ -12,7 +12,7 @@ from ha_report.incident.history.run_intervals import moves as moves_of_history
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Source, base_name
 from ha_report.incident.story.build_story import common_reason
-from ha_report.incident.tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
+from ha_report.incident.time_tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
 from ha_report.incident.wording.statements import Statement, describe_start
 from ha_report.placement.cib_at_time import evaluate_cib, scheduler_inputs, state_at
 from ha_report.placement.model import Node, Resource, Role

@@ -14,7 +14,7 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from ha_report.incident.model.core import TIMED_OUT, Event, OperationRecord
-from ha_report.incident.tolerances import LONG_SILENCE
+from ha_report.incident.time_tolerances import LONG_SILENCE
 from ha_report.times import SECOND
 from parsers.logs.daylight_saving import moments_of_lines, with_second_passes
 from parsers.logs.parsed_log import ParsedLog

@@ -11,7 +11,7 @@ from ha_report.incident.model.configuration import BlockingRule, MachineFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Setting
 from parsers.machine.firewall_defaults import closed_tables, closed_zones
-from parsers.machine.firewall_output import outgoing_blocks
+from parsers.machine.firewall_outgoing_blocks import outgoing_blocks
 
 _MAX_LENGTH = 2000  # characters of a line
 _PORTS = r"(?P<first>\d{1,5})(?:[-:](?P<last>\d{1,5}))?"

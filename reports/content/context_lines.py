@@ -19,7 +19,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.quotes import CONTEXT_LINES
 from ha_report.incident.model.core import Event, Evidence
-from ha_report.incident.tolerances import ROUNDING
+from ha_report.incident.time_tolerances import ROUNDING
 from ha_report.times import instant
 from reports.content.report_data import ContextLine, LineContext
 

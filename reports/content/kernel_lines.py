@@ -4,7 +4,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import hosts_near, lines_between
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Finding
-from ha_report.incident.tolerances import STALL_REPORTED
+from ha_report.incident.time_tolerances import STALL_REPORTED
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import microseconds
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import FailCount, NodeState, ResourceState, base_name
-from ha_report.incident.tolerances import ONE_GATHERING
+from ha_report.incident.time_tolerances import ONE_GATHERING
 from ha_report.numerals import natural_sort_key
 from reports.summary.summary_data import FailureGroup
 

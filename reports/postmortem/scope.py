@@ -11,7 +11,7 @@ from ha_report.incident.facts.effects import OUTAGES, with_effects
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.tolerances import BRIEF_OUTAGE, CHAPTERS_APART, NEW_MEMBERSHIP
+from ha_report.incident.time_tolerances import BRIEF_OUTAGE, CHAPTERS_APART, NEW_MEMBERSHIP
 from ha_report.times import microseconds
 from reports.content.report_data import Report
 

@@ -10,7 +10,7 @@ from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_changes_and_jobs import change_facts
 from ha_report.incident.results.finding import Aspect
 from ha_report.incident.story.model import FactStep
-from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
+from ha_report.incident.time_tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import describe_start
 from ha_report.times import microseconds

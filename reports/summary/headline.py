@@ -11,7 +11,7 @@ from ha_report.incident.history.service_state import ServiceState
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
 from ha_report.incident.story.chapters import Chapter, chapters, is_outdated
-from ha_report.incident.tolerances import AROUND_INCIDENT, LONG_AGO
+from ha_report.incident.time_tolerances import AROUND_INCIDENT, LONG_AGO
 from ha_report.times import instant, utc
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import reword_failure

@@ -18,7 +18,7 @@ from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
-from ha_report.incident.tolerances import APPROXIMATE_TIME, ONE_GATHERING
+from ha_report.incident.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
 from ha_report.incident.wording.resource_sentences import how_often
 from ha_report.incident.wording.times import (
     common_since_phrase,

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, FailedOperation
-from ha_report.incident.tolerances import ROUNDING, USUAL_AGENT_RUN
+from ha_report.incident.time_tolerances import ROUNDING, USUAL_AGENT_RUN
 from ha_report.translation import Phrase
 from reports.content.event_importance import event_table_of
 from reports.content.event_table import EventRow, EventTable

@@ -18,7 +18,7 @@ from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.partitions import Partition, partitions
-from ha_report.incident.tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
+from ha_report.incident.time_tolerances import PROBLEMS_TOGETHER, STATUS_AFTER_INCIDENT
 from ha_report.incident.wording.phrases import listed
 from ha_report.numerals import natural_sort_key
 from ha_report.times import instant, microseconds, utc

@@ -19,7 +19,7 @@ from ha_report.incident.history.run_intervals import RunInterval, all_run_interv
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
 from ha_report.incident.story.changes import change_steps
-from ha_report.incident.tolerances import PLAN_REPEATED
+from ha_report.incident.time_tolerances import PLAN_REPEATED
 from ha_report.incident.wording.statements import Statement, describe_end, describe_start
 from ha_report.times import instant, microseconds, utc
 from reports.content.report_data import Mark

@@ -11,7 +11,7 @@ from ha_report.incident.history.model import Membership, NodePeriod, Span
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, Source
-from ha_report.incident.tolerances import LOSS_REPORTED
+from ha_report.incident.time_tolerances import LOSS_REPORTED
 from ha_report.times import instant
 from reports.content.report_data import Bar
 

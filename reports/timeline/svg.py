@@ -14,7 +14,7 @@ from typing import NamedTuple
 from markupsafe import Markup, escape
 
 from ha_report.incident.model.core import Evidence
-from ha_report.incident.tolerances import STANDBY_STOPS
+from ha_report.incident.time_tolerances import STANDBY_STOPS
 from ha_report.incident.wording.times import for_how_long, since_phrase
 from ha_report.times import instant
 from reports.content.report_data import Bar, Lane, Mark

@@ -21,7 +21,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import system_lines
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import looks_like_fence_device
-from ha_report.incident.tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
+from ha_report.incident.time_tolerances import LOG_READ_AFTER, LOG_READ_BEFORE, WHOLE_RUN_LOGGED
 from ha_report.incident.wording.phrases import format_time
 from ha_report.times import instant
 from ha_report.translation import Phrase

@@ -43,7 +43,7 @@ from ha_report.incident.nodes.service_needs import (
     possible_hosts,
 )
 from ha_report.incident.results.check_result import CheckLevel
-from ha_report.incident.tolerances import EXPIRES_SOON
+from ha_report.incident.time_tolerances import EXPIRES_SOON
 from ha_report.incident.wording.phrases import format_date_time, listed
 from ha_report.placement.cib_at_time import latest_cib
 

@@ -29,7 +29,7 @@ from ha_report.incident.model.core import base_name
 from ha_report.incident.nodes.node_paths import path_ancestors
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Depth, Finding, Topic
-from ha_report.incident.tolerances import CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
+from ha_report.incident.time_tolerances import CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.times import microseconds

@@ -25,7 +25,7 @@ from ha_report.incident.operations.folded_failures import failures, failures_of_
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.results.finding import Depth, Finding, Topic
 from ha_report.incident.story.chapters import chapters, is_outdated
-from ha_report.incident.tolerances import OLD_FINDING
+from ha_report.incident.time_tolerances import OLD_FINDING
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.times import microseconds
 

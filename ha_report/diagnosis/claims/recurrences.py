@@ -16,7 +16,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
-from ha_report.incident.tolerances import FAILURES_APART
+from ha_report.incident.time_tolerances import FAILURES_APART
 from ha_report.incident.wording.phrases import listed
 from ha_report.times import microseconds
 from ha_report.translation import Phrase

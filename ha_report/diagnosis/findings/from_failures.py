@@ -33,7 +33,7 @@ from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.operations.folded_failures import failures, lines_of_agent, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part, Tested
-from ha_report.incident.tolerances import FAILURES_APART
+from ha_report.incident.time_tolerances import FAILURES_APART
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.wording.phrases import format_date_time, listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of

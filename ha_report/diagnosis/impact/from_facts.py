@@ -13,7 +13,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import UNPROMOTED
 from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.tolerances import MAX_FLAPPING_INTERVAL
+from ha_report.incident.time_tolerances import MAX_FLAPPING_INTERVAL
 from ha_report.incident.wording.resource_sentences import UNPROMOTED_RUN
 from ha_report.incident.wording.statements import (
     Statement,

@@ -11,7 +11,7 @@ from ha_report.incident.event_lookups import between, events_of, quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.system_log import lines_between, without_header
 from ha_report.incident.results.finding import Aspect, Part
-from ha_report.incident.tolerances import LINK_DETECTION_TIME, LINK_REPORTED, LONGEST_TOKEN
+from ha_report.incident.time_tolerances import LINK_DETECTION_TIME, LINK_REPORTED, LONGEST_TOKEN
 from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.translation import Phrase

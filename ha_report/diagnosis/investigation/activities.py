@@ -15,7 +15,7 @@ from ha_report.incident.lines.message_form import clause_of
 from ha_report.incident.lines.system_log import lines_up_to
 from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.incident.tolerances import PACKAGE_INSTALL_TIME
+from ha_report.incident.time_tolerances import PACKAGE_INSTALL_TIME
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
 

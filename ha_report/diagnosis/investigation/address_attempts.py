@@ -16,7 +16,7 @@ from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import ip_of, network_at
 from ha_report.incident.operations.folded_failures import agent_answered, agent_message, failures_at, lines_of_agent
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import ADDRESS_RESTARTED
+from ha_report.incident.time_tolerances import ADDRESS_RESTARTED
 from ha_report.translation import Phrase
 
 # findif.sh (resource-agents 3.9.4 and later), then the findif program before it.

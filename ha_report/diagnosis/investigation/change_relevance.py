@@ -26,7 +26,7 @@ from ha_report.incident.model.core import base_name
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Finding, Topic
-from ha_report.incident.tolerances import CHANGE_REJECTED, RECENT_COMMAND
+from ha_report.incident.time_tolerances import CHANGE_REJECTED, RECENT_COMMAND
 from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.placement.cib.values import is_true

@@ -14,7 +14,12 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.ended_units import failed_unit_events, is_about_other_unit
 from ha_report.incident.nodes.membership_changes import label_for_node_id, node_names
-from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, DAEMON_REACTION_TIME, LATEST_JOIN, START_OR_STOP_NOTICED
+from ha_report.incident.time_tolerances import (
+    CONSEQUENCE_REPORTED,
+    DAEMON_REACTION_TIME,
+    LATEST_JOIN,
+    START_OR_STOP_NOTICED,
+)
 from ha_report.incident.wording.phrases import strip_trailing_punctuation
 from ha_report.knowledge.base import active_site, cached_by_site, daemon_symptoms
 from ha_report.knowledge.model import DAEMON_DOWN, Symptom

@@ -23,7 +23,7 @@ from ha_report.incident.lines.message_form import (
 )
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.operations.failed_and_healthy_periods import baseline_period, good_periods
-from ha_report.incident.tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
+from ha_report.incident.time_tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import SECOND

@@ -37,7 +37,7 @@ from ha_report.incident.nodes.node_lookups import listener_on
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
-from ha_report.incident.tolerances import TRIGGER_TO_EXIT
+from ha_report.incident.time_tolerances import TRIGGER_TO_EXIT
 from ha_report.incident.troubles.model import Trouble
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND

@@ -24,7 +24,7 @@ from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_o
 from ha_report.incident.model.core import CLUSTER_STOPPED, Event, Evidence, InputFile, Source, base_name
 from ha_report.incident.nodes.ended_units import is_about_other_unit
 from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
+from ha_report.incident.time_tolerances import PASTED_TOGETHER_S, PROGRAM_CLOCKS_S
 from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.base import is_harmless
 from ha_report.knowledge.model import CLUSTER_DAEMONS, PACEMAKER_DAEMONS

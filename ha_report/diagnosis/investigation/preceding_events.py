@@ -15,7 +15,7 @@ from ha_report.incident.operations.failed_and_healthy_periods import last_good_r
 from ha_report.incident.operations.folded_failures import failures_at, failures_of_resource
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Part
-from ha_report.incident.tolerances import MIN_SERVICE_UPTIME, STOP_FOLLOWS_MONITOR
+from ha_report.incident.time_tolerances import MIN_SERVICE_UPTIME, STOP_FOLLOWS_MONITOR
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import shortened

@@ -40,7 +40,7 @@ from ha_report.incident.lines.whole_messages import is_stack_frame, whole_messag
 from ha_report.incident.model.core import Event, Evidence, Source, base_name
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.incident.operations.folded_failures import agent_message, failures, is_result_logged, result_lines
-from ha_report.incident.tolerances import PROGRAM_CLOCKS_S
+from ha_report.incident.time_tolerances import PROGRAM_CLOCKS_S
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.model import CLUSTER_DAEMONS

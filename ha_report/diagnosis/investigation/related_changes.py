@@ -37,7 +37,7 @@ from ha_report.incident.operations.failed_and_healthy_periods import last_good_s
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.incident.tolerances import RECENT_CHANGE, RECENT_COMMAND
+from ha_report.incident.time_tolerances import RECENT_CHANGE, RECENT_COMMAND
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.wording.phrases import format_date_time, format_time, listed
 from ha_report.knowledge.confidence import CERTAIN

@@ -23,7 +23,7 @@ from ha_report.incident.history.later_recovery import end_of_set_up
 from ha_report.incident.history.mode_switches import configuration_changes
 from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.tolerances import COMMAND_CHANGES_CIB, LONGEST_COMMAND, NAMED_COMMAND_CHANGES_CIB
+from ha_report.incident.time_tolerances import COMMAND_CHANGES_CIB, LONGEST_COMMAND, NAMED_COMMAND_CHANGES_CIB
 from ha_report.times import SECOND
 
 _CIB_TOOLS = frozenset("crm pcs cibadmin crm_resource crm_attribute crm_standby crm_ticket crm_shadow booth".split())

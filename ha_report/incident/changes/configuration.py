@@ -11,7 +11,7 @@ from ha_report.incident.changes.model import ADDED, RESOURCE, SETTING, Change
 from ha_report.incident.changes.revisions import SavedCib, saved_configurations
 from ha_report.incident.changes.tree import Tree
 from ha_report.incident.incident import Incident
-from ha_report.incident.tolerances import INPUT_BEHIND_DIFF
+from ha_report.incident.time_tolerances import INPUT_BEHIND_DIFF
 
 # What the cluster and the agents of SAP HANA, PostgreSQL, MySQL, Redis and Galera keep in the configuration.
 _STATE_SETTING = lazy_compile(

@@ -8,7 +8,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.node_system import PathStatus, SystemFacts
 from ha_report.incident.nodes.boots import boots_by_node
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.tolerances import FILE_INSTALL_TIME
+from ha_report.incident.time_tolerances import FILE_INSTALL_TIME
 from ha_report.times import SECOND
 
 # Paths that running programs write to.

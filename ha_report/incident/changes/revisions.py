@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Revision, Source
-from ha_report.incident.tolerances import ZONES_APART
+from ha_report.incident.time_tolerances import ZONES_APART
 from ha_report.times import SECOND, microseconds
 
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")

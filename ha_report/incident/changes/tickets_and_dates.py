@@ -10,7 +10,7 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Source
-from ha_report.incident.tolerances import STATUS_AGE
+from ha_report.incident.time_tolerances import STATUS_AGE
 from ha_report.times import microseconds
 
 _EFFECTS = {("granted", True): "granted", ("granted", False): "revoked", ("standby", True): "standby", ("standby", False): "activated"}  # fmt: skip

@@ -27,7 +27,7 @@ from ha_report.incident.nodes.node_network import (
     network_of,
 )
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import DEFAULT_TIMEOUT
+from ha_report.incident.time_tolerances import DEFAULT_TIMEOUT
 
 ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
 

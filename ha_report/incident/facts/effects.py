@@ -13,7 +13,7 @@ from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.waiting_resources import waiting_for
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CAUSE_TO_SPLIT,
     CLOCK_SKEW,
     FENCE_DEVICE_TO_RESULT,

@@ -26,7 +26,7 @@ from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fencing import Fencing
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
     LINK_DETECTION_TIME,
     LONGEST_TOKEN,

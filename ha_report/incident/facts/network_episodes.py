@@ -14,7 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.membership_changes import name_if_known, node_names
 from ha_report.incident.nodes.partitions import Partition
-from ha_report.incident.tolerances import ATTRIBUTE_TO_STOP, CAUSE_TO_SPLIT, CLOCK_SKEW, LONGEST_TOKEN, ROUNDING
+from ha_report.incident.time_tolerances import ATTRIBUTE_TO_STOP, CAUSE_TO_SPLIT, CLOCK_SKEW, LONGEST_TOKEN, ROUNDING
 
 _CONNECTIVITY_KINDS = ("link-lost", "token-lost", "membership", "link-state", "stack-started")
 

@@ -23,7 +23,13 @@ from ha_report.incident.nodes.membership_changes import join_times, label_for_no
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.token_timeout import token_timeout
-from ha_report.incident.tolerances import CLOCK_SKEW, LINK_DETECTION_TIME, LOSS_REPORTED, NEW_MEMBERSHIP, ONE_MOMENT
+from ha_report.incident.time_tolerances import (
+    CLOCK_SKEW,
+    LINK_DETECTION_TIME,
+    LOSS_REPORTED,
+    NEW_MEMBERSHIP,
+    ONE_MOMENT,
+)
 from ha_report.times import MILLISECOND
 
 _KNET_LINK = lazy_compile(r"host: (?P<host>\d+) link: (?P<link>\d+)")

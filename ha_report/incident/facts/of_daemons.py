@@ -12,7 +12,7 @@ from ha_report.incident.nodes.boots import Boot, next_boot
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import CONSEQUENCE_REPORTED, MAX_FENCING_RETRY_GAP, POWER_CYCLE, ROUNDING
+from ha_report.incident.time_tolerances import CONSEQUENCE_REPORTED, MAX_FENCING_RETRY_GAP, POWER_CYCLE, ROUNDING
 
 _FENCING_ACTIVITY = (
     "fence-eligible",

@@ -23,7 +23,7 @@ from ha_report.incident.model.core import Event, FailCount, OcfRc, Source, base_
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.operations.folded_failures import failures, failures_at, sources_of
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
+from ha_report.incident.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.times import microseconds
 
 _ResourceAndNode = tuple[str, str]

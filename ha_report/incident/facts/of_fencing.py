@@ -23,7 +23,7 @@ from ha_report.incident.nodes.fencing import (
     is_unfencing,
 )
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
-from ha_report.incident.tolerances import FENCE_DEVICE_TO_RESULT, NEW_MEMBERSHIP, ROUNDING
+from ha_report.incident.time_tolerances import FENCE_DEVICE_TO_RESULT, NEW_MEMBERSHIP, ROUNDING
 
 
 @per_incident

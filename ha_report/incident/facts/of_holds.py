@@ -28,7 +28,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.time_bounds import Bounds, at, within
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.tolerances import CHANGE_TO_DECISION
+from ha_report.incident.time_tolerances import CHANGE_TO_DECISION
 
 _BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
 

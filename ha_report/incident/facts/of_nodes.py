@@ -23,7 +23,7 @@ from ha_report.incident.history.time_bounds import Bounds, at, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Source
 from ha_report.incident.nodes.membership_changes import label_for_node_id, node_names
-from ha_report.incident.tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
+from ha_report.incident.time_tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
 
 _MAY_KEEP_RUNNING = (Onset.CUT_OFF, Onset.LOST)
 

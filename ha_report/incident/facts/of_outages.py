@@ -22,7 +22,7 @@ from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of
 from ha_report.incident.history.unobserved_runs import is_observed, may_have_run_until
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import base_name
-from ha_report.incident.tolerances import ROUND_TRIP, ROUNDING
+from ha_report.incident.time_tolerances import ROUND_TRIP, ROUNDING
 
 
 def outages(incident: Incident, kind: FactKind) -> list[Fact]:

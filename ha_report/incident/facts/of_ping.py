@@ -11,7 +11,7 @@ from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping, ping_attributes
-from ha_report.incident.tolerances import ATTRIBUTE_TO_STOP
+from ha_report.incident.time_tolerances import ATTRIBUTE_TO_STOP
 
 
 def ping_losses(incident: Incident) -> list[Fact]:

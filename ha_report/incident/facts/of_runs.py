@@ -28,7 +28,7 @@ from ha_report.incident.history.unobserved_runs import unobserved_times
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import CANCELLED, TIMED_OUT, Event, OcfRc, Source
 from ha_report.incident.nodes.ended_units import kill_of_unit
-from ha_report.incident.tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_MOMENT, ROUNDING
+from ha_report.incident.time_tolerances import LONGEST_OPERATION, MONITOR_RUN, ONE_MOMENT, ROUNDING
 from ha_report.times import MILLISECOND
 
 _REQUEST_KINDS = ("action-requested", "operation-requested", "operation-started")

@@ -17,7 +17,7 @@ from ha_report.incident.nodes.partitions import Partition
 from ha_report.incident.nodes.token_timeout import SECOND_MS
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CAUSE_TO_SPLIT,
     HANG_REPORTED,
     IO_ERROR_TO_TIMEOUT,

@@ -22,7 +22,7 @@ from ha_report.incident.nodes.membership_changes import join_times
 from ha_report.incident.nodes.partitions import departures_of_absent
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_monitor_us, remote_nodes
 from ha_report.incident.nodes.signs_of_life import in_ring_until, last_event_logged_by, last_sign_of_life, silent_since
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
     FENCING_PENDING,
     LINK_DETECTION_TIME,

@@ -13,7 +13,7 @@ from ha_report.incident.history.model import AWAY_STATES, Membership, NodePeriod
 from ha_report.incident.history.statuses import statuses
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Event, Source
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     DC_GAP,
     ROUNDING,
 )

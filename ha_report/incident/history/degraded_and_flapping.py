@@ -18,7 +18,7 @@ from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.history.model import RUNNING_STATES, PeriodCause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.tolerances import MAX_FLAPPING_INTERVAL
+from ha_report.incident.time_tolerances import MAX_FLAPPING_INTERVAL
 from ha_report.times import SECOND
 
 _MIN_FAILURES = 3  # in a row, to count as flapping

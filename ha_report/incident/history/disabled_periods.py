@@ -11,7 +11,7 @@ from ha_report.incident.history.model import Observation, Span, State
 from ha_report.incident.history.statuses import ClusterStatus, shown_resources, statuses
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Revision, Source
-from ha_report.incident.tolerances import ROUNDING, START_UNDER_WAY
+from ha_report.incident.time_tolerances import ROUNDING, START_UNDER_WAY
 
 DISABLED, REMOVED = "disabled", "removed"
 

@@ -14,7 +14,7 @@ from ha_report.incident.history.run_intervals import RunInterval, all_run_interv
 from ha_report.incident.history.unobserved_runs import is_observed
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source, base_name
-from ha_report.incident.tolerances import PROMPT_START
+from ha_report.incident.time_tolerances import PROMPT_START
 from ha_report.times import utc
 
 DOWN, UNSURE = "down", "unsure"

@@ -17,7 +17,7 @@ from ha_report.incident.model.core import NodeState, ResourceState, base_name
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.tolerances import ONE_GATHERING
+from ha_report.incident.time_tolerances import ONE_GATHERING
 
 _PING = "ping"  # a host outside the cluster that Heartbeat watches
 

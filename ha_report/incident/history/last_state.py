@@ -27,7 +27,7 @@ from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import PROMOTED, UNPROMOTED, Source, base_name
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import last_views
-from ha_report.incident.tolerances import ONE_GATHERING
+from ha_report.incident.time_tolerances import ONE_GATHERING
 
 _NODE_DOWN_STATES = (Membership.SHUT_DOWN, Membership.FENCED, Membership.BOOTED)
 

@@ -11,7 +11,7 @@ from ha_report.incident.history.run_intervals import all_run_intervals
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, OcfRc, Source, base_name
 from ha_report.incident.results.finding import Finding
-from ha_report.incident.tolerances import LOGGING_AFTER_STOP, MESSAGE_TO_TRANSITION_END
+from ha_report.incident.time_tolerances import LOGGING_AFTER_STOP, MESSAGE_TO_TRANSITION_END
 from ha_report.times import microseconds
 
 

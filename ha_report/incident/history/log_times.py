@@ -14,7 +14,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure, departures
-from ha_report.incident.tolerances import LOG_LINES_APART, ONE_MOMENT, ROUNDING
+from ha_report.incident.time_tolerances import LOG_LINES_APART, ONE_MOMENT, ROUNDING
 from ha_report.times import SECOND
 
 # Logged only by a node that is up.

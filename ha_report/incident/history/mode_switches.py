@@ -12,7 +12,7 @@ from ha_report.incident.history.model import NodePeriod
 from ha_report.incident.history.time_bounds import UNKNOWN_TIME, Bounds, at, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
-from ha_report.incident.tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
+from ha_report.incident.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
 
 
 class SwitchObservation(NamedTuple):

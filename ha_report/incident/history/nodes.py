@@ -31,7 +31,7 @@ from ha_report.incident.nodes.membership_changes import LOST_STATES
 from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_of_absent, partitions
 from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     FENCING_PENDING,
     LOGGING_AFTER_STOP,
     LONGEST_TOKEN,

@@ -43,7 +43,7 @@ from ha_report.incident.history.stop_causes import StopCauses
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.signs_of_life import last_sign_of_life, silent_since
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
     COLLECTION_DURATION,
     NEW_MEMBERSHIP,

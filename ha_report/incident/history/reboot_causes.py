@@ -21,7 +21,7 @@ from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
     DUMP_SAVED,
     EARLIEST_JOIN,

@@ -26,7 +26,7 @@ from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import CLUSTER_AFTER_BOOT, STATUS_UPDATE_DELAY
+from ha_report.incident.time_tolerances import CLUSTER_AFTER_BOOT, STATUS_UPDATE_DELAY
 from ha_report.times import microseconds
 
 _CLEARED_COUNT_VALUES = ("0", "(unset)", "(null)")

@@ -14,7 +14,7 @@ from ha_report.incident.model.core import CANCELLED, PENDING, Event, FailedOpera
 from ha_report.incident.nodes.ended_units import unit_exits_found_by_monitors
 from ha_report.incident.operations.old_records import may_be_recovered
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
-from ha_report.incident.tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
+from ha_report.incident.time_tolerances import CLOCK_SKEW, LARGE_CLOCK_SKEW, MAX_ZONE_OFFSET, ROUNDING
 from ha_report.times import microseconds
 
 STATE_AFTER_SUCCESS: dict[str, tuple[State, str | None]] = {

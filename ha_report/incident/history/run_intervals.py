@@ -13,7 +13,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.partitions import Partition
-from ha_report.incident.tolerances import ROUNDING, STOP_AFTER_FAILURE
+from ha_report.incident.time_tolerances import ROUNDING, STOP_AFTER_FAILURE
 from ha_report.times import utc
 
 

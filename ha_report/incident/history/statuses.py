@@ -25,7 +25,7 @@ from ha_report.incident.model.core import (
 )
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.node_views import View, last_views
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     INPUT_SAVED,
     LONGEST_OPERATION,
     MAX_ZONE_OFFSET,

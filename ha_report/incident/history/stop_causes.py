@@ -9,7 +9,7 @@ from ha_report.incident.history.model import (
 )
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CHANGE_TO_DECISION,
     LONGEST_STOP,
     ROUNDING,

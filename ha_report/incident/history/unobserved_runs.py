@@ -28,7 +28,7 @@ from ha_report.incident.history.statuses import ClusterStatus, recorded_operatio
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, base_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.tolerances import COLLECTION_DURATION, NEW_MEMBERSHIP, ROUND_TRIP, ROUNDING
+from ha_report.incident.time_tolerances import COLLECTION_DURATION, NEW_MEMBERSHIP, ROUND_TRIP, ROUNDING
 
 SpanUs = tuple[int, int]
 

@@ -16,7 +16,7 @@ from ha_report.incident.lines.timestamps import DAY_S, second_of_day_in
 from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.model.node_system import ListedBoot, SystemFacts
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.tolerances import BEFORE_KERNEL_BANNER_S, KERNEL_REPLAYED, ROUNDING, SAME_BOOT
+from ha_report.incident.time_tolerances import BEFORE_KERNEL_BANNER_S, KERNEL_REPLAYED, ROUNDING, SAME_BOOT
 from ha_report.times import SECOND
 
 _TAIL_LINES = 120

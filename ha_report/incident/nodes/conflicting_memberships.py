@@ -16,7 +16,7 @@ from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.node_network import Ip, ip_of
 from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
 from ha_report.incident.nodes.partitions import Partition, is_blocked_by_lost_quorum, partitions, stops_without_quorum
-from ha_report.incident.tolerances import NEW_MEMBERSHIP
+from ha_report.incident.time_tolerances import NEW_MEMBERSHIP
 
 
 class SeparatedNodes(NamedTuple):

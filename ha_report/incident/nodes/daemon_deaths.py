@@ -21,7 +21,7 @@ from ha_report.incident.event_lookups import (
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure, departures
-from ha_report.incident.tolerances import AFTER_SPLIT, DAEMON_OUTAGE, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
+from ha_report.incident.time_tolerances import AFTER_SPLIT, DAEMON_OUTAGE, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
 
 COROSYNC = "corosync"
 _CLUSTER_LAYER = lazy_compile("cluster layer|[Cc]orosync|OpenAIS|CPG API")

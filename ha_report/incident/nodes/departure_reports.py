@@ -24,7 +24,7 @@ from ha_report.incident.nodes.membership_changes import (
     second_losses,
 )
 from ha_report.incident.nodes.remote_nodes import remote_nodes, states_of_remote
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
     LOSS_REPORTED,
     NEW_MEMBERSHIP,

@@ -28,7 +28,7 @@ from ha_report.incident.nodes.membership_changes import (
 )
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, remote_nodes
 from ha_report.incident.results.finding import Finding
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     DEADTIME,
     FENCING_RESULT_SPREAD,
     LONGEST_TOKEN,

@@ -9,7 +9,7 @@ from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, between, events_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, OcfRc, base_name
 from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.incident.tolerances import UNIT_REPORTED
+from ha_report.incident.time_tolerances import UNIT_REPORTED
 
 _UNIT = lazy_compile(r"(?<![\w@.:\\-])([\w.:\\-]+)(?:@[\w.:\\-]*)?\.(?:service|socket|mount|target)\b")
 _CLUSTER_UNITS = lazy_compile(

@@ -20,7 +20,12 @@ from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import Event, OcfRc, ResourceState, base_name
 from ha_report.incident.operations.folded_failures import agent_message
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import AGENT_AFTER_RESULT, AGENT_BEFORE_RESULT, CLOCK_SKEW, FENCE_DEVICE_TO_RESULT
+from ha_report.incident.time_tolerances import (
+    AGENT_AFTER_RESULT,
+    AGENT_BEFORE_RESULT,
+    CLOCK_SKEW,
+    FENCE_DEVICE_TO_RESULT,
+)
 from ha_report.incident.wording.phrases import join_escaped_lines
 
 _AGENT_MESSAGE_KINDS = ("fence-agent-output", "agent-error", "fencing-plugin-failed")

@@ -23,7 +23,7 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import next_boot
 from ha_report.incident.nodes.fence_devices import fence_agent_messages
 from ha_report.incident.nodes.membership_changes import join_times
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
     FENCE_DEVICE_TO_RESULT,
     FENCING_PENDING,

@@ -12,7 +12,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.node_network import ip_of
-from ha_report.incident.tolerances import CLOCK_SKEW, COROSYNC_TO_PACEMAKER_LOSS, MEMBERSHIP_COMPLETE, ROUNDING
+from ha_report.incident.time_tolerances import CLOCK_SKEW, COROSYNC_TO_PACEMAKER_LOSS, MEMBERSHIP_COMPLETE, ROUNDING
 
 LOST_STATES, MEMBER_STATES = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
 _LEFT = lazy_compile(r"\bleft: ([\d ]+)")

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Address, Interface, NetworkFacts, Route
 from ha_report.incident.model.core import Source
-from ha_report.incident.tolerances import ONE_GATHERING
+from ha_report.incident.time_tolerances import ONE_GATHERING
 
 Ip = ipaddress.IPv4Address | ipaddress.IPv6Address
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network

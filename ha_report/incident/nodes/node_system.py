@@ -7,7 +7,7 @@ from itertools import chain
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.model.node_system import PackageChange, PathStatus, SudoCommand, SystemFacts
-from ha_report.incident.tolerances import DENIAL_TO_FAILURE, LONGEST_UPGRADE
+from ha_report.incident.time_tolerances import DENIAL_TO_FAILURE, LONGEST_UPGRADE
 from ha_report.times import SECOND
 
 

@@ -11,7 +11,7 @@ from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import MembersSeen, StackFacts
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Snapshot
-from ha_report.incident.tolerances import GATHERING_BY_HAND
+from ha_report.incident.time_tolerances import GATHERING_BY_HAND
 
 
 class View(NamedTuple):

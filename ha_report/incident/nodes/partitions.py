@@ -14,7 +14,7 @@ from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.membership_changes import node_names
 from ha_report.incident.nodes.remote_nodes import remote_nodes
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     CAUSE_TO_SPLIT,
     CLOCK_SKEW,
     LOSS_REPORTED,

@@ -9,7 +9,7 @@ from collections import defaultdict
 from ha_report.incident.event_lookups import any_between
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import Event, Source, base_name
-from ha_report.incident.tolerances import ONE_MOMENT, ROUNDING
+from ha_report.incident.time_tolerances import ONE_MOMENT, ROUNDING
 
 _Action = tuple[str, str | None]  # resource and operation
 _Times = dict[tuple[_Action, str | None], list[int]]  # of lines about an action, by its node

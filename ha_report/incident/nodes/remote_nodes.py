@@ -10,7 +10,7 @@ from ha_report.incident.event_lookups import between, distinct_events, events_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import CANCELLED, PENDING, Event, OcfRc
 from ha_report.incident.nodes.membership_changes import LOST_STATES
-from ha_report.incident.tolerances import LOSS_REPORTED, ONE_MOMENT
+from ha_report.incident.time_tolerances import LOSS_REPORTED, ONE_MOMENT
 from ha_report.times import MILLISECOND
 
 _CONTROLLERS = ("crmd", "pacemaker-controld", None)

@@ -13,7 +13,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.membership_changes import node_names
-from ha_report.incident.tolerances import CLOCK_SKEW, LONGEST_TOKEN, ROUNDING, TOKEN_HOLD_FACTOR
+from ha_report.incident.time_tolerances import CLOCK_SKEW, LONGEST_TOKEN, ROUNDING, TOKEN_HOLD_FACTOR
 from ha_report.times import MILLISECOND
 
 _SIGN_OF_LIFE_KINDS = (

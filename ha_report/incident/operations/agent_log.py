@@ -6,7 +6,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import between, events_about
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, FailedOperation, Source, base_name
-from ha_report.incident.tolerances import LOG_LAG, UNKNOWN_TIMEOUT
+from ha_report.incident.time_tolerances import LOG_LAG, UNKNOWN_TIMEOUT
 
 _LINES_BEFORE = 400  # how far above the result the agent's lines are searched for
 _LEVEL_PREFIX = lazy_compile(r"^\s*(?:<\d>\s*)?(?:info|debug|warning|error|crit)\s*:\s*", re.IGNORECASE)

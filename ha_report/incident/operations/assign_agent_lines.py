@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from ha_report.incident.event_lookups import between, time_or_end
 from ha_report.incident.grouping import grouped
 from ha_report.incident.model.core import Event
-from ha_report.incident.tolerances import LONGEST_OPERATION
+from ha_report.incident.time_tolerances import LONGEST_OPERATION
 
 _KINDS_WITH_PID = ("operation-started", "operation-ended", "agent-timeout", "agent-killed")
 _Runs = dict[tuple[str | None, str | None], list[Event]]  # the executor's lines, by node and by pid or agent

@@ -11,7 +11,7 @@ from ha_report.incident.lines.timestamps import DAY_S, PartialTimestamp, stamp_a
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.nodes.unit_setup import with_unit_name
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import CLOCK_SKEW, JOB_TO_MONITOR, ZONE_STEP
+from ha_report.incident.time_tolerances import CLOCK_SKEW, JOB_TO_MONITOR, ZONE_STEP
 from ha_report.incident.troubles import from_failures
 from ha_report.times import SECOND, microseconds
 

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, any_between
 from ha_report.incident.model.core import COMPLETE, TIMED_OUT, Event, OcfRc, OperationRecord, base_name
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     LOG_LAG,
     MAX_ZONE_OFFSET,
     RECORDS_ACROSS_ZONES,

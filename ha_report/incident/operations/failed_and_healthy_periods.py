@@ -13,7 +13,7 @@ from ha_report.incident.model.core import OcfRc
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     BASELINE_LOOK_BACK,
     DEFAULT_TIMEOUT,
     LONGEST_MONITOR_INTERVAL,

@@ -27,7 +27,7 @@ from ha_report.incident.model.core import (
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.reported_failures import has_result, inferred_failed_operations
-from ha_report.incident.tolerances import (
+from ha_report.incident.time_tolerances import (
     FAILURES_APART,
     OUTPUT_AFTER_RESULT,
     OUTPUT_BEFORE_RESULT,

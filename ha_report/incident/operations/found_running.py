@@ -15,7 +15,7 @@ from ha_report.incident.model.core import Event, OcfRc, base_name
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
 from ha_report.incident.nodes.daemon_deaths import daemon_deaths
 from ha_report.incident.nodes.partitions import partitions
-from ha_report.incident.tolerances import PROBE_AND_DECISION
+from ha_report.incident.time_tolerances import PROBE_AND_DECISION
 from ha_report.times import SECOND
 
 _RUNNING_RCS = (OcfRc.OK, OcfRc.RUNNING_PROMOTED)

@@ -12,7 +12,7 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
-from ha_report.incident.tolerances import ONE_AGENT_RUN
+from ha_report.incident.time_tolerances import ONE_AGENT_RUN
 
 _TARGET = lazy_compile(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
 _FAILED_SCRIPT = lazy_compile(r"due to failure of (?P<script>[^\s:]+)(?:::(?P<arguments>\S+))?")

@@ -8,7 +8,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import between, events_about, events_of, failed_by_resource
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import FailedOperation, OcfRc, Source, base_name
-from ha_report.incident.tolerances import FAILURE_HANDLED, ONE_SCHEDULER_RUN
+from ha_report.incident.time_tolerances import FAILURE_HANDLED, ONE_SCHEDULER_RUN
 from ha_report.times import SECOND, microseconds
 
 _HAS_TIME = lazy_compile(r" at [A-Z][a-z]{2} +\d+ \d\d:")

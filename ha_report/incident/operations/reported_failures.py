@@ -11,7 +11,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.incident.operations.haresources import is_from_haresources_script
-from ha_report.incident.tolerances import ONE_AGENT_RUN
+from ha_report.incident.time_tolerances import ONE_AGENT_RUN
 from ha_report.times import utc
 
 UNKNOWN_OPERATION = ""  # the agent's line does not name its operation

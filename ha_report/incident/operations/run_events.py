@@ -7,7 +7,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.operations.failed_and_healthy_periods import period_of
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import LONGEST_OPERATION, ONE_MOMENT, PERIODIC_REPORT, STATUS_UPDATE_DELAY
+from ha_report.incident.time_tolerances import LONGEST_OPERATION, ONE_MOMENT, PERIODIC_REPORT, STATUS_UPDATE_DELAY
 from ha_report.times import SECOND
 
 

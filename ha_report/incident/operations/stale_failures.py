@@ -14,7 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import PROMOTED, RUNNING, OperationRecord, Snapshot, Source
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import STALE_FAILURE, STATUSES_OF_ALL_NODES
+from ha_report.incident.time_tolerances import STALE_FAILURE, STATUSES_OF_ALL_NODES
 
 _RECOVERED_BY_RESTART = ("start", "monitor", "reload", "reload-agent")  # not "stop": that may fail again
 

@@ -13,7 +13,7 @@ from ha_report.incident.operations.folded_failures import agent_message, lines_o
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.story.model import END_STEP_KINDS, FactStep, start_step_kind
 from ha_report.incident.story.selection import FactBoundary, boundaries
-from ha_report.incident.tolerances import APPROXIMATE_TIME
+from ha_report.incident.time_tolerances import APPROXIMATE_TIME
 from ha_report.incident.wording.statements import (
     describe_end,
     describe_recurrence,

@@ -12,7 +12,7 @@ from ha_report.incident.facts.of_changes_and_jobs import change_facts
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.story.model import FactStep
-from ha_report.incident.tolerances import APPROXIMATE_TIME, ONE_UPGRADE
+from ha_report.incident.time_tolerances import APPROXIMATE_TIME, ONE_UPGRADE
 from ha_report.incident.wording.phrases import format_date_time, listed
 from ha_report.incident.wording.statements import statement_of
 from ha_report.times import SECOND

@@ -10,7 +10,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source, base_name
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Finding
-from ha_report.incident.tolerances import CHAPTERS_APART, OUTAGE_OF_FAILURE
+from ha_report.incident.time_tolerances import CHAPTERS_APART, OUTAGE_OF_FAILURE
 from ha_report.times import microseconds
 
 

@@ -12,7 +12,7 @@ from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
-from ha_report.incident.tolerances import BRIEF_OUTAGE, ROUNDING
+from ha_report.incident.time_tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.incident.wording.statements import displayed_time
 
 # Within one instant, causes come before their effects.

@@ -14,7 +14,7 @@ from ha_report.incident.nodes import fence_devices
 from ha_report.incident.operations.failed_and_healthy_periods import period_of
 from ha_report.incident.operations.folded_failures import lines_of_agent
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.tolerances import JUST_BEFORE_TROUBLE
+from ha_report.incident.time_tolerances import JUST_BEFORE_TROUBLE
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.incident.wording.phrases import format_time
 from ha_report.times import microseconds

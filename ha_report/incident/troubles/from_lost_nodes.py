@@ -6,7 +6,7 @@ from ha_report.incident.facts.episodes import Episode, shutdown_of
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownRequest
 from ha_report.incident.incident import Incident
-from ha_report.incident.tolerances import COROSYNC_TO_PACEMAKER_LOSS, LINK_DETECTION_TIME
+from ha_report.incident.time_tolerances import COROSYNC_TO_PACEMAKER_LOSS, LINK_DETECTION_TIME
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 
 _SBD = "sbd"  # logs its reason before it resets a node

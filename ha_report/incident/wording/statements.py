@@ -10,7 +10,7 @@ from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source
-from ha_report.incident.tolerances import APPROXIMATE_TIME
+from ha_report.incident.time_tolerances import APPROXIMATE_TIME
 from ha_report.incident.wording import node_sentences, resource_sentences
 from ha_report.incident.wording.phrases import abbreviated_list
 from ha_report.incident.wording.slots import Slots, Wording

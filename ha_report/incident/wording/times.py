@@ -7,7 +7,7 @@ from functools import lru_cache
 from ha_report.incident.event_lookups import cluster_events
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.tolerances import APPROXIMATE_TIME, CLOCK_SKEW, WIDEST_RANGE
+from ha_report.incident.time_tolerances import APPROXIMATE_TIME, CLOCK_SKEW, WIDEST_RANGE
 from ha_report.times import SECOND, TimeWord, instant
 from ha_report.translation import Phrase
 

@@ -18,7 +18,7 @@ from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import network_at
 from ha_report.incident.nodes.service_config_differences import config_files
-from ha_report.incident.tolerances import ONE_TRANSITION
+from ha_report.incident.time_tolerances import ONE_TRANSITION
 from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase

@@ -14,7 +14,7 @@ from ha_report.incident.model.configuration import FileSystem
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_lookups import mount_of
 from ha_report.incident.nodes.node_paths import is_below
-from ha_report.incident.tolerances import DISK_FULL_LOOK_BACK
+from ha_report.incident.time_tolerances import DISK_FULL_LOOK_BACK
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, Confidence, rank_of
 from ha_report.translation import Phrase

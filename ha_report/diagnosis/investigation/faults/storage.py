@@ -19,7 +19,7 @@ from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.results.finding import Part
-from ha_report.incident.tolerances import STORAGE_ERROR_NOTICED
+from ha_report.incident.time_tolerances import STORAGE_ERROR_NOTICED
 from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.times import SECOND

@@ -17,7 +17,7 @@ from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.node_paths import provider_of
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.token_timeout import DEFAULT_TOKEN_MS, OLD_DEFAULT_TOKEN_MS, token_timeout
-from ha_report.incident.tolerances import PARALLEL_STARTS
+from ha_report.incident.time_tolerances import PARALLEL_STARTS
 from ha_report.incident.wording.phrases import listed
 from ha_report.translation import Phrase
 

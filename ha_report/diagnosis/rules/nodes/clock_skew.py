@@ -12,7 +12,7 @@ from ha_report.incident.model.configuration import CollectedNode
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.membership_changes import joined_between
 from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
+from ha_report.incident.time_tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
 from ha_report.incident.wording.phrases import plural
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import SECOND, utc

@@ -38,7 +38,7 @@ from ha_report.incident.operations.folded_failures import agent_answered, failur
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.stale_failures import stale_failures
 from ha_report.incident.results.finding import Claim, Depth, Finding
-from ha_report.incident.tolerances import CLOCK_SKEW, STOP_AFTER_DEMOTE
+from ha_report.incident.time_tolerances import CLOCK_SKEW, STOP_AFTER_DEMOTE
 from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
 from ha_report.translation import Phrase

@@ -25,7 +25,7 @@ from ha_report.incident.operations.failure_wording import failure_title, reporte
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.tolerances import START_SETTLED
+from ha_report.incident.time_tolerances import START_SETTLED
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN

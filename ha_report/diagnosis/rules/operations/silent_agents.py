@@ -32,7 +32,7 @@ from ha_report.incident.operations.folded_failures import agent_answered, failur
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import logged_for_run, logged_with_result
 from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.tolerances import FAILURES_TOGETHER
+from ha_report.incident.time_tolerances import FAILURES_TOGETHER
 from ha_report.incident.wording.phrases import abbreviated_list_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
 from ha_report.numerals import whole_number

@@ -21,7 +21,7 @@ from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.stale_failures import StaleFailure, stale_failures
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
-from ha_report.incident.tolerances import DEFAULT_TIMEOUT
+from ha_report.incident.time_tolerances import DEFAULT_TIMEOUT
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import SECOND, utc

@@ -11,7 +11,7 @@ from ha_report.incident.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event, Inp
 from ha_report.incident.nodes.membership_changes import other_names
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
-from ha_report.incident.tolerances import LOG_LAG
+from ha_report.incident.time_tolerances import LOG_LAG
 from ha_report.incident.wording.phrases import format_time, listed, plural
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.numerals import whole_number

@@ -18,7 +18,7 @@ from ha_report.incident.model.node_system import Need
 from ha_report.incident.nodes.access_results import DIRECTORY, EXISTS, SOCKET
 from ha_report.incident.nodes.node_lookups import packages_of
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, is_log_path, is_volatile
-from ha_report.incident.tolerances import AGENT_PREPARES_S
+from ha_report.incident.time_tolerances import AGENT_PREPARES_S
 from ha_report.translation import Phrase
 
 _INPUT_KINDS = ("program", "required", "code", "module")

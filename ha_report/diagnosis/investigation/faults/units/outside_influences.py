@@ -22,7 +22,7 @@ from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.unit_setup import PACEMAKER_DROP_IN, unit_on
 from ha_report.incident.results.finding import Part
-from ha_report.incident.tolerances import UNIT_AFTERMATH, UNITS_STOP_TOGETHER, UPGRADE_STOPS_UNIT
+from ha_report.incident.time_tolerances import UNIT_AFTERMATH, UNITS_STOP_TOGETHER, UPGRADE_STOPS_UNIT
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.incident.wording.phrases import abbreviated_list, format_time
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE

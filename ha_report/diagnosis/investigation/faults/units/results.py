@@ -16,7 +16,7 @@ from ha_report.diagnosis.investigation.faults.units.unit_inquiry import (
 )
 from ha_report.diagnosis.investigation.preceding_events import preceding_job_hypothesis
 from ha_report.incident.cluster_config.lookups import resource_of
-from ha_report.incident.tolerances import UNIT_EXITS_AT_ONCE
+from ha_report.incident.time_tolerances import UNIT_EXITS_AT_ONCE
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 

@@ -19,7 +19,7 @@ from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_paths import status_of
 from ha_report.incident.nodes.unit_setup import Unit, unit_on, with_unit_name
 from ha_report.incident.results.finding import Part
-from ha_report.incident.tolerances import MIN_UNIT_UPTIME
+from ha_report.incident.time_tolerances import MIN_UNIT_UPTIME
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import CLUSTER_DAEMONS
