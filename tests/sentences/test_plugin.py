@@ -26,19 +26,25 @@ def sentence(kind):
     return {
         "count": lambda: Phrase.counted("one node", "{count} nodes", 2),
         "child": lambda: Phrase("in a subprocess"),
+        "spawned": lambda: Phrase("in a spawned process"),
         "cluster": lambda: Phrase("on a cluster"),
         "random": lambda: Phrase("by chance"),
         "other": lambda: Phrase("never built"),
     }[kind]()
 """
 TESTS = """
-import subprocess, sys, hypothesis.strategies, pytest
+import multiprocessing, subprocess, sys, hypothesis.strategies, pytest
 def test_in_process():
     import reports
     print(reports.USED)
     reports.sentence("count")
 def test_subprocess():
     subprocess.run([sys.executable, "-c", "import os, reports; reports.sentence('child'); os._exit(0)"], check=True)
+def test_spawned_process():
+    import reports
+    process = multiprocessing.get_context("spawn").Process(target=reports.sentence, args=["spawned"])
+    process.start()
+    process.join()
 @pytest.mark.cluster
 def test_cluster():
     import reports
