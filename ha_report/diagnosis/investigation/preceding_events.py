@@ -4,6 +4,7 @@ import posixpath
 from bisect import bisect_left, bisect_right
 
 from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.diagnosis.investigation.service_endings import service_end
 from ha_report.incident.changes.model import FILE, Change
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.run_intervals import run_intervals_of
@@ -22,6 +23,8 @@ from ha_report.incident.wording.phrases import shortened
 from ha_report.knowledge.confidence import LIKELY, POSSIBLE
 from ha_report.times import SECOND, microseconds
 from ha_report.translation import Phrase
+
+_MAX_COMPARED_FAILURES = 5
 
 
 def failure_before(incident: Incident, trouble: Trouble) -> Trouble | None:
@@ -49,11 +52,7 @@ def preceding_job_hypothesis(incident: Incident, trouble: Trouble) -> Hypothesis
     if failure is None or not is_recurring_monitor(failure):
         return None
     jobs_per_failure = [{job.name: job.line for job in jobs} for jobs in jobs_before(incident, failure)]
-    common = [
-        job
-        for job in (jobs_per_failure[0] if jobs_per_failure else ())
-        if all(job in jobs for jobs in jobs_per_failure)
-    ]
+    common = _suspected_jobs(incident, failure)
     if not common:
         return None
     proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in jobs_per_failure}.values())
@@ -75,6 +74,34 @@ def preceding_job_hypothesis(incident: Incident, trouble: Trouble) -> Hypothesis
     clause = Phrase("each failure came just after the scheduled job {job} ran", job=program)
     parts, sources = (Part(Aspect.CAUSE, sentence, proof),), tuple(Source(line.file, line.line) for line in proof)
     return Hypothesis(Basis.COINCIDENCE, LIKELY, clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
+
+
+def _suspected_jobs(incident: Incident, failure: Failure) -> list[str]:
+    """Return the jobs that ran before each failed run of a monitor.
+
+    systemd often starts several timers together. The resource's other failures, on any node, then narrow the choice.
+    """
+    suspects = _jobs_before_each_run(incident, failure)
+    for other in failures_of_resource(incident, failure.resource)[-_MAX_COMPARED_FAILURES:]:
+        if len(suspects) > 1 and is_recurring_monitor(other):
+            before_other = _jobs_before_each_run(incident, other)
+            suspects = [name for name in suspects if name in before_other] or suspects
+    return suspects
+
+
+def _jobs_before_each_run(incident: Incident, failure: Failure) -> list[str]:
+    names_per_run = [{job.name for job in jobs} for jobs in jobs_before(incident, failure)]
+    return [
+        name for name in _jobs_before_first_exit(incident, failure) if all(name in names for names in names_per_run)
+    ]
+
+
+def _jobs_before_first_exit(incident: Incident, failure: Failure) -> list[str]:
+    """Return the jobs that ran before a monitor first failed, except those that began after the service had ended."""
+    jobs = [job for first in jobs_before(incident, failure)[:1] for job in first]
+    if jobs and (end := service_end(incident, from_failures.trouble_of_failure(incident, failure))):
+        jobs = [job for job in jobs if job.time_us <= end.time_us]
+    return list(dict.fromkeys(job.name for job in jobs))
 
 
 def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
