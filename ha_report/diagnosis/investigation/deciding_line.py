@@ -43,6 +43,10 @@ _NON_FATAL = lazy_compile(
     r"(?i)\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal|deprecated)\b"
 )
 _CLEANUP_MESSAGE = lazy_compile(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock)")
+# A program's summary of its failure, which follows the line with the reason.
+_SUMMARY = lazy_compile(
+    r"(?i)\b(?:see|check) (?:the )?(?:\w+ )?log(?:s| ?file)?(?: for \w+(?: \w+)?)?$|due to (?:an? )?(?:\w+ )?errors?\W*$|^[\w ]+: fail(?:ure|ed)$"
+)
 _GENERIC_EXIT = lazy_compile(
     r"(?i)^(?:\S+ ){0,3}(?:exit|abort|shut|stopp|terminat|giving up|bye|start|clos|failed)\w*(?: \S+){0,3}$"
 )
@@ -73,7 +77,8 @@ def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]
         if without_varying_numbers(line.words) not in routine:
             leads_by_text.setdefault(without_varying_numbers(line.words), line)
     has_service_lead = any(
-        line.origin is MessageOrigin.SERVICE and line not in demoted_lines for line in leads_by_text.values()
+        line.origin is MessageOrigin.SERVICE and line not in demoted_lines and not _is_summary(line)
+        for line in leads_by_text.values()
     )
     return *(() if has_service_lead else _exit_message(incident, trouble)), *leads_by_text.values()
 
@@ -107,7 +112,13 @@ def _exit_message(incident: Incident, trouble: Trouble) -> list[ProgramMessage]:
         if not (reports_success(line.words) or _GENERIC_EXIT.match(line.words) or _is_from_similar_name(trouble, line))
         if without_varying_numbers(line.words) not in _routine_messages(incident, trouble)
     ]
-    return ([line for line in last if is_complaint(line.words)] or last)[-1:]
+    specific = [line for line in last if not _is_summary(line)]
+    errors = [line for line in specific if is_complaint(line.words) or clarity(line.words) >= Clarity.REASON]
+    return (errors or [line for line in last if is_complaint(line.words)] or last)[-1:]
+
+
+def _is_summary(line: ProgramMessage) -> bool:
+    return _SUMMARY.search(line.words) is not None and clarity(line.words) < Clarity.EVENT
 
 
 def deciding_line(incident: Incident, trouble: Trouble) -> ProgramMessage | None:

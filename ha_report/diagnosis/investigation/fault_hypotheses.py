@@ -199,6 +199,8 @@ def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
     status, failed_us = status_of(inquiry.incident, inquiry.node, fault.culprit), inquiry.trouble.time_us
     if fault.confidence == CERTAIN or fault.kind not in ("no-access", "other-content") or not (status and failed_us):
         return False
+    if fault.kind == "other-content" and fault.title:
+        return False  # the service names this file as one that it cannot parse
     return (status.changed_us or 0) > onset_of(inquiry.incident, inquiry.resource, failed_us)
 
 

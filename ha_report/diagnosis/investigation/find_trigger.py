@@ -37,7 +37,9 @@ from ha_report.incident.nodes.node_lookups import listener_on
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
+from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.time_tolerances import TRIGGER_TO_EXIT
+from ha_report.incident.troubles.from_failures import trouble_of_failure
 from ha_report.incident.troubles.model import Trouble
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
@@ -50,6 +52,7 @@ _WRITES = lazy_compile(
     r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
 )
 _NO_LOCAL_SERVER = lazy_compile(r"(?i)(?:127\.0\.0\.1|localhost|::1|sock).{0,200}(?:refused|no such file)")
+_COMPARED_EXITS = 3
 _HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
 
 
@@ -61,6 +64,7 @@ class Trigger(NamedTuple):
     source: Source | None = None
     parent: Activity | None = None  # the job or package of which it was a part
     is_implicated: bool = True  # False if it changed a file of the service that no message mentions
+    ended_service: bool = False  # it ran each time that the service exited
     changed_files: str = ""  # the files that changed while it ran
 
 
@@ -83,7 +87,7 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
         incident, trouble, trouble.node or "", _activities_since_last_success(incident, trouble), message, subjects
     )
     if was_ended_from_outside(incident, trouble) and not (faulty or "").startswith("/"):
-        finders = [_find_stop_commands, _find_activity_at_exit]
+        finders = [_find_stop_commands, _find_activity_at_exit, _find_jobs_at_each_exit]
     else:
         finders = [
             _find_port_holders,
@@ -100,6 +104,8 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
             _find_unfinished_jobs,
             _find_data_changes,
             _find_service_file_changes,
+            _find_jobs_naming_file,
+            _find_jobs_at_each_exit,
         ]
     for find in finders if search.activities else ():
         triggers = {trigger.activity.name: trigger for trigger in find(search)}
@@ -252,7 +258,8 @@ def _find_by_error_class(search: _Search) -> Iterator[Trigger]:
 
 
 def _find_account_changes(search: _Search) -> Iterator[Trigger]:
-    for trigger in _candidates_from_texts(search) if Error.DENIED in search.message.errors else ():
+    is_about_access = Error.DENIED in search.message.errors or "group" in search.message.names
+    for trigger in _candidates_from_texts(search) if is_about_access else ():
         if edits_accounts(trigger.activity) and _names_service(search, trigger.words):
             yield trigger
 
@@ -276,7 +283,11 @@ def _find_unfinished_jobs(search: _Search) -> Iterator[Trigger]:
     """Yield the jobs that mention the service and were still running when an operation timed out or hit a lock."""
     is_waiting = Error.LOCKED in search.message.errors or (search.trouble.timed_out and not search.message.errors)
     for trigger in _candidates_from_texts(search) if is_waiting else ():
-        if trigger.activity.is_job and trigger.activity.end_us is None and _names_service(search, trigger.words):
+        stems = (posixpath.basename(subject).partition(".")[0] for subject in search.subjects)
+        is_related = _names_service(search, trigger.words) or any(
+            has_name(trigger.words, stem) for stem in stems if stem
+        )
+        if trigger.activity.is_job and trigger.activity.end_us is None and is_related:
             yield trigger
 
 
@@ -352,3 +363,31 @@ def _find_stopped_servers(search: _Search) -> Iterator[Trigger]:
     if _NO_LOCAL_SERVER.search(search.message.words):
         latest = {activity.name: activity for activity in search.activities}
         yield from (Trigger(activity) for activity in latest.values() if activity.is_stop)
+
+
+def _find_jobs_naming_file(search: _Search) -> Iterator[Trigger]:
+    """Yield the jobs that logged the name of a rejected file, if an attempt at a repair has overwritten its time."""
+    for path in search.subjects if Error.SYNTAX in search.message.errors else ():
+        if (_changed_us(search, path) or 0) > (search.trouble.time_us or 0):
+            jobs = (trigger for trigger in _candidates_from_texts(search) if trigger.activity.is_job)
+            yield from (trigger for trigger in jobs if has_name(trigger.words, posixpath.basename(path)))
+
+
+def _find_jobs_at_each_exit(search: _Search) -> Iterator[Trigger]:
+    """Yield the jobs that had just begun at each of several exits for which a running service gave no reason."""
+    if search.trouble.operation != "monitor" or search.message.errors:
+        return
+    failed = failures_of_resource(search.incident, search.trouble.resource or "")[-_COMPARED_EXITS:]
+    troubles = [trouble_of_failure(search.incident, failure) for failure in failed if failure != search.trouble.failure]
+    at_other_exits = [{job.name for job in _jobs_at_exit(search.incident, trouble)} for trouble in troubles]
+    for job in _jobs_at_exit(search.incident, search.trouble) if at_other_exits else ():
+        if all(job.name in names for names in at_other_exits):
+            yield Trigger(job, ended_service=True)
+
+
+def _jobs_at_exit(incident: Incident, trouble: Trouble) -> list[Activity]:
+    end = service_end(incident, trouble)
+    if end is None:
+        return []
+    activities = activities_before(incident, trouble.node or "", trouble.time_us or 0)
+    return [job for job in activities if job.change is None and 0 <= end.time_us - job.begin_us <= TRIGGER_TO_EXIT]

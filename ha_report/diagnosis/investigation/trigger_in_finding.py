@@ -13,6 +13,7 @@ from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLI
 from ha_report.incident.changes.model import FILE
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_form import is_complaint
 from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.troubles.model import Trouble
@@ -43,7 +44,7 @@ def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Find
         title=next(
             (title for title in titles if len(shorten_title(incident, title)) <= LONGEST_HEADLINE), finding.title
         ),
-        parts=(*parts, _trigger_part(incident, trigger, trouble)),
+        parts=(*parts, _trigger_part(incident, trigger, trouble), *_job_error_parts(incident, trigger)),
         remedy=_remedy_with_trigger_step(incident, finding, trouble, trigger),
         claim=finding.claim._replace(only_quotes=finding.claim.only_quotes and not touches_named_path),
     )
@@ -96,6 +97,18 @@ def _trigger_part(incident: Incident, trigger: Trigger, trouble: Trouble) -> Par
     return Part(Aspect.CHANGED, sentence, quotes(incident, (first, trigger.source)), is_trigger=True)
 
 
+def _job_error_parts(incident: Incident, trigger: Trigger) -> list[Part]:
+    """Return the first error that the triggering job logged, since it may have done only half of its work."""
+    job = trigger.parent or trigger.activity
+    for text, source in job.texts[1:] if job.is_job else ():
+        if (
+            text != trigger.words and is_complaint(text) and not isinstance(text, Phrase)
+        ):  # a Phrase describes its script
+            sentence = Phrase("In that run, {name} logged: {words}.", name=job.name, words=text)
+            return [Part(Aspect.CHANGED, sentence, quotes(incident, [source]))]
+    return []
+
+
 def _remedy_with_trigger_step(
     incident: Incident, finding: Finding, trouble: Trouble, trigger: Trigger
 ) -> tuple[str, ...]:
@@ -103,7 +116,8 @@ def _remedy_with_trigger_step(
     steps, actor = finding.remedy, trigger.parent or trigger.activity
     words = {"name": actor.name, "resource": trouble.resource, "node": trouble.node}
     index = steps.index(CLEAN_UP) if CLEAN_UP in steps else len(steps)
-    if was_ended_from_outside(incident, trouble) and not (finding.claim.faulty or "").startswith("/"):
+    was_ended = trigger.ended_service or was_ended_from_outside(incident, trouble)
+    if was_ended and not (finding.claim.faulty or "").startswith("/"):
         step = Phrase(
             "Check where {name} stops or signals the service of {resource}, and change that on all nodes.", **words
         )

@@ -262,6 +262,11 @@ def content_difference_fault(inquiry: Inquiry, path: str, confidence: Confidence
     if all(text and text.is_whole for text in texts):  # their lines are compared
         return None
     fault = differing_file_fault(inquiry, peer, local_status, peer_status)
+    is_shorter = local_status.size is not None and local_status.size < (peer_status.size or 0)
+    if confidence == CERTAIN and is_shorter and inquiry.reports(Error.SYNTAX):
+        sizes = {"size": str(local_status.size), "other": str(peer_status.size)}
+        title = Phrase("it rejects {path}, which has {size} bytes ({peer}: {other})", path=path, peer=peer, **sizes)
+        fault = fault._replace(title=title)
     replace = inquiry.on_node(
         Phrase("If the file should be the same on all nodes, back it up and copy the one from {peer}:", peer=peer),
         repairs.KEEP_COPY.fill(path=path),

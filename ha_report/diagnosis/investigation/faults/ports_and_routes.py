@@ -38,6 +38,7 @@ def address_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     network = network_at(inquiry.incident, inquiry.node, inquiry.trouble.time_us)
     if network is None or not network.is_whole or not network.routes:
         return
+    yield from _interfaces_without_address(inquiry, network)
     for confidence, text in inquiry.texts(Error.NOT_LOCAL):
         yield from (_nonlocal_address_fault(inquiry, network, ip) for ip in text.addresses if confidence == CERTAIN)
     is_unreachable = any(_UNREACHABLE.search(message.words) for message in inquiry.messages)
@@ -168,6 +169,38 @@ def unresolved_name_fault(inquiry: Inquiry, name: str, confidence: Confidence) -
     return None
 
 
+def _interfaces_without_address(inquiry: Inquiry, network: NodeNetwork) -> Iterator[Fault]:
+    """Report the interfaces that an error names, if they have an address on the first peer but none on this node."""
+    named = {name for message in inquiry.messages for name in message.names}
+    named -= {row.interface for row in network.addresses if row.scope != "link"}
+    interfaces = {row.name: row for row in network.interfaces if row.name in named}
+    for peer in inquiry.peers[:1] if interfaces else ():
+        on_peer = network_at(inquiry.incident, peer, inquiry.trouble.time_us)
+        for row in on_peer.addresses if on_peer else ():
+            if row.interface in interfaces and row.scope != "link":
+                words = {"nic": row.interface, "address": row.address, "node": inquiry.node, "peer": peer}
+                sentence = Phrase("{nic} has {address} on {peer}, but no address on {node}.", **words)
+                part = inquiry.difference(sentence, interfaces[row.interface].source, row.source)
+                step = Phrase("Give {nic} on {node} its own address, and repair what should have set it.", **words)
+                yield Fault(
+                    LIKELY, row.interface, Phrase("the interface {nic} has no address", **words), (part,), (step,)
+                )
+
+
+def _wrong_host_entry(inquiry: Inquiry, ip: Ip) -> Fault | None:
+    """Report the entry of /etc/hosts that turns a name in the service's configuration into an address of no node."""
+    entries = (entry for entry in system_of(inquiry.incident, inquiry.node).hosts if ip_of(entry.address) == ip)
+    for entry in entries:
+        for name in entry.names:
+            if line := next((line for line in service_lines(inquiry) if has_name(line.text, name)), None):
+                words = {"name": name, "address": str(ip), "node": inquiry.node, "path": line.path}
+                title = Phrase("/etc/hosts maps {name} to {address}, which the node does not have", **words)
+                fact = inquiry.fact(Phrase("{path} names {name}.", **words), line.source, entry.source)
+                step = Phrase("Correct the address of {name} in /etc/hosts on {node}.", **words)
+                return Fault(CERTAIN, "/etc/hosts", title, (fact,), (step,))
+    return None
+
+
 def _nonlocal_address_fault(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
     """Report why a service cannot listen on an address."""
     incident, name = inquiry.incident, f"net.ipv{ip.version}.ip_nonlocal_bind"
@@ -196,6 +229,9 @@ def _nonlocal_address_fault(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> F
     latest = filter(None, (resource_of(incident, name) for name in names))
     owner = next((resource for resource in latest if ip_of(resource.parameters.get("ip")) == ip), None)
     title = Phrase("it cannot listen on {address}, as the node does not have that address", **words)
+    is_literal = any(has_name(line.text, str(ip)) for line in service_lines(inquiry))
+    if owner is None and not is_literal and (wrong_entry := _wrong_host_entry(inquiry, ip)):
+        return wrong_entry
     if owner is None:
         fact = Phrase("No interface of {node} has {address}, and no resource of the cluster adds it.", **words)
         fix = (Phrase("Correct the address in the configuration of {resource} on {node}.", **words),)

@@ -11,6 +11,7 @@ from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model.core import Source, has_name
+from ha_report.incident.nodes.service_needs import needs_of
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
@@ -40,8 +41,13 @@ def firewall_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Report the processes that hold a lock on a file named in a locking error."""
+    """Report the processes that hold a lock on a file that a locking error names, or else that the service uses."""
     paths = [path for message in inquiry.messages if "lock" in message.words.lower() for path in message.paths]
+    is_proved = bool(paths) and inquiry.reports(Error.LOCKED)
+    if not paths and inquiry.reports(Error.LOCKED):
+        needs = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "names", "writes")
+        paths = [*(need.word(0) for need in needs), *inquiry.parameters.values()]
+        paths = [path for path in paths if posixpath.dirname(path) not in ("/", "/var")]
     for line in gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get("locks", ()) if paths else ():
         lock = _LOCK.fullmatch(line.text.strip())
         if lock and (lock[3] in paths or posixpath.dirname(lock[3]) in paths):
@@ -49,7 +55,7 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
             fact = Phrase("{process} (pid {pid}) still held it on {node} when the files were gathered.", **words)
             step = Phrase("On {node}, let {process} finish, or stop it. Do not delete the lock while it runs:", **words)
             yield Fault(
-                CERTAIN if inquiry.reports(Error.LOCKED) else LIKELY,
+                CERTAIN if is_proved else LIKELY,
                 lock[3],
                 Phrase("{process} holds the lock on {path}", **words),
                 (inquiry.fact(fact, Source(line.file, line.line)),),

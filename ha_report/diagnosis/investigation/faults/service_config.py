@@ -239,7 +239,8 @@ def _positions(message: Message, lines: Sequence[ConfigLine]) -> list[tuple[str,
 
 def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: int) -> Fault | None:
     """Report the line of a configuration file that a message names."""
-    if not has_fixed_content(path) or is_below(path, *_PROGRAM_DIRECTORIES) or path.endswith(_SOURCE_CODE_SUFFIXES):
+    is_data = not has_fixed_content(path) and not path.endswith(".conf")
+    if is_data or is_below(path, *_PROGRAM_DIRECTORIES) or path.endswith(_SOURCE_CODE_SUFFIXES):
         return None
     if _BACKUP_SUFFIX.search(path):
         step = Phrase("Move {path} out of its directory on {node}.", path=path, node=inquiry.node)
@@ -296,6 +297,7 @@ def _mentioned_lines_fault(inquiry: Inquiry, lines: Sequence[ConfigLine]) -> Fau
             word != line.path and _is_error_subject(message, word) and not _is_only_include_glob(line, word, message)
             for message in inquiry.messages
             for word in _WORD.findall(line.text)
+            if not _is_existing_path(inquiry, word)
         )
     ]
     if not 0 < len(named) <= _MAX_LINES:
@@ -335,3 +337,9 @@ def _other_instances_files(inquiry: Inquiry, paths: set[str]) -> set[str]:
     }
     names = set(map(posixpath.basename, instance_files))
     return {path for path in paths - instance_files if posixpath.basename(path) in names}
+
+
+def _is_existing_path(inquiry: Inquiry, word: str) -> bool:
+    """Say whether a word is a path that exists. An error about it concerns that file, not the line that names it."""
+    status = status_of(inquiry.incident, inquiry.node, word) if word.startswith("/") else None
+    return status is not None and status.exists
