@@ -28,6 +28,7 @@ def run(*arguments):
     return CliRunner().invoke(main, ["mcp", *map(str, arguments)])
 
 
+@pytest.mark.long
 def test_with_anonymize_real_names_are_neither_shown_nor_understood(tmp_path):
     bundle = shutil.copytree(NIC, tmp_path / "of-node01")
     (bundle / "node01/notes.txt").write_text(f"{CERTIFICATE}colour=Vb6nM3kLq8\n")

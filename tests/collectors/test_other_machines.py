@@ -1,5 +1,7 @@
 """Remote and guest nodes are gathered; a quorum server and booth's peers are offered."""
 
+import pytest
+
 from collectors import remote_guest_and_quorum_hosts
 from tests.collectors.collecting import nodes_of
 
@@ -14,6 +16,7 @@ CIB = f"""<cib><nodes><node id="1" uname="node01"/></nodes><resources>
 BOOTH = 'site = 192.0.2.60\nsite="192.0.2.61"\n# site = 192.0.2.62\narbitrator = 192.0.2.9\n'
 
 
+@pytest.mark.long
 def test_each_remote_and_guest_node_is_gathered_or_named(collect):
     for name, text in (("cibadmin", CIB), ("crm_node", "1 node01 member")):
         (collect.fake / "bin" / name).write_text(f"#!/bin/sh\necho '{text}'\n")

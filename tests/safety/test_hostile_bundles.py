@@ -132,6 +132,7 @@ def test_there_are_forty_of_them():
 
 
 @pytest.mark.parametrize(("members", "said"), HOSTILE.values(), ids=HOSTILE)
+@pytest.mark.long
 def test_a_hostile_bundle_is_contained_and_named(analyzed, tmp_path, members, said):
     report, output = analyzed(tar_of(*members, member("node02/pacemaker.log", LOG)))
     assert "r_ip" in {failure["resource"] for failure in report["failed_operations"]}

@@ -130,6 +130,7 @@ def test_a_cut_off_archive_gives_every_byte_that_stands_before_the_cut(unpacked,
 
 
 @pytest.mark.parametrize("name", ["bzip2", "xz", "zstd"])
+@pytest.mark.long
 def test_a_cut_off_archive_gives_its_whole_blocks(unpacked, name):
     noise = [os.urandom(500_000) for _ in range(8)]
     packed = COMPRESSIONS[name](tar_of(*(member(f"node{n}/ha-log", data) for n, data in enumerate(noise))))

@@ -193,6 +193,7 @@ def test_a_configuration_that_others_can_replace_is_tested_without_privileges(ru
 
 
 @pytest.mark.parametrize("node", [NODES["own folder"]])
+@pytest.mark.long
 def test_the_manifest_and_the_command_name_what_was_left_out(collect, service, private):
     link(service / "x.log", private / "hidden.log")
     done = collect("-n", "node01", "-E", service / "x.log", "-d", "--no-report", "x")
