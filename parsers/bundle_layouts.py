@@ -25,7 +25,7 @@ HOST = "hostname"
 UNAME, UTC_DATE = "uname", "date-utc"  # their times say nothing of the node's zone
 UNRELATED = "unrelated"  # not about the cluster, and not opened
 UNITS = "system-units"  # a link among these files is an alias or a mask, and is not followed
-NO_FORMATS = (BY_CONTENT, LOG, OUTPUT, HOST, UNAME, UTC_DATE, UNRELATED)
+NON_FORMAT_KINDS = (BY_CONTENT, LOG, OUTPUT, HOST, UNAME, UTC_DATE, UNRELATED)
 
 Rows = tuple[tuple[str, str], ...]  # pairs of a full-path regex and a kind; the first match wins
 
@@ -45,24 +45,24 @@ class Layout:
 
     def kind_of(self, path: str) -> str:
         """Return the kind of a path relative to the bundle's directory."""
-        return _kind(self._regex, self.paths, path)
+        return _first_matching_kind(self._regex, self.paths, path)
 
     @cached_property
     def _regex(self) -> re.Pattern[str]:
         return _combined_regex(self.paths)
 
 
-_SERVICES = r"postgresql|pgsql|mysql|mariadb|redis|tomcat[^/]*|haproxy|named|rabbitmq|libvirt/qemu|ctdb"
+_SERVICE_LOG_FOLDERS = r"postgresql|pgsql|mysql|mariadb|redis|tomcat[^/]*|haproxy|named|rabbitmq|libvirt/qemu|ctdb"
 _SERVICE_CONFIG_NAMES = (
     r"apache2|bind|haproxy|httpd|my|my\.cnf\.d|mysql|named|nginx|postfix|postgresql|redis|samba|squid"
 )
 # Outputs that consist of messages, often without a time: of the kernel, of daemons, and of the scheduler on the CIB.
-_WITH_MESSAGES = r"[^/]*(?:dmesg|blackbox|crm_verify|dlm_[a-z_]*dump|(?:log|debug|messages|extract)\.txt)[^/]*"
-_ROTATED = r"(?:[-.]\d[^/]*)?"
+_MESSAGE_OUTPUTS = r"[^/]*(?:dmesg|blackbox|crm_verify|dlm_[a-z_]*dump|(?:log|debug|messages|extract)\.txt)[^/]*"
+_ROTATION_SUFFIX = r"(?:[-.]\d[^/]*)?"
 _BOOT_UNITS = (
     r"systemd-|dbus|dracut-|initrd-|plymouth|sssd|[^/]*getty"  # most of a machine's units; no cluster runs them
 )
-_SOS: Rows = (
+_SOS_PATHS: Rows = (
     (r"(?:proc/drbd|sos_commands/drbd/drbd(?:setup|adm)_status.*)", "drbd"),
     (r"proc/net/bonding/[^/]+", "system-bonds"),
     (r"var/crash/[^/]+/(?:vmcore-dmesg\.txt|dmesg\.\d+)|(?:sys/fs|var/lib/systemd)/pstore/(?:.*/)?(?:dmesg|console)(?:-[^/.]+|\.txt)", "system-crash"),
@@ -71,7 +71,7 @@ _SOS: Rows = (
     (r"uname|sos_commands/kernel/uname_-a", UNAME),
     (r"sos_commands/date/date_--utc", UTC_DATE),
     (r"date|sos_commands/(?:date|general)/(?:date|hwclock.*)|sos_commands/systemd/timedatectl", BY_CONTENT),
-    (rf"sos_commands/(?:pacemaker|corosync|cluster|cman|dlm|saphana)/(?:[^/]+/.*|{_WITH_MESSAGES})", BY_CONTENT),
+    (rf"sos_commands/(?:pacemaker|corosync|cluster|cman|dlm|saphana)/(?:[^/]+/.*|{_MESSAGE_OUTPUTS})", BY_CONTENT),
     (r"sos_commands/(?:pacemaker|corosync|cluster|cman|dlm|saphana)/.*", OUTPUT),
     (r"etc/corosync/corosync\.conf|etc/(?:cluster/)?cluster\.conf|etc/ha\.d/ha\.cf|var/lib/pacemaker/(?:cib/cib\.xml|pengine/.*)", BY_CONTENT),
     (r"etc/drbd\.(?:conf|d/[^/]+\.(?:conf|res))", BY_CONTENT),
@@ -95,15 +95,15 @@ _SOS: Rows = (
     (r"etc/lvm/lvm(?:local)?\.conf", "system-lvm"),
     (r"sos_commands/systemd/systemctl_list-unit-files", "system-unit-files"),
     (r"sos_commands/(?:logs|postgresql|libvirt)/ls_-\w*R\w*_.*", "system-listing"),
-    (rf"var/log/(?:dpkg\.log|apt/history\.log|dnf\.rpm\.log|yum\.log|zypp/history){_ROTATED}", "system-package-log"),
-    (rf"var/log/(?:auth\.log|secure){_ROTATED}", "system-sudo-log"),
+    (rf"var/log/(?:dpkg\.log|apt/history\.log|dnf\.rpm\.log|yum\.log|zypp/history){_ROTATION_SUFFIX}", "system-package-log"),
+    (rf"var/log/(?:auth\.log|secure){_ROTATION_SUFFIX}", "system-sudo-log"),
     (r"sos_commands/systemd/systemctl_show_service_--all", UNITS),
     (rf"(?:etc|run|(?:usr/)?lib)/systemd/system/(?!{_BOOT_UNITS})(?:[^/]+\.service|[^/]*service\.d/[^/]+\.conf)", UNITS),
     (r"sos_commands/systemd/journalctl_--list-boots", "system-boots"),
     (r"sos_commands/(?:selinux/sestatus|apparmor/apparmor_status)", "system-security"),
     (r"var/log/audit/audit\.log(?:\.1)?|sos_commands/(?:auditd|selinux)/ausearch_.*", "system-denials"),
     (r"(?:sos_commands/sar|var/log/(?:sa|sysstat))/sar\d+", "system-sar"),
-    (rf"sos_commands/systemd/systemctl_list-timers_--all|var/log/cron(?:\.log)?{_ROTATED}", "system-jobs"),
+    (rf"sos_commands/systemd/systemctl_list-timers_--all|var/log/cron(?:\.log)?{_ROTATION_SUFFIX}", "system-jobs"),
     (rf"(?!.*-available/)(?:etc/(?:{_SERVICE_CONFIG_NAMES})|var/lib/pgsql)(?:/.*)?\.(?:conf|cfg|cnf|cf)", "system-copied-config"),
     (r"sos_commands/(?:logs/journalctl_--no-pager.*|kernel/dmesg)", LOG),
     (r"(?:var|run)/log/journal/[^/]+/system[^/]*", LOG),
@@ -112,7 +112,7 @@ _SOS: Rows = (
     # Any other file there may be a cluster log: sos collects the logs configured for rsyslog, corosync and Pacemaker.
     (r"var/log/(?:alternatives|apport|auth|boot|btmp|cloud-init|cron|dnf|dpkg|hawkey|lastlog|mail|rpmpkgs|secure|ubuntu-|wtmp|Xorg|yum)[^/]*", UNRELATED),
     (r"var/log/(?:[^/]+|(?:pacemaker|corosync|cluster|pcsd)/.*)", BY_CONTENT),
-    (rf"var/log/(?:(?:{_SERVICES})/.*|(?:nginx|apache2|httpd[^/]*)/[^/]*error[^/]*|squid/cache[^/]*)|var/lib/pgsql/.*/(?:pg_)?log/.*", LOG),
+    (rf"var/log/(?:(?:{_SERVICE_LOG_FOLDERS})/.*|(?:nginx|apache2|httpd[^/]*)/[^/]*error[^/]*|squid/cache[^/]*)|var/lib/pgsql/.*/(?:pg_)?log/.*", LOG),
     (r"(?!etc/|usr/|sos_).*/(?:(?:pacemaker|corosync|cluster)\.log|ha-log|ha-debug|messages|syslog)(?:[-.]\d[^/]*)?", LOG),
     (r"(?:boot|dev|etc|home|lib|lib64|opt|proc|root|run|snap|srv|sys|usr|var|sos_[a-z]+)(?:/.*|\.tgz|\.tar[^/]*)?", UNRELATED),
     # The version of sos, and links to outputs in sos_commands.
@@ -124,7 +124,7 @@ _OTHER_TOPICS = (
     "|messages_localwarn|modules|mpio|network-.+|nfs|ntp|nvme|ocfs2|plymouth|print|proc|rpm-verify|sar|security-[a-z]+"
     "|shell_history|slert|slp|smt|ssh|sssd|supportconfig|sysconfig|sysfs|transactional-update|tuned|udev|x|y2log"
 )
-_SUPPORTCONFIG: Rows = (
+_SUPPORTCONFIG_PATHS: Rows = (
     (
         r"(?:basic-environment|basic-health-check|env|fs-diskio|lvm|network|open-files|rpm|systemd|updates)\.txt",
         SECTIONS,
@@ -137,27 +137,27 @@ _SUPPORTCONFIG: Rows = (
     (r"(?:ha|drbd|haproxy|web|plugin-.*(?:ha|sap|pacemaker).*)\.txt", BY_CONTENT),
     (rf"(?:{_OTHER_TOPICS}|plugin-.*)\.txt|summary\.xml|(?:docker|podman|sar)/.*", UNRELATED),
 )
-_OUTPUTS: Rows = (
-    (rf"(?:[^/]+/)?(?:{_WITH_MESSAGES})", BY_CONTENT),
+_OUTPUT_PATHS: Rows = (
+    (rf"(?:[^/]+/)?(?:{_MESSAGE_OUTPUTS})", BY_CONTENT),
     (r"(?:[^/]+/)?[^/]+\.(?:txt|conf|cf|env|dump|out)", OUTPUT),
 )
-_HA_REPORT: Rows = (
+_HA_REPORT_PATHS: Rows = (
     (r"[^/]+/hosts", "hosts"),
     (r"[^/]+/permissions\.txt", "system-listing"),
-    *_OUTPUTS,
+    *_OUTPUT_PATHS,
 )
 # Skip the images of transition graphs, the scheduler's sequence numbers, and the collector script.
-_REPORTS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", UNRELATED), *_OUTPUTS)
+_CRM_REPORT_PATHS: Rows = ((r"(?:.*/)?pengine/[^/]*\.(?:dot|png|last)|collector|\.env", UNRELATED), *_OUTPUT_PATHS)
 
 # Tried in order, the most specific first.
 LAYOUTS = (
-    Layout("ha-report", r"manifest\.json", "manifest.json", _HA_REPORT),
-    Layout("sos report", "sos_commands", "sos_commands/pacemaker/crm_mon_-1", _SOS, (r"(?:.*/)?hostname", r"^(\S+)$"), "sosreport-.*", ("sos_logs", "proc", "sys")),
+    Layout("ha-report", r"manifest\.json", "manifest.json", _HA_REPORT_PATHS),
+    Layout("sos report", "sos_commands", "sos_commands/pacemaker/crm_mon_-1", _SOS_PATHS, (r"(?:.*/)?hostname", r"^(\S+)$"), "sosreport-.*", ("sos_logs", "proc", "sys")),
     Layout("sos collect", "sos_logs", "sos_logs/ui.log", ((r"(?:sos_logs|sos_reports|checksums)/.*", UNRELATED),), folder="sos-collector-.*"),
-    Layout("supportconfig", r"basic-environment\.txt", "basic-environment.txt", _SUPPORTCONFIG, (r"(?:.*/)?basic-environment\.txt", r"^Linux (\S+) \d"), "(?:scc|nts)_.*"),
-    Layout("crm_report", r"cluster-log\.txt|.+\.extract\.txt|report\.(?:summary|out)", "node01/pacemaker.log.extract.txt", _REPORTS),
-    Layout("crm report", r"crm\.conf|crmsh\.log|journal_pacemaker\.log|configure_show\.txt", "node01/journal_pacemaker.log", _REPORTS),
-    Layout("hb_report", r"ha-log\.txt|analysis\.txt|hb_uuid\.txt", "node01/ha-log.txt", _REPORTS),
+    Layout("supportconfig", r"basic-environment\.txt", "basic-environment.txt", _SUPPORTCONFIG_PATHS, (r"(?:.*/)?basic-environment\.txt", r"^Linux (\S+) \d"), "(?:scc|nts)_.*"),
+    Layout("crm_report", r"cluster-log\.txt|.+\.extract\.txt|report\.(?:summary|out)", "node01/pacemaker.log.extract.txt", _CRM_REPORT_PATHS),
+    Layout("crm report", r"crm\.conf|crmsh\.log|journal_pacemaker\.log|configure_show\.txt", "node01/journal_pacemaker.log", _CRM_REPORT_PATHS),
+    Layout("hb_report", r"ha-log\.txt|analysis\.txt|hb_uuid\.txt", "node01/ha-log.txt", _CRM_REPORT_PATHS),
 )  # fmt: skip
 
 # The sections of supportconfig's files, by the line below the heading: a command without its directory, or the path of
@@ -216,13 +216,15 @@ def kind_of_section(title: str) -> str:
     """Return the kind of a supportconfig section; `title` is its first line, such as "# /usr/sbin/crm_mon -r -1"."""
     if not title.startswith("# "):
         return BY_CONTENT
-    return _kind(_combined_regex(_SECTIONS), _SECTIONS, re.sub(r"^(?:/usr)?/s?bin/", "", title[2:].strip()))
+    return _first_matching_kind(
+        _combined_regex(_SECTIONS), _SECTIONS, re.sub(r"^(?:/usr)?/s?bin/", "", title[2:].strip())
+    )
 
 
 def _combined_regex(rows: Rows) -> re.Pattern[str]:
     return re.compile("|".join(f"({regex})" for regex, _ in rows) or "(?!)", re.DOTALL)
 
 
-def _kind(regex: re.Pattern[str], rows: Rows, path: str) -> str:
+def _first_matching_kind(regex: re.Pattern[str], rows: Rows, path: str) -> str:
     match = regex.fullmatch(path)
     return rows[match.lastindex - 1][1] if match and match.lastindex else BY_CONTENT

@@ -14,21 +14,21 @@ from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
 from parsers.file_kinds import BundleFile
 from parsers.logs.convert_to_utc import DateClues, DatedLog, DatingParameters
-from parsers.logs.daylight_saving import HOUR, ClockChange, SecondPass, changes_between, jumps
+from parsers.logs.daylight_saving import HOUR, ClockChange, SecondOccurrenceZone, changes_between, jumps
 from parsers.logs.guess_year import (
     QuotedYear,
-    latest_undated,
+    latest_yearless_time,
     quoted_year,
     year_from_nearby_date,
     year_in_first_lines,
-    years_of,
+    year_shift_of,
 )
 from parsers.logs.timestamps_and_year_rollover import DAY, QUARTER_S, add_years, fixed_zone
 from parsers.logs.zone_alignment import Alignment, alignments
 
 _LOG_OVERHANG = 30 * DAY  # how long other logs may continue after a log whose year is known
 _QUARTER_US = QUARTER_S * SECOND
-_FIRST_EVENTS = 500  # of each log; they usually show that all nodes agree
+_SAMPLED_EVENTS = 500  # of each log; they usually show that all nodes agree
 
 
 @dataclass(eq=False)
@@ -37,83 +37,85 @@ class DatedFile:
 
     file: BundleFile
     zone: tzinfo
-    has_clue: bool = False  # some file indicates its zone
-    quoted: QuotedYear | None = None
+    has_zone_clue: bool = False  # some file indicates its zone
+    quoted_year: QuotedYear | None = None
     log: DatedLog | None = None
     events: list[Event] = field(default_factory=list)
-    is_after_repeat: bool = False  # the logs end in the repeated hour after daylight saving time ends
+    ends_in_repeated_hour: bool = False  # the logs end in the repeated hour after daylight saving time ends
 
     @property
     def document_zone(self) -> tzinfo:
         """The zone of the times in a status."""
-        return SecondPass(self.zone) if self.is_after_repeat else self.zone
+        return SecondOccurrenceZone(self.zone) if self.ends_in_repeated_hour else self.zone
 
 
 class BundleDates:
-    """Dates all files.  The zone comes from the user, else from the file, its node or the bundle, else it is `local`."""
+    """Dates all files.  The zone comes from the user, else from the file, its node or the bundle, else it is `local_zone`."""
 
     def __init__(
-        self, files: Sequence[BundleFile], chosen: tzinfo | None, local: tzinfo, aliases: Mapping[str, str]
+        self, files: Sequence[BundleFile], user_zone: tzinfo | None, local_zone: tzinfo, aliases: Mapping[str, str]
     ) -> None:
-        self.files = [DatedFile(file, chosen or local) for file in files]
-        self._chosen, self._local, self._aliases = chosen, local, aliases
+        self.files = [DatedFile(file, user_zone or local_zone) for file in files]
+        self._user_zone, self._local_zone, self._aliases = user_zone, local_zone, aliases
         self._logs = [dated for dated in self.files if dated.file.log is not None]
-        self._by_node: dict[str | None, DateClues] = defaultdict(DateClues)
-        self._all = DateClues()
-        self._guesses: list[int] = []  # dates that are not certain, but better than the age of a file
+        self._clues_by_node: dict[str | None, DateClues] = defaultdict(DateClues)
+        self._bundle_clues = DateClues()
+        self._guessed_dates: list[int] = []  # dates that are not certain, but better than the age of a file
         self._shifts: dict[str, int] = {}  # microseconds to add to the times of nodes
 
-    def date(self, readings: Readings, read_whole: Callable[[BundleFile], None]) -> None:
-        """Date all files and add the resulting notes to `readings`; `read_whole` re-reads a log completely."""
+    def date(self, readings: Readings, reread_log: Callable[[BundleFile], None]) -> None:
+        """Date all files and add the resulting notes to `readings`; `reread_log` re-reads a log completely."""
         self._gather_clues()
         for dated in self.files:
             zone = next(filter(None, (clues.zone() for clues in self._clues_for(dated))), None)
-            dated.zone, dated.has_clue = self._chosen or zone or self._local, zone is not None
+            dated.zone, dated.has_zone_clue = self._user_zone or zone or self._local_zone, zone is not None
         for dated in self._logs:
             if self._date_log(dated).has_wrong_section:
-                read_whole(dated.file)
+                reread_log(dated.file)
                 self._date_log(dated)
         readings.notes += self._follow_clock_change()
         self._make_events()
         readings.notes += self._align_nodes()
-        is_after_repeat = any(dated.log and dated.log.ends_in_second_pass() for dated in self._logs)
+        ends_in_repeated_hour = any(dated.log and dated.log.ends_in_second_occurrence() for dated in self._logs)
         for dated in self.files:
-            dated.is_after_repeat = is_after_repeat
+            dated.ends_in_repeated_hour = ends_in_repeated_hour
         self._note_guessed_year(readings)
         _note_ambiguous_dates([dated.file for dated in self._logs], readings)
 
     def _gather_clues(self) -> None:
         for dated in self._logs:
-            dated.quoted = quoted_year(dated.file.log) if dated.file.log else None
-        if not any(dated.file.clues.dates or (dated.quoted and dated.quoted.is_exact) for dated in self.files):
+            dated.quoted_year = quoted_year(dated.file.log) if dated.file.log else None
+        if not any(
+            dated.file.clues.dates or (dated.quoted_year and dated.quoted_year.is_exact) for dated in self.files
+        ):
             for dated in self._logs:
-                dated.quoted = year_in_first_lines(dated.file.head) or dated.quoted
-                if dated.quoted is None and dated.file.log:
-                    dated.quoted = year_from_nearby_date(dated.file.log, dated.file.head)
+                dated.quoted_year = year_in_first_lines(dated.file.head) or dated.quoted_year
+                if dated.quoted_year is None and dated.file.log:
+                    dated.quoted_year = year_from_nearby_date(dated.file.log, dated.file.head)
         for dated in self.files:
             file = dated.file
-            if dated.quoted and file.log and (latest_us := latest_undated(file.log)) is not None:
-                date = add_years(latest_us, dated.quoted.years) + _LOG_OVERHANG
-                (file.clues.dates if dated.quoted.is_exact else self._guesses).append(date)
-            for clues in (self._by_node[file.input.node], self._all):
+            if dated.quoted_year and file.log and (latest_us := latest_yearless_time(file.log)) is not None:
+                date = add_years(latest_us, dated.quoted_year.years) + _LOG_OVERHANG
+                (file.clues.dates if dated.quoted_year.is_exact else self._guessed_dates).append(date)
+            for clues in (self._clues_by_node[file.input.node], self._bundle_clues):
                 clues.add(file.clues.dates, [] if file.has_viewer_times else file.clues.offsets)
-        if not self._all.offsets:  # the zone of a viewer may be that of the nodes
-            self._all.add([], chain.from_iterable(dated.file.clues.offsets for dated in self.files))
+        if not self._bundle_clues.offsets:  # the zone of a viewer may be that of the nodes
+            self._bundle_clues.add([], chain.from_iterable(dated.file.clues.offsets for dated in self.files))
 
     def _clues_for(self, dated: DatedFile) -> tuple[DateClues, ...]:
-        return dated.file.clues, self._by_node[dated.file.input.node], self._all
+        return dated.file.clues, self._clues_by_node[dated.file.input.node], self._bundle_clues
 
     def collected_us(self, dated: DatedFile) -> int:
         """Return when a file was collected, or a little earlier, as a naive time."""
         if dates := next((clues.dates for clues in self._clues_for(dated) if clues.dates), None):
             return max(dates)
         modified_us = dated.file.modified_us()
-        return min(max(self._guesses, default=modified_us), modified_us)
+        return min(max(self._guessed_dates, default=modified_us), modified_us)
 
     def _date_log(self, dated: DatedFile) -> DatedLog:
         file = dated.file
         assert file.log is not None  # noqa: S101 - only logs come here
-        years = years_of(file.log, dated.quoted, self.collected_us(dated))
+        years = year_shift_of(file.log, dated.quoted_year, self.collected_us(dated))
         dating = DatingParameters(dated.zone, years, self._shifts, file.found.path, file.has_viewer_times)
         dated.log = DatedLog(file.log, file.input.node, dating, self._aliases)
         return dated.log
@@ -124,11 +126,11 @@ class BundleDates:
 
     def _follow_clock_change(self) -> list[str]:
         """Switch to a zone with daylight saving time if a log shows a transition that the current zone lacks."""
-        change = None if self._chosen else next(self._clock_changes(), None)
+        change = None if self._user_zone else next(self._clock_changes(), None)
         if change is None:
             return []
         for dated in self.files:
-            if not dated.has_clue or dated.zone.utcoffset(None) in change.offsets:
+            if not dated.has_zone_clue or dated.zone.utcoffset(None) in change.offsets:
                 dated.zone = change.zone
         for dated in self._logs:
             self._date_log(dated)
@@ -165,24 +167,30 @@ class BundleDates:
             self._aliases.get(host, host) for dated in self._logs if dated.file.log for host in dated.file.log.hosts
         }
         hosts |= {dated.file.input.node for dated in self._logs if dated.file.input.node}
-        movable = hosts - self._nodes_with_zone()
-        if len(hosts) <= 1 or not movable:
+        nodes_without_zone = hosts - self._nodes_with_zone()
+        if len(hosts) <= 1 or not nodes_without_zone:
             return []
-        first = alignments(chain.from_iterable(dated.events[:_FIRST_EVENTS] for dated in self._logs), movable)
-        if sum(not moved.shift_s for moved in first) >= min(len(movable), len(hosts) - 1):
+        sample_alignments = alignments(
+            chain.from_iterable(dated.events[:_SAMPLED_EVENTS] for dated in self._logs), nodes_without_zone
+        )
+        if sum(not alignment.shift_s for alignment in sample_alignments) >= min(
+            len(nodes_without_zone), len(hosts) - 1
+        ):
             return []
-        every = alignments(chain.from_iterable(dated.events for dated in self._logs), movable)
-        found = [moved for moved in every if moved.shift_s and not self._was_clock_set(moved.node)]
-        if not found:
+        all_alignments = alignments(chain.from_iterable(dated.events for dated in self._logs), nodes_without_zone)
+        shifted = [
+            alignment for alignment in all_alignments if alignment.shift_s and not self._was_clock_set(alignment.node)
+        ]
+        if not shifted:
             return []
-        self._shifts = {moved.node: moved.shift_s * SECOND for moved in found}
+        self._shifts = {alignment.node: alignment.shift_s * SECOND for alignment in shifted}
         for dated in self._logs:
             self._date_log(dated)
         self._make_events()
-        self._move_zones()
-        return [_alignment_note(moved) for moved in found]
+        self._shift_zones()
+        return [_alignment_note(alignment) for alignment in shifted]
 
-    def _move_zones(self) -> None:
+    def _shift_zones(self) -> None:
         """Update the zone of the shifted nodes' files, so that their statuses are shifted too."""
         for dated in self.files:
             if shift_us := self._shifts.get(dated.file.input.node or ""):
@@ -192,7 +200,7 @@ class BundleDates:
 
     def _nodes_with_zone(self) -> set[str | None]:
         """Return the nodes whose zone their own files show."""
-        nodes = set() if self._chosen else {node for node, clues in self._by_node.items() if clues.offsets}
+        nodes = set() if self._user_zone else {node for node, clues in self._clues_by_node.items() if clues.offsets}
         for dated in self._logs:
             if dated.file.log and dated.file.log.clock.offsets:
                 rows = zip(dated.events, dated.file.log.absolute, strict=True)
@@ -207,15 +215,17 @@ class BundleDates:
         return any(later < earlier - CLOCK_STEPPED_BACK for times in logs for earlier, later in pairwise(times))
 
     def _last_time(self, node: str | None) -> int:
-        lasts = (dated.events[-1] for dated in self._logs if dated.events and dated.file.input.node == node)
-        return max((event.time_us or 0 for event in lasts), default=0)
+        last_events = (dated.events[-1] for dated in self._logs if dated.events and dated.file.input.node == node)
+        return max((event.time_us or 0 for event in last_events), default=0)
 
     def _note_guessed_year(self, readings: Readings) -> None:
-        if not self._all.dates and any(dated.file.log and not all(dated.file.log.dated) for dated in self._logs):
+        if not self._bundle_clues.dates and any(
+            dated.file.log and not all(dated.file.log.dated) for dated in self._logs
+        ):
             readings.caveats.append(Phrase("the year is a guess"))
             readings.notes.append(
                 Phrase("The logs have no year. It is guessed from the date of an earlier failure that they mention.")
-                if self._guesses
+                if self._guessed_dates
                 else Phrase("The logs have no year. The year is inferred from the files' modification times.")
             )
 
@@ -250,17 +260,17 @@ def _changes_at(dated: DatedFile, before_us: int, after_us: int) -> list[ClockCh
     if offset is None or offset != later:  # the file's zone already has a transition at that time
         return []
     changes = [
-        change for change in changes_between(before_us, after_us) if offset in change.offsets or not dated.has_clue
+        change for change in changes_between(before_us, after_us) if offset in change.offsets or not dated.has_zone_clue
     ]
     return sorted(changes, key=lambda change: min(abs((known or timedelta(0)) - offset) for known in change.offsets))
 
 
-def _alignment_note(moved: Alignment) -> str:
-    minutes = abs(moved.shift_s) // 60
+def _alignment_note(alignment: Alignment) -> str:
+    minutes = abs(alignment.shift_s) // 60
     return Phrase(
         "The logs from {node} use a different time zone than those from {peer}, or its clock is wrong: its times are shifted by {shift}, so that {count} events that both logged coincide.",
-        node=moved.node,
-        peer=moved.peer,
-        shift=f"{'+' if moved.shift_s > 0 else '-'}{minutes // 60}:{minutes % 60:02} h",
-        count=moved.shared,
+        node=alignment.node,
+        peer=alignment.peer,
+        shift=f"{'+' if alignment.shift_s > 0 else '-'}{minutes // 60}:{minutes % 60:02} h",
+        count=alignment.shared,
     )

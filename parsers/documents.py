@@ -18,7 +18,7 @@ from ha_report.placement.cluster_model import ClusterModel
 from parsers.bundle_layouts import UNITS, UNRELATED, kind_of_section
 from parsers.configuration import cib_tree
 from parsers.logs.log_file import EXAMPLE_LENGTH, MAX_EXAMPLES
-from parsers.readers_by_format import READERS, SYSTEM_READERS, WITH_TIMES, pasted_outputs, reader_of
+from parsers.readers_by_format import FORMATS_WITH_TIMES, READERS, SYSTEM_READERS, pasted_outputs, reader_of
 from parsers.recognise import CLUSTER_CONF, HEAD_BYTES, HEADING, has_sections, text_format, xml_format
 from parsers.status import text as crm_mon_text
 from parsers.status import xml as crm_mon_xml
@@ -84,17 +84,17 @@ def _is_cut_off(text: str, known_format: str | None) -> bool:
 def _sections(text: str, document: ParsedDocument) -> Iterator[tuple[str, str]]:
     """Yield the text and kind of each relevant section, padded with empty lines to keep the line numbers."""
     headings = list(HEADING.finditer(text))
-    ends = [*[found.start() for found in headings[1:]], len(text)]
-    lines, counted, empty, has_units = 0, 0, 0, False
+    ends = [*[match.start() for match in headings[1:]], len(text)]
+    lines, counted_to, padding_lines, has_units = 0, 0, 0, False
     for heading, end in zip(headings, ends, strict=True):
         begin = heading.end()
         kind = kind_of_section(text[begin + 1 : min(end, begin + MAX_STATUS_LINE)].partition("\n")[0])
         has_units |= kind == UNITS
         if kind in (UNRELATED, UNITS):
             continue
-        lines += text.count("\n", counted, begin)
-        counted, empty = begin, empty + lines
-        if empty > _MAX_PADDING_LINES:
+        lines += text.count("\n", counted_to, begin)
+        counted_to, padding_lines = begin, padding_lines + lines
+        if padding_lines > _MAX_PADDING_LINES:
             document.damage = f"it has too many sections; the unread part begins on line {lines + 1}"
             return
         yield "\n" * lines + text[begin:end], kind
@@ -104,7 +104,7 @@ def _sections(text: str, document: ParsedDocument) -> Iterator[tuple[str, str]]:
 
 def _read_section(text: str, kind: str | None, file: str, time: NodeTime, document: ParsedDocument) -> None:
     if kind in SYSTEM_READERS:
-        arguments = (file, time) if kind in WITH_TIMES else (file,)
+        arguments = (file, time) if kind in FORMATS_WITH_TIMES else (file,)
         document.facts.append(reader_of(kind)(text.split("\n"), *arguments) if SYSTEM_READERS[kind] else SystemFacts())
         return
     zone = time.zone
@@ -135,10 +135,10 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
 def _system_facts(facts: Facts, known_format: str, lines: Sequence[str], file: str) -> list[Facts]:
     """Return the packages in a list of versions, or the mounts that appear below the output of df."""
     if isinstance(facts, VersionFacts):
-        found = tables.packages(facts)
+        system_facts = tables.packages(facts)
     else:
-        found = tables.mounts_among_disks(lines, file) if known_format == "disks" else SystemFacts()
-    return [found] if any(found) else []
+        system_facts = tables.mounts_in_disks_txt(lines, file) if known_format == "disks" else SystemFacts()
+    return [system_facts] if any(system_facts) else []
 
 
 def _without_comments(text: str) -> str:
@@ -148,7 +148,7 @@ def _without_comments(text: str) -> str:
 
 
 def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document: ParsedDocument) -> None:
-    tree, moment = _parsed_cib(data) if known_format == "cib" else (xml_tree.parse(data), None)
+    tree, model = _parsed_cib(data) if known_format == "cib" else (xml_tree.parse(data), None)
     document.damage = tree.error
     if tree.root is None:
         return
@@ -161,7 +161,7 @@ def _read_xml(data: bytes, known_format: str, file: str, zone: tzinfo, document:
         from parsers.configuration import cib_configuration, cib_snapshot  # noqa: PLC0415 - they load the scheduler
 
         configuration = cib_configuration.read(tree.root, file)
-        document.snapshots.append(cib_snapshot.with_settings(cib_snapshot.read(tree.root, file, moment), configuration))
+        document.snapshots.append(cib_snapshot.with_settings(cib_snapshot.read(tree.root, file, model), configuration))
         document.facts.append(configuration)
     else:
         document.snapshots.append(crm_mon_xml.read(tree.root, file, zone))
@@ -173,7 +173,7 @@ def _parsed_cib(data: bytes) -> tuple[xml_tree.XmlDocument, ClusterModel | None]
     from parsers.configuration import cib_snapshot  # noqa: PLC0415 - as above
 
     tree = xml_tree.parse(data)
-    return tree, cib_snapshot.moment_of(tree.root) if tree.root else None
+    return tree, cib_snapshot.cluster_model_of(tree.root) if tree.root else None
 
 
 def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
@@ -194,9 +194,9 @@ def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, 
     readings.snapshots += document.snapshots
     readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in document.facts]
     entry.undecoded_count += len(document.undecoded)
-    entry.undecoded += _examples(data, document.undecoded)
+    entry.undecoded += _undecoded_examples(data, document.undecoded)
 
 
-def _examples(data: bytes, places: list[Source]) -> Iterable[Evidence]:
-    lines = data.decode("utf-8", "replace").split("\n") if places else []
-    return (Evidence(*place, lines[place.line - 1].strip()[:EXAMPLE_LENGTH]) for place in places[:MAX_EXAMPLES])
+def _undecoded_examples(data: bytes, sources: list[Source]) -> Iterable[Evidence]:
+    lines = data.decode("utf-8", "replace").split("\n") if sources else []
+    return (Evidence(*place, lines[place.line - 1].strip()[:EXAMPLE_LENGTH]) for place in sources[:MAX_EXAMPLES])

@@ -44,10 +44,12 @@ from parsers.text.forms.html_page import HTML_PAGE
 from parsers.text.forms.wrapped import looks_wrapped
 from parsers.text.restored_text import RestoredText, restore
 
-HTML = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
+HTML_SKIP_REASON = "HTML: give the text or XML output of crm_mon (crm_mon -1, crm_mon --output-as=xml)"
 _DATE_SECTION = lazy_compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supportconfig
-_LINE = lazy_compile(rf"(?:(?<=^{PARTLY_READ}: line )|(?<=the rest begins on line ))\d+")  # at which reading ended
-_PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}  # formats
+_LINE_NUMBER_IN_REASON = lazy_compile(
+    rf"(?:(?<=^{PARTLY_READ}: line )|(?<=the rest begins on line ))\d+"
+)  # at which reading ended
+_PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}
 
 
 @dataclass(eq=False)
@@ -109,7 +111,7 @@ def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals:
     reason = found.unreadable or (f"{SAME_FILE_AS} {found.same_as}" if found.same_as else None)
     file.input.skipped = reason or _read_head(file, scratch, converts_journals=converts_journals)
     if file.input.skipped is None:
-        _recognise(file)
+        _set_format(file)
     return file
 
 
@@ -127,8 +129,8 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
         return None
     reason = WRITTEN_BY_HA_REPORT if reason is None and is_own_report(head) else reason
     # Our collector's titled files may quote HTML or JSON from a service's configuration; do not convert them.
-    may_have_form = head and reason in (None, BINARY) and not head.startswith(TITLE)
-    if scratch and may_have_form and (restored := restore(path, head, scratch)):
+    may_need_conversion = head and reason in (None, BINARY) and not head.startswith(TITLE)
+    if scratch and may_need_conversion and (restored := restore(path, head, scratch)):
         file.restored, file.found = restored, file.found._replace(path=restored.path)
         head, reason = read_head(restored.path)
         reason = reason if head else "contains only NUL bytes"
@@ -136,12 +138,12 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
     return reason
 
 
-def _recognise(file: BundleFile) -> None:
+def _set_format(file: BundleFile) -> None:
     """Set a text file's format from the bundle layout, or else from its content."""
     kind = file.found.kind
     if kind in (bundle_layouts.BY_CONTENT, bundle_layouts.OUTPUT):
         kind = system_format(file.head) or kind
-    if kind not in bundle_layouts.NO_FORMATS:
+    if kind not in bundle_layouts.NON_FORMAT_KINDS:
         file.input.format = kind
         return
     if kind == bundle_layouts.LOG:
@@ -152,7 +154,7 @@ def _recognise(file: BundleFile) -> None:
         return
     file.input.format = xml_format(file.head)
     if file.input.format == "html":
-        file.input.skipped = HTML
+        file.input.skipped = HTML_SKIP_REASON
     elif file.input.format is not None:
         file.has_snapshot = file.input.format != CLUSTER_CONF
     elif is_json(file.head) and formats_in(file.head, (MANIFEST,)):
@@ -184,14 +186,14 @@ def skip_own_reports(files: Sequence[BundleFile]) -> None:
 def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
     """Assign nodes to files from the bundle layout; return notes that name the collecting programs."""
     single_node_bundles: dict[Bundle, list[BundleFile]] = {}
-    others: set[bundle_layouts.Layout] = set()
+    cluster_layouts: set[bundle_layouts.Layout] = set()
     for file in files:
         bundle = next((bundle for bundle in reversed(file.found.bundles) if bundle.layout.node), None)
         if bundle is not None:
             single_node_bundles.setdefault(bundle, []).append(file)
         else:
-            others.update(bundle.layout for bundle in file.found.bundles)
-    notes = [f"{name}{GATHERED_BY}{layout.name}" for layout in bundle_layouts.LAYOUTS if layout in others][:1]
+            cluster_layouts.update(bundle.layout for bundle in file.found.bundles)
+    notes = [f"{name}{GATHERED_BY}{layout.name}" for layout in bundle_layouts.LAYOUTS if layout in cluster_layouts][:1]
     for bundle, bundle_files in single_node_bundles.items():
         node = _node_of(bundle.layout, bundle_files)
         for file in bundle_files:
@@ -218,8 +220,8 @@ def drop_command_output(file: BundleFile, log: ParsedLog) -> None:
             file.input.undecoded, file.input.undecoded_count = [], 0
     elif None in log.times and has_sections(file.head):
         untimed = {line for line, time_us in zip(log.lines, log.times, strict=True) if time_us is None}
-        answers = command_output_lines(untimed, file.found.path)
-        log.keep([index for index, line in enumerate(log.lines) if line not in answers])
+        output_lines = command_output_lines(untimed, file.found.path)
+        log.keep([index for index, line in enumerate(log.lines) if line not in output_lines])
         file.input.events = len(log.times)
 
 
@@ -269,10 +271,12 @@ def add_original_size(file: BundleFile) -> None:
     if file.restored is None or not file.input.bytes:
         return
     if HTML_PAGE.name in file.restored.forms and file.input.format is None and not file.input.events:
-        file.input.skipped = HTML
+        file.input.skipped = HTML_SKIP_REASON
     if file.input.skipped:
         original = file.restored.lines.original
-        file.input.skipped = _LINE.sub(lambda number: str(original(int(number[0]))), file.input.skipped)
+        file.input.skipped = _LINE_NUMBER_IN_REASON.sub(
+            lambda number: str(original(int(number[0]))), file.input.skipped
+        )
     file.input.bytes, file.input.lines = file.restored.size.bytes, file.restored.size.lines
     if file.restored.size.damage:
         file.input.skipped = f"{PARTLY_READ}: {file.restored.size.damage}"

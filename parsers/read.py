@@ -79,7 +79,7 @@ def read(
     _read_logs([file for file in files if file.log is not None], window, options)
     logs = [file.log for file in files if file.log is not None]
     event_limit.trim_events(logs, event_limit.MAX_EVENTS)
-    notes += event_limit.notes_of(logs, event_limit.MAX_EVENTS)
+    notes += event_limit.dropped_event_notes(logs, event_limit.MAX_EVENTS)
     notes += [
         f"{file.found.name}: its lines look broken, so parts of messages may be missing. Provide the file they were copied from."
         for file in files
@@ -90,7 +90,7 @@ def read(
     readings = Readings(
         inputs=[file.input for file in files],
         paths={file.found.name: file.found.path for file in files},
-        line_offsets={file.found.name: file.log.all_places() for file in files if file.log is not None},
+        line_offsets={file.found.name: file.log.all_line_offsets() for file in files if file.log is not None},
         fields_of=fields_of,
         notes=notes,
         line_maps={
@@ -106,9 +106,9 @@ def read(
         [dated.events for dated in dates.files if dated.file.found.kind != OUTPUT],
     )
     for rotated in _group_rotated(dates.files):
-        repeated = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
+        duplicates = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
         for dated in rotated:
-            _add_content(dated, repeated | quoted, dates.collected_us(dated), readings)
+            _add_content(dated, duplicates | quoted, dates.collected_us(dated), readings)
             _add_sudo_commands(dated, dates.collected_us(dated), aliases, readings)
             add_original_size(dated.file)
     _date_facts(files, readings)
@@ -154,7 +154,7 @@ def _skip_rotated_logs(files: list[BundleFile], window: ReadWindow) -> None:
 
 def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions) -> None:
     """Read the files that may be logs, each into its `log`."""
-    logs = [Log(file.found.path, file.input, _section(file, window)) for file in files]
+    logs = [Log(file.found.path, file.input, _section_to_read(file, window)) for file in files]
     for file, log in zip(files, read_logs(logs, options.jobs, options.on_read), strict=True):
         file.log = log
         drop_command_output(file, log)
@@ -162,7 +162,7 @@ def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions
         file.clues = clues_of(log)
 
 
-def _section(file: BundleFile, window: ReadWindow) -> LogSection | None:
+def _section_to_read(file: BundleFile, window: ReadWindow) -> LogSection | None:
     """Return the section of a log that may concern the window; None for the whole log."""
     try:
         if is_compressed(file.found.path):
@@ -174,20 +174,22 @@ def _section(file: BundleFile, window: ReadWindow) -> LogSection | None:
 
 def _set_nodes(files: Iterable[BundleFile], aliases: Mapping[str, str]) -> None:
     """Set the node of each file, by the name that the cluster uses."""
-    known = _known_nodes(files)
+    known_nodes = _known_nodes(files)
     for file in files:
-        node = file_node(file.found.folders, file.log, known) or file.layout_node or file.host_folder
+        node = file_node(file.found.folders, file.log, known_nodes) or file.layout_node or file.host_folder
         file.input.node = aliases.get(node or "", node)
 
 
 def _known_nodes(files: Iterable[BundleFile]) -> Counter[str]:
     """Return the hosts that wrote log lines, and the nodes whose state the logs report."""
-    known: Counter[str] = Counter()
+    known_nodes: Counter[str] = Counter()
     for file in files:
         if file.log is not None:
-            known.update(file.log.hosts)
-            known.update(event.node for event in file.log.event_fields if event.node and event.kind == "node-state")
-    return known
+            known_nodes.update(file.log.hosts)
+            known_nodes.update(
+                event.node for event in file.log.event_fields if event.node and event.kind == "node-state"
+            )
+    return known_nodes
 
 
 def _group_rotated(files: Iterable[DatedFile]) -> list[list[DatedFile]]:
@@ -200,14 +202,14 @@ def _group_rotated(files: Iterable[DatedFile]) -> list[list[DatedFile]]:
     return [sorted(group, key=lambda dated: file_order(dated.file.found.name)) for group in groups.values()]
 
 
-def _add_content(dated: DatedFile, repeated: set[Source], collected_us: int, readings: Readings) -> None:
-    """Add the content of a file to `readings`, except the `repeated` lines."""
+def _add_content(dated: DatedFile, duplicates: set[Source], collected_us: int, readings: Readings) -> None:
+    """Add the content of a file to `readings`, except the `duplicates` lines."""
     file = dated.file
     if file.input.skipped is not None and file.log is None:
         return
     if file.log is not None and dated.log is not None:
         readings.events += dated.events
-        readings.records += [record for record in dated.log.records() if record.source not in repeated]
+        readings.records += [record for record in dated.log.records() if record.source not in duplicates]
         file.input.events -= len(file.log.times) - len(dated.events)
         _add_log(file, file.log, dated.log, dated.events, readings)
     if file.found.bundles or file.input.node in file.found.folders:
@@ -223,7 +225,7 @@ def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, events: list
     readings.programs |= log.programs
     file.input.gaps_us = dated_log.gaps(events)
     file.input.first_time_us, file.input.last_time_us = dated_log.span()
-    if log.places.checkpoints and log.first is not None and not file.has_snapshot:
+    if log.line_offsets.checkpoints and log.first is not None and not file.has_snapshot:
         readings.counters[file.found.name] = _line_counter(file.found.path, log, dated_log.calendar).lines_before
 
 
@@ -250,23 +252,23 @@ def _is_unrelated_log(file: BundleFile, log: ParsedLog) -> bool:
 
 def _line_counter(path: Path, log: ParsedLog, calendar: LogCalendar) -> LineCounter:
     end = log.section.end if log.section is not None else log.input.bytes
-    return LineCounter(path, (*log.places.checkpoints, (end, log.input.lines)), calendar.instant)
+    return LineCounter(path, (*log.line_offsets.checkpoints, (end, log.input.lines)), calendar.instant)
 
 
 def _add_document(file: BundleFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:
     """Add the snapshots and facts in a file to `readings`."""
-    entry, found = file.input, list[Any]()
+    entry, all_facts = file.input, list[Any]()
     if not file.is_document and not has_sections(file.head):
         # People paste outputs into a log, and `systemctl status` prints the end of a log itself.
-        found = pasted_outputs(file.head.split("\n"), file.head, entry.path)
+        all_facts = pasted_outputs(file.head.split("\n"), file.head, entry.path)
     else:
         from parsers.documents import add_document, read_document  # noqa: PLC0415 - logs alone need none of its modules
 
         if file.is_document:
             add_document(file.found.path, entry, zone, collected_us, readings)
         else:  # a log of supportconfig, which may list the boots before its lines
-            found = read_document(file.head.encode(), None, entry.path, zone, collected_us).facts
-    readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in found]
+            all_facts = read_document(file.head.encode(), None, entry.path, zone, collected_us).facts
+    readings.facts += [FileFacts(entry.path, entry.node, None, facts) for facts in all_facts]
 
 
 def _date_facts(files: Iterable[BundleFile], readings: Readings) -> None:
@@ -295,6 +297,6 @@ def _date_facts(files: Iterable[BundleFile], readings: Readings) -> None:
 
 def _assign_facts_to_nodes(files: Iterable[BundleFile], readings: Readings) -> None:
     """Assign facts to the node that their directory is named after, if only a status mentions that node."""
-    known = Counter(node.name for snapshot in readings.snapshots for node in snapshot.nodes)
-    nodes = {file.found.name: file_node(file.found.folders, None, known) for file in files}
+    known_nodes = Counter(node.name for snapshot in readings.snapshots for node in snapshot.nodes)
+    nodes = {file.found.name: file_node(file.found.folders, None, known_nodes) for file in files}
     readings.facts = [facts._replace(node=facts.node or nodes[facts.file]) for facts in readings.facts]

@@ -7,11 +7,11 @@ from typing import Any
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import MachineFacts
 from parsers.bundle_layouts import UNITS
-from parsers.recognise import TEXTS, formats_in
+from parsers.recognise import TEXT_SIGNATURES, formats_in
 
 PACKAGE_LOG = "system-package-log"
 TITLE = b"# ha-report: "  # followed by the format's name, in the first line of our collector's files
-READERS = {row.format: row.reader for row in TEXTS}
+READERS = {row.format: row.reader for row in TEXT_SIGNATURES}
 # Formats of operating system files.  Most are identified by the bundle layout or their TITLE, not by their content.
 SYSTEM_READERS = {
     PACKAGE_LOG: "system.package_logs.read",
@@ -40,9 +40,9 @@ SYSTEM_READERS = {
     **dict.fromkeys(("system-bonds", "system-sar", "system-culprits", "system-jobs"), ""),
 }
 # The readers of these also take the node's time.
-WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")
+FORMATS_WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")
 # These outputs are also read when pasted into a log or below another output.
-_PASTED = ("drbd", "open-files", "processes", "sbd-settings", "units")
+_PASTED_FORMATS = ("drbd", "open-files", "processes", "sbd-settings", "units")
 
 _TIME = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
 # The title, or how the log of a package manager begins.
@@ -70,5 +70,5 @@ def system_format(head: str) -> str | None:
 
 def pasted_outputs(lines: Sequence[str], head: str, file: str, known_format: str | None = None) -> list[MachineFacts]:
     """Return the facts in command outputs that were pasted into a text of another format, `known_format`."""
-    found = [reader_of(name)(lines, file) for name in formats_in(head, _PASTED) if name != known_format]
-    return [facts for facts in found if any(facts)]
+    all_facts = [reader_of(name)(lines, file) for name in formats_in(head, _PASTED_FORMATS) if name != known_format]
+    return [facts for facts in all_facts if any(facts)]

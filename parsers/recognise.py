@@ -38,7 +38,7 @@ class FormatSignature(NamedTuple):
         return any(map(head.__contains__, self.words)) and re.search(self.regex, head, re.MULTILINE) is not None
 
 
-XML = (
+XML_SIGNATURES = (
     FormatSignature(
         "crm_mon-xml",
         r"<(?:crm_mon|pacemaker-result)\b",
@@ -76,7 +76,7 @@ _PS_CALL = r"[^\n]{0,255}[#$] *(?:sudo +)?(?:pstree\b|pgrep +-\w*[al])"
 IFCONFIG_HEADS = (
     "Link encap", "Protokoll", "Lien encap", "Encapsulamento do Link", "Zapouzdření", "kapseldus", "Länkenkaps", "リンク方法",
 )  # fmt: skip
-TEXTS = (
+TEXT_SIGNATURES = (
     FormatSignature("ip-addr", r"^\d+: [^\s:]+: <[A-Z][A-Z0-9_,-]*>", "2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500", (": <",), "network.reader.read"),
     FormatSignature("ifconfig", rf"^\S+ +(?:{'|'.join(IFCONFIG_HEADS)}):|^\S+: flags=\d+<", "eth0      Link encap:Ethernet  HWaddr 52:54:00:1A:2B:00", (*(f" {head}:" for head in IFCONFIG_HEADS), ": flags="), "network.reader.read"),
     FormatSignature("ip-neigh", r"^[0-9a-f.:]+ dev \S+ (?:lladdr \S+ )?(?:[A-Z]+|router [A-Z]+) *$", "192.168.100.102 dev eth0 lladdr 9a:0c:31:5b:1a:02 REACHABLE", (" dev ",), "network.reader.read"),
@@ -119,12 +119,12 @@ OWN_FILES = ("index.html", "report.json", "report.md", "postmortem.md", "events.
 
 
 # First bytes of files that people attach instead of text, what they are, and what to do.  Source: file(1), magic/Magdir.
-_UNPACK = "unpack it, and pass the folder"
+_UNPACK_ADVICE = "unpack it, and pass the folder"
 _PROVIDE_TEXT = "provide the text itself, copied from its source"
 _UNSUPPORTED_TYPES = (
-    (b"7z\xbc\xaf\x27\x1c", f"a 7z archive: {_UNPACK}"),
-    (b"Rar!\x1a\x07", f"a RAR archive: {_UNPACK}"),
-    (b"MSCF\0\0\0\0", f"a CAB archive: {_UNPACK}"),
+    (b"7z\xbc\xaf\x27\x1c", f"a 7z archive: {_UNPACK_ADVICE}"),
+    (b"Rar!\x1a\x07", f"a RAR archive: {_UNPACK_ADVICE}"),
+    (b"MSCF\0\0\0\0", f"a CAB archive: {_UNPACK_ADVICE}"),
     (b"%PDF-", "a PDF document: save its text as a file, and pass that (pdftotext -layout)"),
     (b"\x89PNG\r\n", f"an image (PNG): {_PROVIDE_TEXT}"),
     (b"\xff\xd8\xff", f"an image (JPEG): {_PROVIDE_TEXT}"),
@@ -147,8 +147,8 @@ def describe_unsupported(head: bytes) -> str | None:
         return "an office document (such as Word): save it as plain text, and pass that"
     if head[8:12] == b"WEBP" or head[4:12] in (b"ftypheic", b"ftypavif"):
         return f"an image: {_PROVIDE_TEXT}"
-    known = next((kind for magic, kind in _UNSUPPORTED_TYPES if head.startswith(magic)), None)
-    return known if b"\0" in head or head.startswith(b"%PDF-") else None
+    description = next((kind for magic, kind in _UNSUPPORTED_TYPES if head.startswith(magic)), None)
+    return description if b"\0" in head or head.startswith(b"%PDF-") else None
 
 
 def is_cluster_stopped(head: str) -> bool:
@@ -181,23 +181,25 @@ def xml_format(head: str) -> str | None:
     start = head.lstrip("\ufeff \t\r\n")
     if not start.startswith("<"):
         return None
-    return _first_matching_format(XML, start)
+    return _first_matching_format(XML_SIGNATURES, start)
 
 
 @lru_cache(maxsize=256)  # called before the logs are read, and again after them
 def text_format(head: str) -> str | None:
     """Return the format of a text that is neither a log nor a snapshot; None if no row matches."""
-    return _first_matching_format(TEXTS, head)
+    return _first_matching_format(TEXT_SIGNATURES, head)
 
 
 def formats_in(head: str, formats: Container[str]) -> list[str]:
     """Return which of `formats` occur in a text; people paste several outputs and logs into one file."""
-    return [row.format for row in TEXTS if row.format in formats and row.is_in(head)]
+    return [row.format for row in TEXT_SIGNATURES if row.format in formats and row.is_in(head)]
 
 
 def is_document(head: str, known_format: str | None) -> bool:
     """Return whether a file with this beginning and format contains a document other than a snapshot."""
-    return any(row.format == known_format for row in (*XML, *TEXTS) if row.format != "html") or has_sections(head)
+    return any(
+        row.format == known_format for row in (*XML_SIGNATURES, *TEXT_SIGNATURES) if row.format != "html"
+    ) or has_sections(head)
 
 
 def has_sections(head: str) -> bool:

@@ -55,16 +55,16 @@ def files_of(source: Path, name: str, unopened: Counter[str] | None = None) -> I
     source itself is a link, it is followed anywhere, since the user chose it.  Links in a directory are followed only
     within the directory.
     """
-    seen: dict[tuple[int, int], str] = {}
+    names_by_inode: dict[tuple[int, int], str] = {}
     if not source.is_dir():
-        yield _found_file(source, name or str(source), None, seen)
+        yield _found_file(source, name or str(source), None, names_by_inode)
         return
     root = source.resolve()
     for path, bundles in _walk(source):
         kinds = [bundle.kind_of(path) for bundle in bundles]
         is_unit_alias = UNITS in kinds and path.endswith(".service") and (source / path).is_symlink()
         if UNRELATED not in kinds and not is_unit_alias:
-            found = _found_file(source / path, str(Path(name, path)), root, seen)
+            found = _found_file(source / path, str(Path(name, path)), root, names_by_inode)
             yield found._replace(kind=kinds[-1] if kinds else BY_CONTENT, bundles=bundles)
         elif unopened is not None:
             unopened[bundles[0].top_level_entry(path)] += 1
@@ -74,8 +74,8 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
     """Yield the path of each file within `source`, with the bundles that contain it."""
     enclosing: dict[str, tuple[Bundle, ...]] = {}
     top = os.path.join(source, "")  # noqa: PTH118 - with a slash at its end
-    for here, folders, files in os.walk(top):
-        folder = f"{here[len(top) :]}/".lstrip("/")
+    for directory, folders, files in os.walk(top):
+        folder = f"{directory[len(top) :]}/".lstrip("/")
         bundles = enclosing.pop(folder, ())
         if layout := layout_of([*folders, *files]):
             bundles += (Bundle(folder, layout),)
@@ -84,7 +84,7 @@ def _walk(source: Path) -> Iterator[tuple[str, tuple[Bundle, ...]]]:
         yield from ((folder + name, bundles) for name in sorted(files))
 
 
-def _found_file(path: Path, name: str, root: Path | None, seen: dict[tuple[int, int], str]) -> FoundFile:
+def _found_file(path: Path, name: str, root: Path | None, names_by_inode: dict[tuple[int, int], str]) -> FoundFile:
     """Return a file with its earlier name if it was found before, or the reason if it cannot be opened."""
     try:
         if root and path.is_symlink() and root not in path.resolve(strict=True).parents:
@@ -96,7 +96,7 @@ def _found_file(path: Path, name: str, root: Path | None, seen: dict[tuple[int, 
             return FoundFile(path, name, unreadable="permission denied")
     except (OSError, RuntimeError) as problem:  # RuntimeError: a link that leads to itself, before Python 3.13
         return FoundFile(path, name, unreadable=getattr(problem, "strerror", None) or "a broken link")
-    first = seen.setdefault((status.st_dev, status.st_ino), name)
+    first = names_by_inode.setdefault((status.st_dev, status.st_ino), name)
     return FoundFile(path, name, same_as=None if first == name else first)
 
 
@@ -109,9 +109,9 @@ class MemberChoice:
     def __init__(self, needed: Collection[str] = ()) -> None:
         self.needed = needed  # otherwise unrelated files that relevant links point to
         self.unopened: Counter[str] = Counter()  # as `files_of` counts them, by paths within the archive
-        self._guessed: dict[str, Bundle] = {}  # by their directories
-        self._used: set[Bundle] = set()  # the bundles in which a member was skipped
-        self._latest: tuple[str, Bundle | None] = (
+        self._guessed_bundles: dict[str, Bundle] = {}  # by their directories
+        self._bundles_with_skips: set[Bundle] = set()  # the bundles in which a member was skipped
+        self._last_lookup: tuple[str, Bundle | None] = (
             "",
             None,
         )  # a directory and its bundle: members come directory by directory
@@ -119,12 +119,12 @@ class MemberChoice:
     def wants(self, path: str) -> bool:
         """Return whether to unpack a member; the path of a directory ends with a slash."""
         folder = path[: path.rfind("/") + 1]
-        if folder != self._latest[0] or self._latest[1] is None:
-            self._latest = folder, self._bundle_of(path)
-        bundle = self._latest[1]
+        if folder != self._last_lookup[0] or self._last_lookup[1] is None:
+            self._last_lookup = folder, self._bundle_of(path)
+        bundle = self._last_lookup[1]
         if bundle is None or bundle.kind_of(path) != UNRELATED or path in self.needed:
             return True
-        self._used.add(bundle)
+        self._bundles_with_skips.add(bundle)
         if path != folder:
             self.unopened[bundle.top_level_entry(path)] += 1
         return path == folder and bundle.top_level_entry(path) == path  # the top-level directories identify the layout
@@ -144,7 +144,7 @@ class MemberChoice:
         try:
             return all(
                 layout_of([entry.name for entry in (unpacked / bundle.folder).iterdir()]) == bundle.layout
-                for bundle in self._used
+                for bundle in self._bundles_with_skips
             )
         except (OSError, ValueError):
             return False
@@ -153,10 +153,12 @@ class MemberChoice:
         """Return the outermost bundle that seems to contain a path."""
         folder, parent = "", ""
         for name in path.split("/", _MAX_DEPTH)[:_MAX_DEPTH]:
-            if folder not in self._guessed and (layout := _guess_layout(parent, name, is_top=folder.count("/") <= 1)):
-                self._guessed[folder] = Bundle(folder, layout)
-            if folder in self._guessed:
-                return self._guessed[folder]
+            if folder not in self._guessed_bundles and (
+                layout := _guess_layout(parent, name, is_top=folder.count("/") <= 1)
+            ):
+                self._guessed_bundles[folder] = Bundle(folder, layout)
+            if folder in self._guessed_bundles:
+                return self._guessed_bundles[folder]
             folder, parent = f"{folder}{name}/", name
         return None
 
@@ -167,7 +169,7 @@ def _guess_layout(folder: str, name: str, *, is_top: bool) -> Layout | None:
 
     `Layout.signs` count only at the top of an archive, since directories named sys are common.
     """
-    named = [row for row in LAYOUTS if row.folder]
-    by_folder = (row for row in named if re.fullmatch(row.folder or "", folder))
-    by_name = (row for row in named if (is_top and name in row.signs) or re.fullmatch(row.marker, name))
+    candidates = [row for row in LAYOUTS if row.folder]
+    by_folder = (row for row in candidates if re.fullmatch(row.folder or "", folder))
+    by_name = (row for row in candidates if (is_top and name in row.signs) or re.fullmatch(row.marker, name))
     return next(by_folder, None) or next(by_name, None)

@@ -27,13 +27,13 @@ def milliseconds(text: str | None) -> int | None:
     return values.milliseconds(bare) if _TIME.fullmatch(bare) else None
 
 
-def full_score(text: str | None) -> str | None:
+def normalised_score(text: str | None) -> str | None:
     """Return a score with INFINITY spelled out, which the shell may shorten."""
-    found = _INFINITY.fullmatch(text or "")
-    return f"{found['sign'].replace('+', '')}INFINITY" if found else text or None
+    match = _INFINITY.fullmatch(text or "")
+    return f"{match['sign'].replace('+', '')}INFINITY" if match else text or None
 
 
-def operation(name: str, attributes: dict[str, str], source: Source) -> ConfiguredOperation:
+def build_operation(name: str, attributes: dict[str, str], source: Source) -> ConfiguredOperation:
     """Return an operation from its attributes, which are named as in a CIB."""
     return ConfiguredOperation(
         name,

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from ha_report.incident.model.configuration import Configuration
-from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, operation
+from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, build_operation
 from parsers.configuration.cib_constraints import read_colocation, read_location, read_order, read_ticket
 from parsers.configuration.cib_elements import CibDocument
 from parsers.text.xml_tree import XmlElement
@@ -99,7 +99,7 @@ def _add_operations(element: XmlElement, draft: ResourceDraft, document: CibDocu
             }
             for tag in ("instance_attributes", "meta_attributes"):
                 attributes = _settings(entry, tag, document).values | attributes
-            draft.operations.append(operation(entry.get("name") or "", attributes, document.source(entry)))
+            draft.operations.append(build_operation(entry.get("name") or "", attributes, document.source(entry)))
 
 
 def _read_properties(element: XmlElement, document: CibDocument) -> None:

@@ -6,7 +6,7 @@ Source: Pacemaker's xml/constraints-*.rng and rule-*.rng; crmsh's cliformat.py f
 from collections.abc import Iterator
 
 from ha_report.incident.model.configuration import Constraint
-from parsers.configuration.builder import full_score
+from parsers.configuration.builder import normalised_score
 from parsers.configuration.cib_elements import CibDocument
 from parsers.text.xml_tree import XmlElement
 
@@ -16,20 +16,25 @@ _EXPRESSIONS = ("expression", "date_expression", "rule", "rsc_expression", "op_e
 def read_location(element: XmlElement, document: CibDocument) -> None:
     """Read a location constraint; without a score of its own, it has that of its rules if they agree."""
     rules = list(element.findall("rule"))
-    scores = {full_score(rule.get("score") or rule.get("score-attribute")) for rule in rules}
-    score = full_score(element.get("score")) or (scores.pop() if len(scores) == 1 else None)
+    scores = {normalised_score(rule.get("score") or rule.get("score-attribute")) for rule in rules}
+    score = normalised_score(element.get("score")) or (scores.pop() if len(scores) == 1 else None)
     node = element.get("node")
     node_words = [f"{score}:" if score else "", node] if node else []
-    words = [*_subject(element), *_option(element, "role"), *node_words, *(f"rule {_rule(rule)}" for rule in rules)]
+    words = [
+        *_location_resources(element),
+        *_format_option(element, "role"),
+        *node_words,
+        *(f"rule {_format_rule(rule)}" for rule in rules),
+    ]
     _add_constraint(element, document, "location", words, score, node or _only_node(rules))
 
 
-def _subject(element: XmlElement) -> list[str]:
+def _location_resources(element: XmlElement) -> list[str]:
     """Return the resources of a location constraint, as the crm shell writes them."""
     if pattern := element.get("rsc-pattern"):
         return [f"/{pattern}/"]
-    sets = _sets(element)
-    return ["{", *sets, "}"] if sets else _resources(element)
+    sets = _format_sets(element)
+    return ["{", *sets, "}"] if sets else _resource_ids(element)
 
 
 def _only_node(rules: list[XmlElement]) -> str | None:
@@ -41,16 +46,16 @@ def _only_node(rules: list[XmlElement]) -> str | None:
     return expression.get("value") if tests_uname else None
 
 
-def _rule(rule: XmlElement) -> str:
+def _format_rule(rule: XmlElement) -> str:
     """Return a rule as the crm shell writes it."""
     score = rule.get("score") or rule.get("score-attribute")
     role = [f"$role={rule.get('role')}"] if rule.get("role") else []
-    link = f" {rule.get('boolean-op') or 'and'} "
-    expressions = (_expression(child) for child in rule.children if child.tag in _EXPRESSIONS)
-    return " ".join([*role, f"{score}:" if score else "", link.join(expressions)]).strip()
+    operator = f" {rule.get('boolean-op') or 'and'} "
+    expressions = (_format_expression(child) for child in rule.children if child.tag in _EXPRESSIONS)
+    return " ".join([*role, f"{score}:" if score else "", operator.join(expressions)]).strip()
 
 
-def _expression(element: XmlElement) -> str:
+def _format_expression(element: XmlElement) -> str:
     if element.tag == "expression":
         parts = [part for name in ("attribute", "operation", "value") if (part := element.get(name))]
         return " ".join(parts if element.get("value") else reversed(parts))
@@ -66,37 +71,46 @@ def _expression(element: XmlElement) -> str:
 
 def read_colocation(element: XmlElement, document: CibDocument) -> None:
     """Read which resources run together, or never together."""
-    score = full_score(element.get("score"))
-    pair = [_resource(element, "rsc", "rsc-role"), _resource(element, "with-rsc", "with-rsc-role")]
-    _add_constraint(element, document, "colocation", [f"{score}:" if score else "", *pair, *_sets(element)], score)
+    score = normalised_score(element.get("score"))
+    pair = [_id_and_role(element, "rsc", "rsc-role"), _id_and_role(element, "with-rsc", "with-rsc-role")]
+    _add_constraint(
+        element, document, "colocation", [f"{score}:" if score else "", *pair, *_format_sets(element)], score
+    )
 
 
 def read_order(element: XmlElement, document: CibDocument) -> None:
     """Read the order in which resources start, stop or are promoted."""
-    kind = element.get("kind") or full_score(element.get("score"))
-    pair = [_resource(element, "first", "first-action"), _resource(element, "then", "then-action")]
-    options = _option(element, "symmetrical")
-    _add_constraint(element, document, "order", [f"{kind}:" if kind else "", *pair, *_sets(element), *options], kind)
+    kind = element.get("kind") or normalised_score(element.get("score"))
+    pair = [_id_and_role(element, "first", "first-action"), _id_and_role(element, "then", "then-action")]
+    options = _format_option(element, "symmetrical")
+    _add_constraint(
+        element, document, "order", [f"{kind}:" if kind else "", *pair, *_format_sets(element), *options], kind
+    )
 
 
 def read_ticket(element: XmlElement, document: CibDocument) -> None:
     """Read which resources may run only while this cluster has a ticket."""
-    options = _option(element, "loss-policy")
-    words = [f"{element.get('ticket') or ''}:", _resource(element, "rsc", "rsc-role"), *_sets(element), *options]
+    options = _format_option(element, "loss-policy")
+    words = [
+        f"{element.get('ticket') or ''}:",
+        _id_and_role(element, "rsc", "rsc-role"),
+        *_format_sets(element),
+        *options,
+    ]
     _add_constraint(element, document, "ticket", words, None)
 
 
-def _resource(element: XmlElement, id_name: str, role_name: str) -> str:
+def _id_and_role(element: XmlElement, id_name: str, role_name: str) -> str:
     """Return `id:role`, or the part of it that the element has."""
     return ":".join(part for name in (id_name, role_name) if (part := element.get(name)))
 
 
-def _option(element: XmlElement, name: str) -> list[str]:
+def _format_option(element: XmlElement, name: str) -> list[str]:
     return [f"{name}={value}"] if (value := element.get(name)) else []
 
 
-def _sets(element: XmlElement) -> list[str]:
-    """Return the resource sets of a constraint; brackets enclose those whose order is free."""
+def _format_sets(element: XmlElement) -> list[str]:
+    """Return the resource sets of a constraint in crm shell syntax; sets with sequential=false are in brackets."""
     parts: list[str] = []
     for resource_set in element.findall("resource_set"):
         suffix = resource_set.get("role") or resource_set.get("action")
@@ -110,7 +124,7 @@ def _members(resource_set: XmlElement) -> Iterator[str]:
     return (name for entry in resource_set.findall("resource_ref") if (name := entry.get("id")))
 
 
-def _resources(element: XmlElement) -> list[str]:
+def _resource_ids(element: XmlElement) -> list[str]:
     named = [element.get(name) or "" for name in ("rsc", "with-rsc", "first", "then")]
     in_sets = [name for resource_set in element.findall("resource_set") for name in _members(resource_set)]
     return [name for name in (*named, *in_sets) if name]
@@ -121,7 +135,7 @@ def _add_constraint(
 ) -> None:
     words = ["rsc_ticket" if kind == "ticket" else kind, element.get("id") or "", *words]
     text = " ".join(word for word in words if word)
-    resources = tuple(_resources(element))
+    resources = tuple(_resource_ids(element))
     document.builder.constraints.append(
         Constraint(element.get("id"), kind, score, text, resources, node, document.source(element))
     )

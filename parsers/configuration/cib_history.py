@@ -30,25 +30,29 @@ def fail_counts(attributes: dict[str, dict[str, str]], thresholds: dict[str, str
     latest: dict[tuple[str, str], str] = {}
     settings = ((node, name, value) for node, pairs in attributes.items() for name, value in pairs.items())
     for node, name, value in settings:
-        found = _FAIL_ATTRIBUTE.fullmatch(name)
-        if found and found["what"] == "last-failure":
-            key = (found["resource"], node)
+        match = _FAIL_ATTRIBUTE.fullmatch(name)
+        if match and match["what"] == "last-failure":
+            key = (match["resource"], node)
             latest[key] = max(latest.get(key, ""), value, key=lambda text: integer(text) or 0)
-        elif found and (count := fail_count(value)):
-            counts.setdefault((found["resource"], node), []).append(count)
+        elif match and (count := fail_count(value)):
+            counts.setdefault((match["resource"], node), []).append(count)
     return [
         FailCount(
-            resource, node, _sum(values), thresholds.get(resource.partition(":")[0]), latest.get((resource, node))
+            resource,
+            node,
+            _sum_of_counts(values),
+            thresholds.get(resource.partition(":")[0]),
+            latest.get((resource, node)),
         )
         for (resource, node), values in counts.items()
     ]
 
 
-def _sum(values: list[str]) -> str:
+def _sum_of_counts(values: list[str]) -> str:
     return INFINITY if INFINITY in values else str(sum(map(int, values)))
 
 
-def _entries(root: XmlElement, names: Mapping[str, str]) -> Iterator[tuple[XmlElement, XmlElement, str | None]]:
+def _history_entries(root: XmlElement, names: Mapping[str, str]) -> Iterator[tuple[XmlElement, XmlElement, str | None]]:
     """Yield each entry of the history with its resource and node; `names` has the nodes' names by their ids."""
     for state in root.iter("node_state"):
         node = state.get("uname") or names.get(state.get("id") or "")
@@ -58,22 +62,22 @@ def _entries(root: XmlElement, names: Mapping[str, str]) -> Iterator[tuple[XmlEl
 
 def failed_operations(root: XmlElement, names: Mapping[str, str], file: str) -> list[OperationRecord]:
     """Return a record for each failure in the history."""
-    return [record for entry in _entries(root, names) if (record := _record(*entry, file)) is not None]
+    return [record for entry in _history_entries(root, names) if (record := _failure_record(*entry, file)) is not None]
 
 
 def last_actions(root: XmlElement, names: Mapping[str, str], file: str) -> dict[tuple[str, str], LastAction | None]:
     """Return the last start, stop or change of role that succeeded, for each resource and node in the history."""
-    found: dict[tuple[str, str], LastAction | None] = {}
-    for entry, resource, node in _entries(root, names):
-        place, operation = (base_name(resource.get("id") or ""), node or ""), entry.get("operation") or ""
-        known = found.setdefault(place, None)
+    actions: dict[tuple[str, str], LastAction | None] = {}
+    for entry, resource, node in _history_entries(root, names):
+        key, operation = (base_name(resource.get("id") or ""), node or ""), entry.get("operation") or ""
+        previous = actions.setdefault(key, None)
         if operation in _ACTIONS and integer(entry.get("rc-code")) == OcfRc.OK:
             time_us = epoch_us(entry.get("last-rc-change"))
-            if time_us is not None and (known is None or time_us >= known.time_us):
+            if time_us is not None and (previous is None or time_us >= previous.time_us):
                 took_ms, is_unit = integer(entry.get("exec-time")) or 0, resource.get("class") == "systemd"
                 is_dated_by_end = is_unit and entry.get("last-run") != entry.get("last-rc-change")
-                found[place] = LastAction(time_us, operation, Source(file, entry.line), took_ms, is_dated_by_end)
-    return found
+                actions[key] = LastAction(time_us, operation, Source(file, entry.line), took_ms, is_dated_by_end)
+    return actions
 
 
 def last_operation_us(root: XmlElement) -> int | None:
@@ -82,12 +86,12 @@ def last_operation_us(root: XmlElement) -> int | None:
     return epoch_us(str(latest))
 
 
-def _record(entry: XmlElement, resource: XmlElement, node: str | None, file: str) -> OperationRecord | None:
+def _failure_record(entry: XmlElement, resource: XmlElement, node: str | None, file: str) -> OperationRecord | None:
     """Return the record of a failure; None for any other result."""
-    rc, status, expected = integer(entry.get("rc-code")), integer(entry.get("op-status")), _expected(entry)
+    rc, status, expected = integer(entry.get("rc-code")), integer(entry.get("op-status")), _expected_rc(entry)
     if rc == expected and status == 0:  # nearly all entries
         return None
-    name, operation, interval_ms = _operation(entry, resource)
+    name, operation, interval_ms = _operation_key(entry, resource)
     if not operation or not is_failure(operation, interval_ms, rc, status, expected):
         return None
     if is_masked_probe(operation, interval_ms, rc, status_text(status)):
@@ -99,14 +103,14 @@ def _record(entry: XmlElement, resource: XmlElement, node: str | None, file: str
     )  # fmt: skip
 
 
-def _expected(entry: XmlElement) -> int | None:
+def _expected_rc(entry: XmlElement) -> int | None:
     """Return the result that the transition expected."""
     key = entry.get("transition-key") or (entry.get("transition-magic") or "").partition(";")[2]
-    found = _TRANSITION_KEY.fullmatch(key)
-    return int(found["expected"]) if found and int(found["expected"]) >= 0 else None
+    match = _TRANSITION_KEY.fullmatch(key)
+    return int(match["expected"]) if match and int(match["expected"]) >= 0 else None
 
 
-def _operation(entry: XmlElement, resource: XmlElement) -> tuple[str, str, int]:
+def _operation_key(entry: XmlElement, resource: XmlElement) -> tuple[str, str, int]:
     """Return resource, operation and interval; the entry's id (`X_last_failure_0`) may not contain them."""
     key = split_key(entry.get("operation_key"))
     if key is not None:

@@ -34,7 +34,7 @@ from parsers.status.printed_times import epoch_us
 from parsers.text.xml_tree import XmlElement
 
 # The role that crm_mon shows while an operation has not ended.
-_PENDING = {
+_PENDING_ROLES = {
     "start": "Starting",
     "stop": "Stopping",
     "promote": "Promoting",
@@ -45,33 +45,42 @@ _PENDING = {
 _OLD_NAMES = {"dc_version": "dc-version", "cluster_name": "cluster-name"}  # of Heartbeat 2
 
 
-def moment_of(root: XmlElement) -> ClusterModel:
+def cluster_model_of(root: XmlElement) -> ClusterModel:
     """Return the state of the cluster in a CIB, which does not depend on the file that holds it."""
     time = utc(epoch_us(root.get("execution-date")) or cib_history.last_operation_us(root))
-    return read_cluster(IndexedCib(cib_tree.completed(root)), time or datetime.now(timezone.utc))
+    return read_cluster(IndexedCib(cib_tree.as_complete_cib(root)), time or datetime.now(timezone.utc))
 
 
-def read(root: XmlElement, file: str, moment: ClusterModel | None = None) -> Snapshot:
-    """Return the snapshot in a CIB or a part of it, such as its status section; `moment` is its state, if that is known."""
-    moment = moment or moment_of(root)
+def read(root: XmlElement, file: str, model: ClusterModel | None = None) -> Snapshot:
+    """Return the snapshot in a CIB or a part of it, such as its status section.
+
+    `model` is the result of `cluster_model_of`, if the caller has it already.
+    """
+    model = model or cluster_model_of(root)
     snapshot = Snapshot(file, "cib", epoch_us(root.get("execution-date")))
     snapshot.last_operation_us = cib_history.last_operation_us(root)
-    snapshot.cluster = _facts(moment, root)
-    snapshot.nodes = [_node(node) for node in moment.nodes if _is_listed(node)]
-    snapshot.node_ids = {node.name: node.id for node in moment.nodes}
-    snapshot.attributes = {node.name: pairs for node in moment.nodes if (pairs := _attributes(node))}
-    primitives = [part for top in moment.resources for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
-    snapshot.agents = {base_name(part.id): agent for part in primitives if (agent := agent_of(part.element))}
-    if moment.document.section("configuration", "resources") is not None:
-        snapshot.resources = list(dict.fromkeys(state for part in primitives for state in _states(part)))
+    snapshot.cluster = _cluster_facts(model, root)
+    snapshot.nodes = [_node_state(node) for node in model.nodes if _is_listed_by_crm_mon(node)]
+    snapshot.node_ids = {node.name: node.id for node in model.nodes}
+    snapshot.attributes = {node.name: pairs for node in model.nodes if (pairs := _attributes(node))}
+    primitives = [
+        primitive for top in model.resources for primitive in top.walk() if primitive.kind == ResourceKind.PRIMITIVE
+    ]
+    snapshot.agents = {
+        base_name(primitive.id): agent for primitive in primitives if (agent := agent_of(primitive.element))
+    }
+    if model.document.section("configuration", "resources") is not None:
+        snapshot.resources = list(
+            dict.fromkeys(state for primitive in primitives for state in _resource_states(primitive))
+        )
     snapshot.fail_counts = cib_history.fail_counts(snapshot.attributes, _thresholds(primitives))
-    names = {node.id: node.name for node in moment.nodes}
+    names = {node.id: node.name for node in model.nodes}
     snapshot.operations = cib_history.failed_operations(root, names, file)
     snapshot.last_actions = cib_history.last_actions(root, names, file)
     snapshot.revision, snapshot.tickets = _revision(root, file), tuple(_tickets(root, file))
     snapshot.is_cut_off = cib_tree.is_cut_off(root)
-    shown = {state.get("uname") for state in root.iter("node_state") if not state.is_cut_off}
-    return _restrict_to_nodes(shown, snapshot) if snapshot.is_cut_off or not shown else snapshot
+    nodes_with_state = {state.get("uname") for state in root.iter("node_state") if not state.is_cut_off}
+    return _restrict_to_nodes(nodes_with_state, snapshot) if snapshot.is_cut_off or not nodes_with_state else snapshot
 
 
 def with_settings(snapshot: Snapshot, configuration: Configuration) -> Snapshot:
@@ -115,25 +124,25 @@ def _restrict_to_nodes(nodes: set[str | None], snapshot: Snapshot) -> Snapshot:
         for state in snapshot.resources
         if state.node in nodes or state.id not in running
     )
-    known = nodes - {node.name for node in snapshot.nodes if "remote" in node.roles and node.state != "online"}
+    known_nodes = nodes - {node.name for node in snapshot.nodes if "remote" in node.roles and node.state != "online"}
     return replace(
         snapshot,
         cluster=snapshot.cluster if nodes else replace(snapshot.cluster, quorum=None),
-        nodes=[node if node.name in known else node._replace(state=None) for node in snapshot.nodes],
+        nodes=[node if node.name in known_nodes else node._replace(state=None) for node in snapshot.nodes],
         resources=list(dict.fromkeys(resources)),
     )
 
 
-def _facts(moment: ClusterModel, root: XmlElement) -> ClusterFacts:
+def _cluster_facts(model: ClusterModel, root: XmlElement) -> ClusterFacts:
     name, stack, version = (
-        None if (value := option(moment.options, key)) is None else str(value)
+        None if (value := option(model.options, key)) is None else str(value)
         for key in ("cluster-name", "cluster-infrastructure", "dc-version")
     )
     quorum = root.get("have-quorum")
     return ClusterFacts(
         name=name,
         stack=stack,
-        dc=next((node.name for node in moment.nodes if _is_dc(node)), None),
+        dc=next((node.name for node in model.nodes if _is_dc(node)), None),
         quorum=None if quorum is None else is_true(quorum),
         versions={_program(root, version): version} if version else {},
     )
@@ -150,12 +159,12 @@ def _is_dc(node: Node) -> bool:
     return node.attributes.get("#is_dc") == "true"
 
 
-def _is_listed(node: Node) -> bool:
+def _is_listed_by_crm_mon(node: Node) -> bool:
     """Return whether crm_mon lists a node; a guest node is listed only while it is online."""
     return node.online or not node.is_guest
 
 
-def _node(node: Node) -> NodeState:
+def _node_state(node: Node) -> NodeState:
     flags = NodeFlags(node.online, node.unclean, node.pending, node.standby, node.maintenance, node.standby_on_fail)
     kind = ("guest" if node.is_guest else "remote",) if node.is_remote else ()
     return NodeState(node.name, flags.state, ("DC", *kind) if _is_dc(node) else kind)
@@ -170,18 +179,18 @@ def _attributes(node: Node) -> dict[str, str]:
     }
 
 
-def _name(resource: Resource) -> str:
+def _display_id(resource: Resource) -> str:
     """Return the id that crm_mon shows: instances of an anonymous clone have no number."""
     return resource.id if resource.unique else resource.element.attrib["id"]
 
 
-def _states(resource: Resource) -> Iterator[ResourceState]:
+def _resource_states(resource: Resource) -> Iterator[ResourceState]:
     """Yield a state for each node on which a primitive is active, or one for a primitive that is stopped."""
     if resource.removed and not resource.active_on:
         return
     container = resource.outermost if resource.is_bundled else resource.parent
     state = ResourceState(
-        id=_name(resource),
+        id=_display_id(resource),
         agent=agent_of(resource.element),
         role=_role(resource),
         parent=None if container is None else container.element.attrib["id"],
@@ -200,13 +209,13 @@ def _role(resource: Resource) -> str:
     role = max(resource.role, Role.STARTED)
     if role == Role.STARTED and resource.top.promotable:
         role = Role.UNPROMOTED
-    return _PENDING.get(resource.pending_action or "", role.name.capitalize())
+    return _PENDING_ROLES.get(resource.pending_action or "", role.name.capitalize())
 
 
 def _thresholds(primitives: list[Resource]) -> dict[str, str]:
     """Return resource id -> migration-threshold, where it is set."""
     return {
-        part.element.attrib["id"]: str(part.meta["migration-threshold"])
-        for part in primitives
-        if "migration-threshold" in part.meta
+        primitive.element.attrib["id"]: str(primitive.meta["migration-threshold"])
+        for primitive in primitives
+        if "migration-threshold" in primitive.meta
     }

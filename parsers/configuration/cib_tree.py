@@ -10,7 +10,7 @@ from parsers.text import xml_tree
 _END = b"</cib>"
 _SECTIONS = ("crm_config", "nodes", "resources", "constraints", "rsc_defaults", "op_defaults", "tags", "fencing-topology", "alerts", "acls")  # fmt: skip
 # Attributes in which Heartbeat 2 has an underscore.
-_RENAMED = {
+_HEARTBEAT_ATTRIBUTES = {
     name.replace("-", "_"): name
     for name in ("have-quorum", "dc-uuid", "call-id", "rc-code", "op-status", "transition-key", "transition-magic")
 }
@@ -31,7 +31,7 @@ def read(path: Path) -> Element | None:
         end = data.find(_END, begin)
         data = b"\n" * data.count(b"\n", 0, begin) + data[begin : end + len(_END) if end >= 0 else None]
     root = xml_tree.parse(data).root
-    return completed(root) if root is not None and root.tag == "cib" and not is_cut_off(root) else None
+    return as_complete_cib(root) if root is not None and root.tag == "cib" and not is_cut_off(root) else None
 
 
 def is_cut_off(root: xml_tree.XmlElement) -> bool:
@@ -39,14 +39,16 @@ def is_cut_off(root: xml_tree.XmlElement) -> bool:
     return (root.find("status") or root).is_cut_off
 
 
-def completed(root: xml_tree.XmlElement) -> Element:
+def as_complete_cib(root: xml_tree.XmlElement) -> Element:
     """Return a CIB of any version, or a part of one, in the shape that the scheduler reads.
 
     The attributes of Heartbeat 2 also get their later names, in `root` itself.
     """
     for element in root.iter("cib", "lrm_rsc_op"):
-        if not _RENAMED.keys().isdisjoint(element.attrib):
-            element.attrib |= {new: element.attrib[old] for old, new in _RENAMED.items() if old in element.attrib}
+        if not _HEARTBEAT_ATTRIBUTES.keys().isdisjoint(element.attrib):
+            element.attrib |= {
+                new: element.attrib[old] for old, new in _HEARTBEAT_ATTRIBUTES.items() if old in element.attrib
+            }
     sections: dict[str, Element] = {section.tag: section for section in reversed(list(root.iter(*_SECTIONS)))}
     states: list[Element] = list(root.iter("node_state"))
     if "nodes" not in sections:

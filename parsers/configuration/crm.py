@@ -15,7 +15,7 @@ from parsers.configuration.builder import (
     ConfigurationBuilder,
     ResourceDraft,
     Settings,
-    operation,
+    build_operation,
     without_role,
 )
 from parsers.configuration.cib_elements import CibDocument
@@ -51,30 +51,30 @@ class _CrmDocument(ConfigurationBuilder):
 
 def read(lines: Sequence[str], file: str) -> Configuration:
     """Return the configuration in the lines."""
-    unknown: list[int] = []
-    all_statements = statements(lines, unknown)
+    unknown_lines: list[int] = []
+    all_statements = statements(lines, unknown_lines)
     document = _CrmDocument(file)
     for statement in all_statements:
-        _add_references(statement, document)
+        _index_reference_targets(statement, document)
     for statement in all_statements:
         if not _read_statement(statement, document):
-            unknown += [line for line, _ in statement.pieces]
-    document.undecoded = [document.source(line) for line in sorted(unknown)]
+            unknown_lines += [line for line, _ in statement.pieces]
+    document.undecoded = [document.source(line) for line in sorted(unknown_lines)]
     return document.build()
 
 
-def _add_references(statement: CrmStatement, document: _CrmDocument) -> None:
+def _index_reference_targets(statement: CrmStatement, document: _CrmDocument) -> None:
     """Collect the settings to which other statements may refer."""
     if statement.keyword == "xml":
         return
     parts = sections(statement.words)
     owner = parts[0].words[0].text if parts[0].words else ""
     operations = [part for part in parts if part.name in ("op", "op_params", "op_meta")]
-    for name in (owner, *(_id(part.words) for part in parts if part.name == "operations")):
+    for name in (owner, *(_id_value(part.words) for part in parts if part.name == "operations")):
         if name and operations:
             document.operations.setdefault(name, operations)
     for part in parts[1:]:
-        if name := _id(part.words):
+        if name := _id_value(part.words):
             document.sets.setdefault(name, part.words)
         for word in part.words:
             before, colon, pair = word.text.partition(":")
@@ -82,7 +82,7 @@ def _add_references(statement: CrmStatement, document: _CrmDocument) -> None:
                 document.pairs[before[1:]] = word._replace(text=pair)
 
 
-def _id(words: Sequence[Word], name: str = "$id") -> str | None:
+def _id_value(words: Sequence[Word], name: str = "$id") -> str | None:
     return next((pair[1] for word in words if (pair := word.pair) and pair[0] == name), None)
 
 
@@ -98,9 +98,9 @@ def _read_statement(statement: CrmStatement, document: _CrmDocument) -> bool:
     if keyword == "node":
         return _read_node(words, document)
     if keyword in CONSTRAINTS:
-        found = constraint(statement, words, document.source(statement.line))
-        document.constraints.append(found)
-        return bool(found.resources or found.score)
+        parsed = constraint(statement, words, document.source(statement.line))
+        document.constraints.append(parsed)
+        return bool(parsed.resources or parsed.score)
     if keyword == "property":
         _read_properties(words, document)
     else:
@@ -170,11 +170,11 @@ def _add_operations(parts: Sequence[CrmSection], draft: ResourceDraft, document:
     """Add the operations, including those of another resource to which the statement refers."""
     for part in parts:
         if part.name == "operations":
-            _add_listed(document.operations.get(_id(part.words, "$id-ref") or "", []), draft, document)
-    _add_listed(parts, draft, document)
+            _add_op_sections(document.operations.get(_id_value(part.words, "$id-ref") or "", []), draft, document)
+    _add_op_sections(parts, draft, document)
 
 
-def _add_listed(parts: Sequence[CrmSection], draft: ResourceDraft, document: _CrmDocument) -> None:
+def _add_op_sections(parts: Sequence[CrmSection], draft: ResourceDraft, document: _CrmDocument) -> None:
     operations: list[tuple[CrmSection, Settings]] = []
     for part in parts:
         if part.name == "op" and part.words:
@@ -183,7 +183,7 @@ def _add_listed(parts: Sequence[CrmSection], draft: ResourceDraft, document: _Cr
         elif part.name in ("op_params", "op_meta") and operations:
             _add_pairs(operations[-1][1], part.words, document)
     for part, settings in operations:
-        draft.operations.append(operation(part.words[0].text, settings.values, document.source(part.line)))
+        draft.operations.append(build_operation(part.words[0].text, settings.values, document.source(part.line)))
 
 
 def _add_pairs(settings: Settings, words: Sequence[Word], document: _CrmDocument, *, has_rule: bool = False) -> None:
@@ -219,7 +219,7 @@ def _add_pair(settings: Settings, word: Word | None, document: _CrmDocument, *, 
 def _read_properties(words: Sequence[Word], document: _CrmDocument) -> None:
     """Read a set of cluster properties, named `id:` or `$id="id"`."""
     first = words[0].text
-    name = first[:-1] if first.endswith(":") else _id(words) or BOOTSTRAP_OPTIONS
+    name = first[:-1] if first.endswith(":") else _id_value(words) or BOOTSTRAP_OPTIONS
     settings = Settings()
     _add_pairs(settings, words, document)
     document.property_sets.append((name, settings))

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Source
-from parsers.configuration.builder import full_score, without_role
+from parsers.configuration.builder import normalised_score, without_role
 from parsers.configuration.crm_syntax import CrmStatement, Word, rule_end
 
 _KINDS = {"collocation": "colocation", "rsc_ticket": "ticket"}  # where the keyword is not the kind
@@ -33,14 +33,14 @@ def constraint(statement: CrmStatement, words: Sequence[Word], source: Source) -
     """Return the constraint in a statement; `words` are those after its keyword, at least one."""
     kind = _KINDS.get(statement.keyword, statement.keyword)
     if kind == "location":
-        return _location(statement, words, source)
-    scored = len(words) > 1 and _is_score(words[1])
-    score = full_score(words[1].text[:-1]) if scored and kind != "ticket" else None
-    resources = _resource_ids(words[2 if scored else 1 :])
+        return _location_constraint(statement, words, source)
+    has_score = len(words) > 1 and _is_score(words[1])
+    score = normalised_score(words[1].text[:-1]) if has_score and kind != "ticket" else None
+    resources = _resource_ids(words[2 if has_score else 1 :])
     return Constraint(words[0].text, kind, score, statement.text, resources, None, source)
 
 
-def _location(statement: CrmStatement, words: Sequence[Word], source: Source) -> Constraint:
+def _location_constraint(statement: CrmStatement, words: Sequence[Word], source: Source) -> Constraint:
     rest = words[1:]
     end = next(
         (index for index, word in enumerate(rest) if word.pair or _is_score(word) or word.text == "rule"), len(rest)
@@ -65,7 +65,7 @@ def _resource_ids(words: Sequence[Word]) -> tuple[str, ...]:
 
 
 def _first_score(words: Sequence[Word]) -> str | None:
-    return next((full_score(word.text[:-1]) for word in words if _is_score(word)), None)
+    return next((normalised_score(word.text[:-1]) for word in words if _is_score(word)), None)
 
 
 def _node_after_score(words: Sequence[Word]) -> str | None:
@@ -78,17 +78,17 @@ def _rules(words: Sequence[Word]) -> Iterator[_Rule]:
     while position < len(words):
         if words[position].text.lower() == "rule":
             end = rule_end(words, position + 1)
-            yield _rule(words[position + 1 : end])
+            yield _parse_rule(words[position + 1 : end])
             position = end
         else:
             position += 1
 
 
-def _rule(words: Sequence[Word]) -> _Rule:
+def _parse_rule(words: Sequence[Word]) -> _Rule:
     """Return a rule; without a score it has INFINITY."""
-    refers = any(word.pair and word.pair[0] == "$id-ref" for word in words)
+    is_reference = any(word.pair and word.pair[0] == "$id-ref" for word in words)
     expression = [word.text for word in words if not word.text.startswith(("$", "role=")) and not _is_score(word)]
-    return _Rule(None if refers else _first_score(words) or "INFINITY", expression)
+    return _Rule(None if is_reference else _first_score(words) or "INFINITY", expression)
 
 
 def _only_node(rules: Sequence[_Rule]) -> str | None:

@@ -107,37 +107,37 @@ class CrmSection(NamedTuple):
 
 def _unquoted(word: str) -> str:
     """Return a word without the quotes around it or around its value."""
-    found = _QUOTED.fullmatch(word) if '"' in word or "'" in word else None
-    if found is None:
+    match = _QUOTED.fullmatch(word) if '"' in word or "'" in word else None
+    if match is None:
         return word
-    return (found["name"] or "") + (found["single"] or (found["double"] or "").replace('\\"', '"'))
+    return (match["name"] or "") + (match["single"] or (match["double"] or "").replace('\\"', '"'))
 
 
-def statements(lines: Sequence[str], unknown: list[int]) -> list[CrmStatement]:
-    """Return the statements; add the numbers of lines outside of statements to `unknown`."""
-    found: list[CrmStatement] = []
+def statements(lines: Sequence[str], unknown_lines: list[int]) -> list[CrmStatement]:
+    """Return the statements; add the numbers of lines outside of statements to `unknown_lines`."""
+    parsed: list[CrmStatement] = []
     current: CrmStatement | None = None
     for number, raw in enumerate(lines, start=1):
         text = _PROMPT.sub("", without_terminal_codes(raw).strip(), count=1)
         if not text or text.startswith("#"):
             continue
-        first = text.split(maxsplit=1)[0].rstrip("\\").lower()
-        if current is None or not _continues_statement(first, current):
-            current = CrmStatement(first, number) if first in STATEMENTS else None
-            found += [current] if current else []
+        first_word = text.split(maxsplit=1)[0].rstrip("\\").lower()
+        if current is None or not _continues_statement(first_word, current):
+            current = CrmStatement(first_word, number) if first_word in STATEMENTS else None
+            parsed += [current] if current else []
         if current is not None:
             current.continues = text.endswith("\\")
             current.pieces.append((number, text.rstrip("\\").strip()))
         elif not _SHELL_MESSAGE.match(text):
-            unknown.append(number)
-    return found
+            unknown_lines.append(number)
+    return parsed
 
 
-def _continues_statement(first: str, current: CrmStatement) -> bool:
+def _continues_statement(first_word: str, current: CrmStatement) -> bool:
     """Return whether a line belongs to `current`; a new statement does not, even after a stray backslash."""
-    if first in STATEMENTS:
+    if first_word in STATEMENTS:
         return current.continues and current.keyword in ("bundle", *IGNORED_STATEMENTS)
-    return current.continues or first in SECTIONS or first == "rule" or "=" in first
+    return current.continues or first_word in SECTIONS or first_word == "rule" or "=" in first_word
 
 
 def sections(words: Sequence[Word]) -> list[CrmSection]:

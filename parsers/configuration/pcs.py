@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Configuration
-from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, operation
+from parsers.configuration.builder import ConfigurationBuilder, ResourceDraft, Settings, build_operation
 from parsers.configuration.pcs_constraints import ConstraintSection
 from parsers.configuration.pcs_syntax import OpenSet, PcsLine, agent_of, lines_of, pair, pairs
 
@@ -35,9 +35,9 @@ _BLOCK = lazy_compile(
     r"(?P<name>Attributes|Meta Attrs|Meta Attributes|Operations|Utilization|Description|Docker|Podman|Rkt|Network"
     r"|Port Mapping|Storage Mapping|Secret \w[\w ]*):(?: (?P<rest>.*))?"
 )
-_OLDER_OPERATION = lazy_compile(r"(?P<name>[\w-]+)(?P<settings>(?: .*)?) \([^()]*\)")
-_LATER_OPERATION = lazy_compile(r"(?P<name>[\w-]+):(?: \S+)?")
-_OLDER_SETTING = lazy_compile(r"(?P<name>[^\s:=]+): (?P<value>.*)")
+_OLD_STYLE_OPERATION = lazy_compile(r"(?P<name>[\w-]+)(?P<settings>(?: .*)?) \([^()]*\)")
+_NEW_STYLE_OPERATION = lazy_compile(r"(?P<name>[\w-]+):(?: \S+)?")
+_OLD_STYLE_SETTING = lazy_compile(r"(?P<name>[^\s:=]+): (?P<value>.*)")
 _EMPTY_SECTIONS = ("No defaults set", "No alerts defined", "No tags defined")
 _PCS_WARNING = lazy_compile(r"(?:Deprecation )?Warning: |CIB has been upgraded to ")
 
@@ -93,7 +93,7 @@ def _read_line(line: PcsLine, reader: _PcsReader) -> bool:
 
 def _read_heading(line: PcsLine, reader: _PcsReader) -> bool:
     """Read the heading of a section, or the cluster's name."""
-    found = _HEADING.fullmatch(line.text)
+    match = _HEADING.fullmatch(line.text)
     constraints = _CONSTRAINTS.fullmatch(line.text)
     if line.text.startswith("Cluster Name:"):
         reader.builder.cluster_name = line.text.partition(":")[2].strip() or None
@@ -101,9 +101,9 @@ def _read_heading(line: PcsLine, reader: _PcsReader) -> bool:
         _leave_section(reader)
         kind = "order" if constraints["kind"] == "Ordering" else constraints["kind"].lower()
         reader.constraints = ConstraintSection(kind, reader.builder.file)
-    elif found is not None and found["name"] in _SECTIONS and line.indent == 0:
+    elif match is not None and match["name"] in _SECTIONS and line.indent == 0:
         _leave_section(reader)
-        _enter_section(found["name"], line, reader)
+        _enter_section(match["name"], line, reader)
     else:
         return False
     return True
@@ -139,20 +139,22 @@ def _leave_block(reader: _PcsReader) -> None:
 def _leave_operation(reader: _PcsReader) -> None:
     if reader.operation is not None and reader.open_resources:
         line, name, settings = reader.operation
-        reader.open_resources[-1][1].operations.append(operation(name, settings, reader.builder.source(line.number)))
+        reader.open_resources[-1][1].operations.append(
+            build_operation(name, settings, reader.builder.source(line.number))
+        )
     reader.operation = None
 
 
 def _read_resource(line: PcsLine, reader: _PcsReader) -> bool:
     """Read the first line of a resource."""
-    found = _RESOURCE.fullmatch(line.text)
-    if found is None:
+    match = _RESOURCE.fullmatch(line.text)
+    if match is None:
         return False
     _leave_block(reader)
     while reader.open_resources and reader.open_resources[-1][0] >= line.indent:
         reader.open_resources.pop()
-    draft = reader.builder.add(ResourceDraft(found["id"], _KINDS[found["kind"]], reader.builder.source(line.number)))
-    draft.agent = agent_of(found["more"] or "")
+    draft = reader.builder.add(ResourceDraft(match["id"], _KINDS[match["kind"]], reader.builder.source(line.number)))
+    draft.agent = agent_of(match["more"] or "")
     if reader.open_resources:
         reader.open_resources[-1][1].children.append(draft.id)
     reader.open_resources.append((line.indent, draft))
@@ -165,11 +167,11 @@ def _read_resource_detail(line: PcsLine, reader: _PcsReader) -> bool:
         return False
     while len(reader.open_resources) > 1 and line.indent <= reader.open_resources[-1][0]:
         reader.open_resources.pop()
-    found = _BLOCK.fullmatch(line.text)
-    if found is not None and (reader.open_set is None or found["name"][:6] != "Secret"):
+    match = _BLOCK.fullmatch(line.text)
+    if match is not None and (reader.open_set is None or match["name"][:6] != "Secret"):
         _leave_block(reader)
-        reader.block = found["name"]
-        return _read_block(line, found["rest"] or "", reader)
+        reader.block = match["name"]
+        return _read_block(line, match["rest"] or "", reader)
     if reader.block == "Operations":
         return _read_operation(line, reader)
     if reader.open_set is not None:
@@ -194,20 +196,20 @@ def _read_block(line: PcsLine, rest: str, reader: _PcsReader) -> bool:
 
 def _read_operation(line: PcsLine, reader: _PcsReader) -> bool:
     """Read `monitor interval=10s (id)`, or `monitor: id` with its settings on the lines below."""
-    if found := _LATER_OPERATION.fullmatch(line.text):
+    if match := _NEW_STYLE_OPERATION.fullmatch(line.text):
         _leave_operation(reader)
-        reader.operation = (line, found["name"], {})
+        reader.operation = (line, match["name"], {})
         return True
     if reader.operation is not None and line.indent > reader.operation[0].indent:
         reader.operation[2].update(pairs(line.text))
         return True
-    found = _OLDER_OPERATION.fullmatch(line.text)
-    if found is not None:
-        settings = dict(pairs(found["settings"]))
+    match = _OLD_STYLE_OPERATION.fullmatch(line.text)
+    if match is not None:
+        settings = dict(pairs(match["settings"]))
         reader.open_resources[-1][1].operations.append(
-            operation(found["name"], settings, reader.builder.source(line.number))
+            build_operation(match["name"], settings, reader.builder.source(line.number))
         )
-    return found is not None
+    return match is not None
 
 
 def _read_setting(line: PcsLine, reader: _PcsReader) -> bool:
@@ -224,15 +226,15 @@ def _read_setting(line: PcsLine, reader: _PcsReader) -> bool:
     if line.text.startswith(("Rule", "Expression:", "Duration:", "Date Spec:")):
         reader.open_set.has_rule = True
         return True
-    found = pair(line.text) or _older_pair(line.text)
-    if found is not None and not line.text.endswith(" (default)"):
-        reader.open_set.pairs.append((*found, reader.builder.source(line.number)))
+    setting = pair(line.text) or _old_style_pair(line.text)
+    if setting is not None and not line.text.endswith(" (default)"):
+        reader.open_set.pairs.append((*setting, reader.builder.source(line.number)))
     return True
 
 
-def _older_pair(text: str) -> tuple[str, str] | None:
-    found = _OLDER_SETTING.fullmatch(text)
-    return (found["name"], found["value"]) if found else None
+def _old_style_pair(text: str) -> tuple[str, str] | None:
+    match = _OLD_STYLE_SETTING.fullmatch(text)
+    return (match["name"], match["value"]) if match else None
 
 
 def _read_attributes(line: PcsLine, reader: _PcsReader) -> bool:

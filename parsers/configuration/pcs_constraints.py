@@ -16,17 +16,17 @@ from dataclasses import dataclass, field
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Source
-from parsers.configuration.builder import full_score
+from parsers.configuration.builder import normalised_score
 from parsers.configuration.pcs_syntax import PcsLine, pairs
 
-_NOTE = lazy_compile(r"\((?P<name>[a-z-]+): ?(?P<value>[^()]*)\)")
+_ANNOTATION = lazy_compile(r"\((?P<name>[a-z-]+): ?(?P<value>[^()]*)\)")
 _QUOTED = lazy_compile(r"'([^']*)'")
 _PREFERS = lazy_compile(r"(?P<verb>prefers|avoids) node '(?P<node>[^']*)' with score (?P<score>\S+)")
 _NODE = lazy_compile(r"(?:(?:En|Dis)abled on: |Node: )(?P<node>[^\s(]+) \(score:")
 _LABEL = lazy_compile(r"(?:Enabled|Disabled) on:")
 _CONSTRAINT = lazy_compile(r"Constraint(?: \([^()]*\))?: (?P<id>\S+)(?P<more>.*)")
 _SUBJECT = lazy_compile(r"Resource(?P<pattern> pattern)?:(?: (?P<name>\S+))?")
-_PLAIN = {
+_OLD_FORMAT_BY_KIND = {
     "colocation": lazy_compile(r"(?P<first>\S+) with (?P<then>\S+)(?: \(|$)"),
     "order": lazy_compile(r"(?:\S+ )?(?P<first>\S+) then (?:[a-z_]+ (?=[^\s(]))?(?P<then>\S+)(?: \(|$)"),
     "ticket": lazy_compile(r"(?:[A-Z][a-z]+ )?(?P<first>[^\s=]+)(?= \S+=| \()"),
@@ -47,7 +47,9 @@ class _Draft:
     resources: list[str] = field(default_factory=list)
     words: list[str] = field(default_factory=list)
     expressions: list[str] = field(default_factory=list)
-    in_part: bool = False  # the current line is about a set or the lifetime of the constraint, not about all of it
+    in_subsection: bool = (
+        False  # the current line is about a set or the lifetime of the constraint, not about all of it
+    )
 
     def build(self, kind: str) -> Constraint:
         """Return the constraint; its node may follow from a rule that compares only the name."""
@@ -67,66 +69,66 @@ class ConstraintSection:
     file: str
     constraints: list[Constraint] = field(default_factory=list)
     _draft: _Draft | None = None
-    _subject: PcsLine | None = None  # "Resource: r_ip", of the older wording
+    _subject: PcsLine | None = None  # "Resource: r_ip", of the old format
     _label: str = ""  # "Enabled on:"
 
     def close(self) -> list[Constraint]:
         """Return the constraints."""
-        self._finish()
+        self._finish_draft()
         return self.constraints
 
     def take(self, line: PcsLine) -> bool:
         """Read a line; return whether it is known."""
         if self._draft is not None and line.indent > self._draft.line.indent:
             return self._read_detail(self._draft, line)
-        self._finish()
-        if self.kind == "location" and self._read_older_location(line):
+        self._finish_draft()
+        if self.kind == "location" and self._read_old_format_location(line):
             return True
-        return line.text in _SUBHEADINGS or self._begin(line)
+        return line.text in _SUBHEADINGS or self._read_first_line(line)
 
-    def _finish(self) -> None:
+    def _finish_draft(self) -> None:
         if self._draft is not None:
             self.constraints.append(self._draft.build(self.kind))
         self._draft = None
 
-    def _open(self, line: PcsLine, resources: list[str], *words: str) -> _Draft:
-        notes = {found["name"]: found["value"].strip() for found in _NOTE.finditer(line.text)}
-        score = full_score(notes.get("score") or notes.get("kind"))
+    def _start_draft(self, line: PcsLine, resources: list[str], *words: str) -> _Draft:
+        annotations = {match["name"]: match["value"].strip() for match in _ANNOTATION.finditer(line.text)}
+        score = normalised_score(annotations.get("score") or annotations.get("kind"))
         source = Source(self.file, line.number)
-        self._draft = _Draft(line, source, notes.get("id"), score, resources=resources, words=[*words, line.text])
+        self._draft = _Draft(line, source, annotations.get("id"), score, resources=resources, words=[*words, line.text])
         return self._draft
 
-    def _read_older_location(self, line: PcsLine) -> bool:
-        """Read a line of a location constraint in the older wording."""
-        if found := _SUBJECT.fullmatch(line.text):
+    def _read_old_format_location(self, line: PcsLine) -> bool:
+        """Read a line of a location constraint in the old format."""
+        if match := _SUBJECT.fullmatch(line.text):
             self._subject = line
         elif _LABEL.fullmatch(line.text):
             self._label = line.text
         elif self._subject is None:
             return False
-        elif found := _NODE.match(line.text):
-            self._open(line, self._subject_ids(), self._subject.text, self._label).node = found["node"]
-        elif found := _CONSTRAINT.fullmatch(line.text):
-            self._open(line, self._subject_ids(), self._subject.text).id = found["id"]
+        elif match := _NODE.match(line.text):
+            self._start_draft(line, self._subject_ids(), self._subject.text, self._label).node = match["node"]
+        elif match := _CONSTRAINT.fullmatch(line.text):
+            self._start_draft(line, self._subject_ids(), self._subject.text).id = match["id"]
         else:
             return False
         return True
 
     def _subject_ids(self) -> list[str]:
         """Return the resource in the line above; nothing for a pattern."""
-        found = _SUBJECT.fullmatch(self._subject.text) if self._subject else None
-        return [found["name"]] if found and found["name"] and not found["pattern"] else []
+        match = _SUBJECT.fullmatch(self._subject.text) if self._subject else None
+        return [match["name"]] if match and match["name"] and not match["pattern"] else []
 
-    def _begin(self, line: PcsLine) -> bool:
+    def _read_first_line(self, line: PcsLine) -> bool:
         """Read the first line of a constraint."""
         if line.text.startswith("Set Constraint:"):
-            self._open(line, []).id = line.text.partition(":")[2].strip() or None
+            self._start_draft(line, []).id = line.text.partition(":")[2].strip() or None
         elif line.text.startswith("set "):
             self._begin_sets(line)
         elif "resource '" in line.text or "resource pattern '" in line.text:
             self._begin_new_format(line)
-        elif self.kind in _PLAIN and (found := _PLAIN[self.kind].match(line.text)):
-            self._open(line, [name for name in found.groups() if name])
+        elif self.kind in _OLD_FORMAT_BY_KIND and (match := _OLD_FORMAT_BY_KIND[self.kind].match(line.text)):
+            self._start_draft(line, [name for name in match.groups() if name])
         else:
             return False
         return True
@@ -135,32 +137,32 @@ class ConstraintSection:
         """Read `set A B sequential=true (id:..) setoptions score=INFINITY (id:..)`."""
         sets, _, options = line.text.partition(" setoptions ")
         bare = re.sub(r"\([^()]*\)", "", sets).split()
-        draft = self._open(line, [word for word in bare if word != "set" and "=" not in word])
-        for name, value in pairs(_NOTE.sub("", options)):
+        draft = self._start_draft(line, [word for word in bare if word != "set" and "=" not in word])
+        for name, value in pairs(_ANNOTATION.sub("", options)):
             if name in _SCORE_OPTIONS:
-                draft.score = full_score(value)
+                draft.score = normalised_score(value)
 
     def _begin_new_format(self, line: PcsLine) -> None:
-        """Read a constraint in the later wording."""
-        found = _PREFERS.search(line.text)
-        quoted = _QUOTED.findall(line.text[: found.start()] if found else line.text)
+        """Read a constraint in the new format."""
+        match = _PREFERS.search(line.text)
+        quoted = _QUOTED.findall(line.text[: match.start()] if match else line.text)
         resources = [] if "resource pattern '" in line.text else quoted[: 1 if self.kind == "ticket" else 2]
-        draft = self._open(line, resources)
-        if found:
-            draft.node = found["node"]
-            draft.score = full_score(("-" if found["verb"] == "avoids" else "") + found["score"])
+        draft = self._start_draft(line, resources)
+        if match:
+            draft.node = match["node"]
+            draft.score = normalised_score(("-" if match["verb"] == "avoids" else "") + match["score"])
 
     def _read_detail(self, draft: _Draft, line: PcsLine) -> bool:
         """Read a line below the first line of a constraint."""
         draft.words.append(line.text)
         if line.text.startswith(("Resource Set:", "Lifetime:")):
-            draft.in_part = True
+            draft.in_subsection = True
         elif line.text.startswith("Resources:"):
             draft.resources += _QUOTED.findall(line.text)
         elif line.text.startswith("Expression:"):
-            draft.expressions.append(_NOTE.sub("", line.text.partition(":")[2]).strip())
-        elif not draft.in_part:
-            for name, value in pairs(_NOTE.sub("", line.text)):
+            draft.expressions.append(_ANNOTATION.sub("", line.text.partition(":")[2]).strip())
+        elif not draft.in_subsection:
+            for name, value in pairs(_ANNOTATION.sub("", line.text)):
                 if name in _SCORE_OPTIONS:
-                    draft.score = full_score(value)
+                    draft.score = normalised_score(value)
         return True

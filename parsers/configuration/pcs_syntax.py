@@ -50,8 +50,8 @@ def lines_of(lines: Sequence[str]) -> Iterator[PcsLine]:
     """Yield the lines that are not empty; a line that was broken at the terminal's width is joined."""
     current: PcsLine | None = None
     for number, raw in enumerate(lines, start=1):
-        wide = raw.expandtabs()
-        line = PcsLine(number, len(wide) - len(wide.lstrip()), without_terminal_codes(wide).strip())
+        expanded = raw.expandtabs()
+        line = PcsLine(number, len(expanded) - len(expanded.lstrip()), without_terminal_codes(expanded).strip())
         if current is not None and _is_continuation(line, current):
             current = current._replace(text=f"{current.text} {line.text}")
             continue
@@ -79,22 +79,22 @@ def agent_of(text: str) -> str | None:
 
 def pairs(text: str) -> Iterator[tuple[str, str]]:
     """Yield the settings of a line with several; words without `=` belong to the value before them."""
-    name, start, end, quoted = "", 0, 0, False
+    name, start, end, in_quotes = "", 0, 0, False
     for word in _WORD.finditer(text):
         before, equals, value = word[0].partition("=")
-        if equals and before and not quoted:
+        if equals and before and not in_quotes:
             if name:
                 yield name, unquoted(text[start:end])
             name, start = before, word.start() + len(before) + 1
-            quoted = value.startswith('"') and not _is_closed(value)
-        elif quoted:
-            quoted = not word[0].endswith('"')
+            in_quotes = value.startswith('"') and not _has_closing_quote(value)
+        elif in_quotes:
+            in_quotes = not word[0].endswith('"')
         end = word.end()
     if name:
         yield name, unquoted(text[start:end])
 
 
-def _is_closed(value: str) -> bool:
+def _has_closing_quote(value: str) -> bool:
     return len(value) > 1 and value.endswith('"')
 
 

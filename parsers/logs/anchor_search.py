@@ -20,7 +20,7 @@ except ImportError:  # it is in the extra `fast`, as distributions do not packag
 
 _SMALL_INPUT_BYTES = 1 << 20  # bytes that a small automaton searches in less time than it takes to prepare a fast one
 _DIGITS = b"0123456789"
-_MAX_SHAPES, _LONGEST_SHAPE = 50_000, 500  # limits of the shape cache: entries, and bytes per entry
+_MAX_SHAPES, _MAX_SHAPE_BYTES = 50_000, 500  # limits of the shape cache: entries, and bytes per entry
 Finder = Callable[[Buffer], Hits]
 
 
@@ -42,7 +42,7 @@ def finder(anchors: list[bytes]) -> Finder:
 def _large_input_finder(anchors: list[bytes]) -> Finder:
     try:
         return hyperscan_finder(anchors)
-    except ImportError:  # hyperscan is in the extra `fast`, and has no wheel forevery machine
+    except ImportError:  # hyperscan is in the extra `fast`, and has no wheel for every machine
         return shape_cache_finder(anchors) if ahocorasick_rs is None else automaton_finder(anchors)
 
 
@@ -61,10 +61,10 @@ def hyperscan_finder(anchors: list[bytes]) -> Finder:
     def find(block: Buffer) -> Hits:
         hits: Hits = []
 
-        def note(anchor: int, _begin: int, end: int, _flags: int, _nothing: None) -> None:
+        def record_hit(anchor: int, _begin: int, end: int, _flags: int, _context: None) -> None:
             hits.append((end, anchor))
 
-        database.scan(block, match_event_handler=note)
+        database.scan(block, match_event_handler=record_hit)
         hits.sort()
         return hits
 
@@ -86,26 +86,28 @@ def shape_cache_finder(anchors: list[bytes]) -> Finder:
     Most lines of a log differ from an earlier one only in their numbers.
     """
     anchor_shapes = [anchor.translate(None, _DIGITS) for anchor in anchors]
-    has_number = not all(anchor_shapes)  # a site's anchor may consist only of digits
+    has_numeric_anchor = not all(anchor_shapes)  # a site's anchor may consist only of digits
     search = literal_search.literal_finder([*filter(None, anchor_shapes)])
-    known: dict[bytes, tuple[int, ...]] = {}
+    anchors_by_shape: dict[bytes, tuple[int, ...]] = {}
 
-    def possible_in(shape: bytes) -> tuple[int, ...]:
-        may_have_one = has_number or any(search(shape))
-        possible = tuple(number for number, part in enumerate(anchor_shapes) if part in shape) if may_have_one else ()
-        if len(known) >= _MAX_SHAPES:
-            known.clear()
-        if len(shape) <= _LONGEST_SHAPE:
-            known[shape] = possible
-        return possible
+    def candidate_anchors(shape: bytes) -> tuple[int, ...]:
+        may_have_anchor = has_numeric_anchor or any(search(shape))
+        candidates = (
+            tuple(number for number, part in enumerate(anchor_shapes) if part in shape) if may_have_anchor else ()
+        )
+        if len(anchors_by_shape) >= _MAX_SHAPES:
+            anchors_by_shape.clear()
+        if len(shape) <= _MAX_SHAPE_BYTES:
+            anchors_by_shape[shape] = candidates
+        return candidates
 
     def find(block: Buffer) -> Hits:
         text, hits = bytes(block), Hits()
         lines, shapes = text.split(b"\n"), text.translate(None, _DIGITS).split(b"\n")
         ends = accumulate(map(len, lines))  # without the newlines
         for count, (line, shape, end) in enumerate(zip(lines, shapes, ends, strict=True)):
-            if possible := known[shape] if shape in known else possible_in(shape):
-                hits += [(end + count, number) for number in possible if anchors[number] in line]
+            if candidates := anchors_by_shape[shape] if shape in anchors_by_shape else candidate_anchors(shape):
+                hits += [(end + count, number) for number in candidates if anchors[number] in line]
         return hits
 
     return find

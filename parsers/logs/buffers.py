@@ -13,12 +13,12 @@ def count(buffer: bytes | bytearray | memoryview, byte: bytes, begin: int, end: 
 
 def find(buffer: bytes | bytearray | memoryview, byte: bytes, begin: int) -> int:
     """Return the first offset of `byte` from `begin` on; -1 if there is none."""
-    found = _expression(byte).search(buffer, begin)
-    return found.start() if found else -1
+    match = _byte_regex(byte).search(buffer, begin)
+    return match.start() if match else -1
 
 
 @cache
-def _expression(byte: bytes) -> re.Pattern[bytes]:
+def _byte_regex(byte: bytes) -> re.Pattern[bytes]:
     return re.compile(re.escape(byte))
 
 

@@ -17,42 +17,46 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.time_tolerances import ONE_GATHERING
 
 # Commands that print messages of the incident, often without a time.
-_WITH_MESSAGES = lazy_compile(rb"dmesg|journalctl|blackbox|crm_verify|crm_mon|crm status|dlm_tool")
-_MARK = "gathering-began"
+_MESSAGE_COMMAND = lazy_compile(rb"dmesg|journalctl|blackbox|crm_verify|crm_mon|crm status|dlm_tool")
+_MARKER_KIND = "gathering-began"
 # Errors of a pacemakerd that is started while another one runs, or while corosync is stopped.
-_NOT_STARTED = lazy_compile(r"is already active|cmap connection setup failed|Cluster Configuration Database")
+_PACEMAKERD_START_ERROR = lazy_compile(r"is already active|cmap connection setup failed|Cluster Configuration Database")
 
 
 def command_output_lines(lines: Collection[int], path: Path) -> set[int]:
     """Return which of `lines` in a supportconfig file are command output rather than log messages."""
-    found, heading, is_output = set(), b"", False
+    output_lines, heading, is_output = set(), b"", False
     with suppress(*DECOMPRESSION_ERRORS), open_decompressed(path) as stream:
         for number, line in enumerate(islice(stream, max(lines, default=0)), start=1):
             if line.startswith(b"#==["):
                 heading = line
             elif heading:
-                heading, is_output = b"", b"Command" in heading and not _WITH_MESSAGES.search(line)
+                heading, is_output = b"", b"Command" in heading and not _MESSAGE_COMMAND.search(line)
             elif is_output and number in lines:
-                found.add(number)
-    return found
+                output_lines.add(number)
+    return output_lines
 
 
 def drop_crm_report_events(readings: Readings) -> None:
     """Remove the marker that crm_report logs, and the errors of the pacemakerd that it then runs."""
-    marks: dict[str | None, list[int]] = defaultdict(list)
+    marker_times: dict[str | None, list[int]] = defaultdict(list)
     for event in readings.events:
-        if event.kind == _MARK:
-            insort(marks[event.writer], event.time_us or 0)
-    if not marks:
+        if event.kind == _MARKER_KIND:
+            insort(marker_times[event.writer], event.time_us or 0)
+    if not marker_times:
         return
-    caused = {event for event in readings.events if event.kind == _MARK or _follows_marker(marks[event.writer], event)}
-    readings.events = [event for event in readings.events if event not in caused]
-    counts = Counter(event.file for event in caused)
+    noise = {
+        event
+        for event in readings.events
+        if event.kind == _MARKER_KIND or _follows_marker(marker_times[event.writer], event)
+    }
+    readings.events = [event for event in readings.events if event not in noise]
+    counts = Counter(event.file for event in noise)
     for entry in readings.inputs:
         entry.events -= counts[entry.path]
 
 
 def _follows_marker(marks_us: list[int], event: Event) -> bool:
-    if event.program != "pacemakerd" or event.time_us is None or not _NOT_STARTED.search(event.text):
+    if event.program != "pacemakerd" or event.time_us is None or not _PACEMAKERD_START_ERROR.search(event.text):
         return False
     return bisect_left(marks_us, event.time_us - ONE_GATHERING) < bisect_right(marks_us, event.time_us)

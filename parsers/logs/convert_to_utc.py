@@ -16,7 +16,7 @@ from typing import NamedTuple
 from ha_report.incident.model.core import TIMED_OUT, Event, OperationRecord
 from ha_report.incident.time_tolerances import LONG_SILENCE
 from ha_report.times import SECOND
-from parsers.logs.daylight_saving import moments_of_lines, with_second_passes
+from parsers.logs.daylight_saving import naive_line_times, resolve_repeated_hour
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.timestamps_and_year_rollover import (
     QUARTER_S,
@@ -29,7 +29,7 @@ from parsers.logs.timestamps_and_year_rollover import (
 )
 
 _QUARTER_US = QUARTER_S * SECOND
-_LAG = 150  # seconds between a failure and the line that gives its time
+_MAX_LAG_S = 150  # seconds between a failure and the line that gives its time
 _GAP_FACTOR = 20  # a gap is notable if it is this many times as long as the usual one of the file
 _MAX_UTC_OFFSET_S = 15 * 3600  # no zone is farther from UTC
 
@@ -60,7 +60,7 @@ def clues_of(log: ParsedLog) -> DateClues:
             continue
         naive = log.times[index] or 0
         naive = naive if log.dated[index] else in_nearest_year(naive, epoch * SECOND)
-        clues.add([], [zone_difference_s(naive - epoch * SECOND, _LAG)])
+        clues.add([], [zone_difference_s(naive - epoch * SECOND, _MAX_LAG_S)])
     return clues
 
 
@@ -85,9 +85,9 @@ class LogCalendar(NamedTuple):
         """Return the instant of a line's time."""
         if moment.absolute:
             return moment.time_us
-        return self.first_pass(moment) + self.shift_us
+        return self.first_occurrence(moment) + self.shift_us
 
-    def first_pass(self, moment: LineTime) -> int:
+    def first_occurrence(self, moment: LineTime) -> int:
         """Convert a naive time to UTC; an ambiguous time at the end of DST gives its first occurrence."""
         return self.zone.to_utc(moment.time_us if moment.dated else add_years(moment.time_us, self.years))
 
@@ -113,8 +113,10 @@ class DatedLog:
         log = self._log
         if not log.event_fields:
             return []
-        heads = {head: (self._node_name(head.host), head.program, head.level, head.pid) for head in set(log.headers)}
-        writers, programs, levels, pids = zip(*map(heads.__getitem__, log.headers), strict=True)
+        header_fields = {
+            head: (self._node_name(head.host), head.program, head.level, head.pid) for head in set(log.headers)
+        }
+        writers, programs, levels, pids = zip(*map(header_fields.__getitem__, log.headers), strict=True)
         kinds, nodes, *others = zip(*log.event_fields, strict=True)
         nodes_or_writers = [node or writer for node, writer in zip(nodes, writers, strict=True)]
         files = repeat(log.input.path, len(kinds))
@@ -136,13 +138,13 @@ class DatedLog:
 
     @cached_property
     def _instants(self) -> list[int | None]:
-        times = self._first_passes
-        if not (self._second_passes or self._dating.shifts):
+        times = self._first_occurrences
+        if not (self._repeated_hour_shifts or self._dating.shifts):
             return times
         return [
             time_us
             if time_us is None or absolute
-            else time_us + self._shift_of(index) + self._second_passes.get(index, 0)
+            else time_us + self._shift_of(index) + self._repeated_hour_shifts.get(index, 0)
             for index, (time_us, absolute) in enumerate(zip(times, self._log.absolute, strict=True))
         ]
 
@@ -150,7 +152,7 @@ class DatedLog:
         return self._dating.shifts.get(self._node_name(self._log.headers[index].host) or "", 0)
 
     @cached_property
-    def _first_passes(self) -> list[int | None]:
+    def _first_occurrences(self) -> list[int | None]:
         """The events' UTC times, assuming the first occurrence of an hour that the end of DST repeats."""
         log, times = self._log, list[int | None]()
         shifts: dict[int, int] = {}
@@ -161,15 +163,15 @@ class DatedLog:
             quarter = time_us // _QUARTER_US * 2 + dated
             shift = shifts.get(quarter)
             if shift is None:
-                shift = self.calendar.first_pass(LineTime(time_us, absolute=False, dated=bool(dated))) - time_us
+                shift = self.calendar.first_occurrence(LineTime(time_us, absolute=False, dated=bool(dated))) - time_us
                 shifts[quarter] = shift
             times.append(time_us + shift)
         return times
 
     @cached_property
-    def _second_passes(self) -> dict[int, int]:
+    def _repeated_hour_shifts(self) -> dict[int, int]:
         """Microseconds to add to the events in the second occurrence of a repeated hour, by their index."""
-        log, times, zone = self._log, self._first_passes, self.calendar.zone
+        log, times, zone = self._log, self._first_occurrences, self.calendar.zone
         ambiguous = {
             index: time_us
             for index, time_us in enumerate(times if zone.repeated else ())
@@ -178,9 +180,9 @@ class DatedLog:
         if not ambiguous:
             return {}
         by_line = self._times_of_lines(ambiguous)
-        moved = dict(zip(by_line, with_second_passes(by_line.values(), zone.repeated_after), strict=True))
-        later = [index for index, time_us in ambiguous.items() if moved[log.lines[index]] != time_us]
-        if not later and self._begins_in_second_pass(ambiguous):
+        resolved = dict(zip(by_line, resolve_repeated_hour(by_line.values(), zone.repeated_after), strict=True))
+        later = [index for index, time_us in ambiguous.items() if resolved[log.lines[index]] != time_us]
+        if not later and self._begins_in_second_occurrence(ambiguous):
             later = list(ambiguous)
         return {index: zone.repeated_after(ambiguous[index]) for index in later}
 
@@ -189,32 +191,35 @@ class DatedLog:
         log, first, times = self._log, min(ambiguous), {}
         if self._dating.path is not None:
             begin = log.lines[first - 1] if first else 1
-            for line, moment in moments_of_lines(self._dating.path, begin, log.lines[max(ambiguous)]):
+            for line, moment in naive_line_times(self._dating.path, begin, log.lines[max(ambiguous)]):
                 naive_us = moment.time_us if moment.dated else in_nearest_year(moment.time_us, ambiguous[first])
                 times[line] = self.calendar.zone.to_utc(naive_us)
         return dict(sorted((times | {log.lines[index]: time_us for index, time_us in ambiguous.items()}).items()))
 
-    def _begins_in_second_pass(self, ambiguous: Mapping[int, int]) -> bool:
+    def _begins_in_second_occurrence(self, ambiguous: Mapping[int, int]) -> bool:
         """Return whether a log that never steps back starts in the second occurrence of the repeated hour."""
-        log, later = self._log, self.calendar.zone.repeated_after
+        log, repeated_after = self._log, self.calendar.zone.repeated_after
         for index, epoch in log.epochs:
-            if index in ambiguous and abs(ambiguous[index] + later(ambiguous[index]) - epoch * SECOND) <= _LAG * SECOND:
+            if (
+                index in ambiguous
+                and abs(ambiguous[index] + repeated_after(ambiguous[index]) - epoch * SECOND) <= _MAX_LAG_S * SECOND
+            ):
                 return True
-        times = [self.calendar.first_pass(edge) for edge in (log.first, *log.samples, log.last) if edge]
-        leaves_repeated_hour = bool(times) and later(times[0]) > 0 and not later(times[-1])
-        return leaves_repeated_hour and times == list(with_second_passes(times, later))
+        times = [self.calendar.first_occurrence(edge) for edge in (log.first, *log.samples, log.last) if edge]
+        leaves_repeated_hour = bool(times) and repeated_after(times[0]) > 0 and not repeated_after(times[-1])
+        return leaves_repeated_hour and times == list(resolve_repeated_hour(times, repeated_after))
 
     def _to_instants(self, moments: list[LineTime]) -> list[int]:
         """Convert the times of lines, given in file order, to UTC."""
         calendar = self.calendar
         if any(moment.absolute for moment in moments):
             return [calendar.instant(moment) for moment in moments]
-        times = with_second_passes(map(calendar.first_pass, moments), calendar.zone.repeated_after)
+        times = resolve_repeated_hour(map(calendar.first_occurrence, moments), calendar.zone.repeated_after)
         return [time_us + calendar.shift_us for time_us in times]
 
-    def ends_in_second_pass(self) -> bool:
+    def ends_in_second_occurrence(self) -> bool:
         """Return whether the last event is in the second occurrence of a repeated hour."""
-        return len(self._log.times) - 1 in self._second_passes
+        return len(self._log.times) - 1 in self._repeated_hour_shifts
 
     def records(self) -> list[OperationRecord]:
         """Return the operation records, with instants and, where it is known, their node."""
@@ -227,7 +232,7 @@ class DatedLog:
                 time_us = quoted[key] = quoted.get(key) or self._quoted_instant(record.time_us, index)
             node = record.node or self._operation_node(record, log.headers[index].host)
             records.append(record._replace(time_us=time_us, node=node))
-        if self._dating.has_viewer_times and (ahead_us := self._quoted_ahead(records)):
+        if self._dating.has_viewer_times and (ahead_us := self._quoted_time_offset(records)):
             for position, (_, _, time_in_message) in enumerate(log.records):
                 if time_in_message:
                     records[position] = records[position]._replace(time_us=(records[position].time_us or 0) - ahead_us)
@@ -238,9 +243,9 @@ class DatedLog:
         first_us = self.calendar.zone.to_utc(naive_us)
         later_us = self.calendar.zone.repeated_after(first_us)
         first_us += self._shift_of(index)
-        return first_us + later_us * (first_us + later_us <= (self._instants[index] or 0) + _LAG * SECOND)
+        return first_us + later_us * (first_us + later_us <= (self._instants[index] or 0) + _MAX_LAG_S * SECOND)
 
-    def _quoted_ahead(self, records: list[OperationRecord]) -> int:
+    def _quoted_time_offset(self, records: list[OperationRecord]) -> int:
         """Return by how much the times that the scheduler quotes are ahead of those of the lines.
 
         The scheduler first quotes a failure right after the line that reports it.  It may quote when the operation began,
@@ -257,8 +262,8 @@ class DatedLog:
                 reported[key].append(line_us)
             elif (key, record.time_us) not in seen and reported[key]:
                 seen.add((key, record.time_us))
-                if abs(line_us - reported[key][-1]) <= _LAG * SECOND:
-                    votes[zone_difference_s(record.time_us - reported[key][-1], _LAG) or 0] += 1
+                if abs(line_us - reported[key][-1]) <= _MAX_LAG_S * SECOND:
+                    votes[zone_difference_s(record.time_us - reported[key][-1], _MAX_LAG_S) or 0] += 1
         return votes.most_common(1)[0][0] * SECOND
 
     def gaps(self, events: list[Event]) -> list[tuple[int, int]]:
@@ -272,9 +277,9 @@ class DatedLog:
         gaps = [later - earlier for earlier, later in pairwise(times)]
         if max(gaps, default=0) < LONG_SILENCE:
             return []
-        usual = _median(self._log.usual_gaps + Counter(filter(None, gaps)))
-        least = max(LONG_SILENCE, _GAP_FACTOR * usual)
-        return [edges for edges, gap in zip(pairwise(times), gaps, strict=True) if gap >= least]
+        median_gap = _median(self._log.usual_gaps + Counter(filter(None, gaps)))
+        min_gap = max(LONG_SILENCE, _GAP_FACTOR * median_gap)
+        return [edges for edges, gap in zip(pairwise(times), gaps, strict=True) if gap >= min_gap]
 
     def _operation_node(self, record: OperationRecord, host: str | None) -> str | None:
         """Return the node of an operation whose message names none: the line's host, if it reports only on itself."""
@@ -287,8 +292,8 @@ class DatedLog:
     def span(self) -> tuple[int | None, int | None]:
         """Return the earlier and the later of the file's first and last time: its parts may be out of order."""
         edges = self._to_instants([edge for edge in (self._log.first, self._log.last) if edge])
-        if self._second_passes:
-            edges += filter(None, (self._instants[index] for index in self._second_passes))
+        if self._repeated_hour_shifts:
+            edges += filter(None, (self._instants[index] for index in self._repeated_hour_shifts))
         return min(edges, default=None), max(edges, default=None)
 
 

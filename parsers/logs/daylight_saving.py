@@ -15,7 +15,7 @@ from parsers.logs.timestamps_and_year_rollover import LineTime, timed_lines
 from parsers.text.plain_text import without_terminal_codes
 
 HOUR = 3600 * SECOND
-_MONTHS, _HOURS = (3, 4, 9, 10, 11), (23, 0, 1, 2, 3)  # when the zones below change
+_TRANSITION_MONTHS, _TRANSITION_HOURS = (3, 4, 9, 10, 11), (23, 0, 1, 2, 3)  # when the zones below change
 # One zone for each of the common rules and offsets.
 _ZONES = (
     "Europe/Berlin", "Europe/London", "Europe/Helsinki", "America/New_York", "America/Chicago", "America/Denver",
@@ -24,34 +24,36 @@ _ZONES = (
 )  # fmt: skip
 
 
-def with_second_passes(times_us: Iterable[int], repeated_after: Callable[[int], int]) -> Iterator[int]:
+def resolve_repeated_hour(times_us: Iterable[int], repeated_after: Callable[[int], int]) -> Iterator[int]:
     """Yield the times of consecutive lines, moving those after the clock went back to the second occurrence.
 
     `times_us` assume the first occurrence of a repeated hour.  `repeated_after` returns the microseconds until a local
     time repeats; 0 if it does not.
     """
-    latest, is_second = 0, False
+    latest, in_second_occurrence = 0, False
     for time_us in times_us:
-        later_us = repeated_after(time_us)
-        if not later_us or abs(time_us - latest) > later_us:
-            latest, is_second = time_us, False
+        repeat_us = repeated_after(time_us)
+        if not repeat_us or abs(time_us - latest) > repeat_us:
+            latest, in_second_occurrence = time_us, False
         elif time_us < latest - LOG_LINES_APART:
-            latest, is_second = time_us, True
-        elif is_second and time_us > latest + later_us - LOG_LINES_APART:  # a late line from before the change
+            latest, in_second_occurrence = time_us, True
+        elif (
+            in_second_occurrence and time_us > latest + repeat_us - LOG_LINES_APART
+        ):  # a late line from before the change
             yield time_us
             continue
         latest = max(latest, time_us)
-        yield time_us + later_us * is_second
+        yield time_us + repeat_us * in_second_occurrence
 
 
-def moments_of_lines(path: Path, first: int, last: int) -> Iterator[tuple[int, LineTime]]:
+def naive_line_times(path: Path, first: int, last: int) -> Iterator[tuple[int, LineTime]]:
     """Yield the number and the time of each line from `first` to `last` that has a time without a zone."""
     with suppress(*DECOMPRESSION_ERRORS), open_decompressed(path) as file:
         lines = (without_terminal_codes(raw.decode("utf-8", "replace")) for raw in islice(file, first - 1, last))
         yield from ((first + index, moment) for index, _, moment, _ in timed_lines(lines) if not moment.absolute)
 
 
-class SecondPass(tzinfo):
+class SecondOccurrenceZone(tzinfo):
     """A zone that resolves ambiguous times to their second occurrence (fold=1), for statuses taken after the logs."""
 
     def __init__(self, zone: tzinfo) -> None:
@@ -59,17 +61,17 @@ class SecondPass(tzinfo):
 
     def utcoffset(self, time: datetime | None) -> timedelta | None:
         """Return the UTC offset of the second occurrence."""
-        return self._zone.utcoffset(self._later(time))
+        return self._zone.utcoffset(self._with_fold(time))
 
     def dst(self, time: datetime | None) -> timedelta | None:
         """Return the DST adjustment of the second occurrence."""
-        return self._zone.dst(self._later(time))
+        return self._zone.dst(self._with_fold(time))
 
     def tzname(self, time: datetime | None) -> str | None:
         """Return the zone name of the second occurrence."""
-        return self._zone.tzname(self._later(time))
+        return self._zone.tzname(self._with_fold(time))
 
-    def _later(self, time: datetime | None) -> datetime | None:
+    def _with_fold(self, time: datetime | None) -> datetime | None:
         return None if time is None else time.replace(tzinfo=self._zone, fold=1)
 
 
@@ -87,7 +89,7 @@ def changes_between(before_us: int, after_us: int) -> Iterator[ClockChange]:
     before, middle, after = (
         instant(time_us).replace(tzinfo=None) for time_us in (before_us, (before_us + after_us) // 2, after_us)
     )
-    for name in _ZONES if before.month in _MONTHS else ():
+    for name in _ZONES if before.month in _TRANSITION_MONTHS else ():
         zone = named_zone(name)
         offsets = frozenset(
             time.replace(tzinfo=zone, fold=fold).utcoffset() for fold, time in enumerate((before, after))
@@ -108,7 +110,7 @@ def jumps(times_us: Sequence[int]) -> Iterator[tuple[int, int]]:
     if max(map(abs, map(sub, times_us[1:], times_us)), default=0) < HOUR - IDLE_LOG:
         return
     for before_us, after_us in pairwise(times_us):
-        if before_us != after_us and before_us // HOUR % 24 in _HOURS:
+        if before_us != after_us and before_us // HOUR % 24 in _TRANSITION_HOURS:
             step_us = after_us - before_us
             if 0 <= step_us - HOUR <= IDLE_LOG or 0 <= step_us + HOUR <= IDLE_LOG:
                 yield before_us, after_us

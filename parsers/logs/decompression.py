@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 from parsers.logs.scan import BLOCK
 
-_AHEAD = 6  # blocks; with only one, the two threads wait for each other, and take a sixth longer
+_READ_AHEAD_BLOCKS = 6  # blocks; with only one, the two threads wait for each other, and take a sixth longer
 
 Readinto = Callable[[memoryview], int]  # fills a buffer and returns the byte count; 0 at the end
 
@@ -17,7 +17,7 @@ def blocks_ahead(fill: Readinto) -> Iterator[Readinto]:
     from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - only for large logs
 
     with ThreadPoolExecutor(1) as thread:
-        blocks = (memoryview(bytearray(BLOCK)) for _ in range(_AHEAD))
+        blocks = (memoryview(bytearray(BLOCK)) for _ in range(_READ_AHEAD_BLOCKS))
         pending = deque((block, thread.submit(fill, block)) for block in blocks)
 
         def readinto(buffer: memoryview) -> int:

@@ -23,13 +23,13 @@ def trim_events(logs: Sequence[ParsedLog], limit: int) -> None:
     """Remove events of `logs` until at most `limit` are left in all."""
     if sum(len(log.times) for log in logs) <= limit:
         return
-    classes = [_classes(number, log) for number, log in enumerate(logs)]
-    allowed = _quotas(Counter(event_class for log_classes in classes for event_class in log_classes), limit)
+    classes = [_event_classes(number, log) for number, log in enumerate(logs)]
+    quotas = _quotas(Counter(event_class for log_classes in classes for event_class in log_classes), limit)
     for log, log_classes in zip(logs, classes, strict=True):
-        _apply_quotas(log, log_classes, allowed)
+        _apply_quotas(log, log_classes, quotas)
 
 
-def _classes(number: int, log: ParsedLog) -> list[EventClass]:
+def _event_classes(number: int, log: ParsedLog) -> list[EventClass]:
     failed = {index for index, _, _ in log.records}
     return [
         (index in failed or header.level in _SEVERE_LEVELS, event.kind, number)
@@ -39,29 +39,29 @@ def _classes(number: int, log: ParsedLog) -> list[EventClass]:
 
 def _quotas(counts: Counter[EventClass], limit: int) -> Counter[EventClass]:
     """Return how many events of each class may stay: all of the rare classes, and equally many of the others."""
-    allowed: Counter[EventClass] = Counter()
+    quotas: Counter[EventClass] = Counter()
     for is_failure in (True, False):
         rarest_first = sorted(
             (count, event_class) for event_class, count in counts.items() if event_class[0] == is_failure
         )
         for index, (count, event_class) in enumerate(rarest_first):
-            allowed[event_class] = min(count, (limit - allowed.total()) // (len(rarest_first) - index))
-    return allowed
+            quotas[event_class] = min(count, (limit - quotas.total()) // (len(rarest_first) - index))
+    return quotas
 
 
-def _apply_quotas(log: ParsedLog, classes: list[EventClass], allowed: Counter[EventClass]) -> None:
-    """Keep the latest events of each class, and subtract them from `allowed`."""
+def _apply_quotas(log: ParsedLog, classes: list[EventClass], quotas: Counter[EventClass]) -> None:
+    """Keep the latest events of each class, and subtract them from `quotas`."""
     kept = []
     for index in range(len(classes) - 1, -1, -1):
-        if allowed[classes[index]] > 0:
-            allowed[classes[index]] -= 1
+        if quotas[classes[index]] > 0:
+            quotas[classes[index]] -= 1
             kept.append(index)
         else:
             log.left_out[classes[index][1]] += 1
     log.keep(kept[::-1])
 
 
-def notes_of(logs: Sequence[ParsedLog], limit: int) -> list[str]:
+def dropped_event_notes(logs: Sequence[ParsedLog], limit: int) -> list[str]:
     """Return the note for the report on events that were left out; nothing if there are none."""
     left_out: Counter[str] = sum((log.left_out for log in logs), Counter())
     if not left_out:

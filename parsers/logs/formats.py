@@ -50,11 +50,11 @@ class LineFormat:
         self.name, self.example, self.marker, self.has_time = name, example, marker, bool(stamp)
         # Formats share the time regex, and `after` is compiled only once a line's time has matched.
         fraction = _FRACTION if stamp else "(?P<fraction>)"
-        self.time = lazy_compile(f"(?P<before>{before})(?P<second>{_unnamed(stamp)}){fraction}")
+        self.time = lazy_compile(f"(?P<before>{before})(?P<second>{_without_group_names(stamp)}){fraction}")
         self.after = lazy_compile(after)
 
 
-def _unnamed(regex: str) -> str:
+def _without_group_names(regex: str) -> str:
     return re.sub(r"\(\?P<\w+>", "(?:", regex)
 
 
@@ -82,14 +82,14 @@ _AGENT_MESSAGE = rf"{_LEVEL}:(?P<message>.*)"
 
 # What is left of a header that somebody shortened.  Without a date, prose such as "Starting corosync: done" looks the
 # same, so a program counts only with a process ID or a level, or if it is the kernel or systemd.
-_CLOCK = r"(?:\d\d:\d\d:\d\d(?:[.,]\d{1,9})?Z? +)?"
+_TIME_OF_DAY = r"(?:\d\d:\d\d:\d\d(?:[.,]\d{1,9})?Z? +)?"
 _HOST = r"(?:(?!(?i:emerg|alert|crit|error|err|warning|warn|notice|info|debug) )(?!\d+ )(?P<host>[A-Za-z0-9][\w.-]{0,80}) +)?"
-_IS_TAG = r"(?=/?[A-Za-z][\w./-]{0,60}(?:\([^()\s]{1,80}\))?(?:\[\d+\]:|: \[\d+\]:)|(?:kernel|systemd): |(?:pacemaker[a-z-]*|crmd|pengine|lrmd|stonith-ng): +[a-z]+: )"
+_TAG_LOOKAHEAD = r"(?=/?[A-Za-z][\w./-]{0,60}(?:\([^()\s]{1,80}\))?(?:\[\d+\]:|: \[\d+\]:)|(?:kernel|systemd): |(?:pacemaker[a-z-]*|crmd|pengine|lrmd|stonith-ng): +[a-z]+: )"
 
 # Before a message of no known format: "pgsql(r_db): text", "Error: node02: text".  Prose can look the same, so it makes no event.
 # A path of a device or a file, or a script with the number of its line, is a part of the message.
 REST_OF_HEADER = lazy_compile(
-    rf"(?:[A-Z]{{3,5}} \[\d+\] )?(?:{_LEVEL}:\s+)?(?:(?!/\S+: (?:line )?\d+: |/dev/|\S*/(?:var|run|tmp)/|{_unnamed(_LEVEL)}:)"
+    rf"(?:[A-Z]{{3,5}} \[\d+\] )?(?:{_LEVEL}:\s+)?(?:(?!/\S+: (?:line )?\d+: |/dev/|\S*/(?:var|run|tmp)/|{_without_group_names(_LEVEL)}:)"
     r"(?P<program>[\w./-]+)(?:\((?P<instance>[^()\s]+)\))?(?:\[\d+\])?:\s+)?(?P<message>\S.*)"
 )
 
@@ -222,7 +222,7 @@ FORMATS = (
     ),
     LineFormat(
         name="headless",  # copied without its date
-        after=rf"\s{{0,8}}{_CLOCK}{_HOST}{_IS_TAG}{_TAG}",
+        after=rf"\s{{0,8}}{_TIME_OF_DAY}{_HOST}{_TAG_LOOKAHEAD}{_TAG}",
         example="02:01:35 node01 pacemaker-controld[95]:  warning: Quorum lost",
     ),
     LineFormat(
@@ -234,13 +234,13 @@ FORMATS = (
     LineFormat(
         name="hostless",  # journalctl --no-hostname, or the host was cut out
         stamp=_BSD,
-        after=rf" +{_IS_TAG}{_TAG}",
+        after=rf" +{_TAG_LOOKAHEAD}{_TAG}",
         example="Nov 23 02:01:35 pacemaker-controld[95]:  warning: Quorum lost",
     ),
     LineFormat(
         name="hostless",
         stamp=_ISO,
-        after=rf"{_ZONE} +{_IS_TAG}{_TAG}",
+        after=rf"{_ZONE} +{_TAG_LOOKAHEAD}{_TAG}",
         example="2026-11-23T02:01:35+01:00 corosync[80]:   [QUORUM] Members[1]: 1",
     ),
     LineFormat(

@@ -9,7 +9,7 @@ from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.timestamps_and_year_rollover import DAY, add_years, in_nearest_year, timed_lines, years_to_add
 from parsers.text.dates import latest_date
 
-_NEARBY = 7 * DAY
+_MAX_DATE_DISTANCE = 7 * DAY
 _AUDIT = lazy_compile(r"audit\((1\d{9})\.")  # the kernel's audit records begin with the seconds since 1970
 
 
@@ -24,21 +24,21 @@ def quoted_year(log: ParsedLog) -> QuotedYear | None:
     """Return the earliest year in which no line precedes the failure that it reports; None without such lines."""
     failures = [(index, record.time_us) for index, record, time_in_message in log.records if time_in_message]
     epochs = [(index, epoch * SECOND) for index, epoch in log.epochs]
-    found = [*_years_of(log, failures), *(year for year in _years_of(log, epochs) if year.is_exact)]
-    return max(found, default=None)
+    candidates = [*_implied_years(log, failures), *(year for year in _implied_years(log, epochs) if year.is_exact)]
+    return max(candidates, default=None)
 
 
-def _years_of(log: ParsedLog, dates: list[tuple[int, int | None]] | list[tuple[int, int]]) -> Iterator[QuotedYear]:
+def _implied_years(log: ParsedLog, dates: list[tuple[int, int | None]] | list[tuple[int, int]]) -> Iterator[QuotedYear]:
     """Yield the year that each (event index, quoted date) pair implies."""
     days = {
         (time_us // DAY, date_us // DAY)
         for index, date_us in dates
         if date_us is not None and date_us > DAY and (time_us := log.times[index]) is not None and not log.dated[index]
     }
-    return (_year_of(line * DAY, date * DAY) for line, date in days)
+    return (_implied_year(line * DAY, date * DAY) for line, date in days)
 
 
-def _year_of(line_us: int, date_us: int) -> QuotedYear:
+def _implied_year(line_us: int, date_us: int) -> QuotedYear:
     years = years_to_add(line_us, date_us)
     is_exact = abs(add_years(line_us, years) - date_us) <= DAY
     return QuotedYear(years + (not is_exact), is_exact)
@@ -51,22 +51,22 @@ def year_in_first_lines(head: str) -> QuotedYear | None:
             continue
         date_us = _quoted_date(message)
         if date_us and abs(in_nearest_year(moment.time_us, date_us) - date_us) <= DAY:
-            return _year_of(moment.time_us, date_us)
+            return _implied_year(moment.time_us, date_us)
     return None
 
 
 def year_from_nearby_date(log: ParsedLog, head: str) -> QuotedYear | None:
     """Infer the year from another date in the text, such as `date` output, within a week of the last line."""
-    latest_us = latest_undated(log)
+    latest_us = latest_yearless_time(log)
     if latest_us is None or log.input.bytes > len(head.encode()):  # only short texts can be pastes
         return None
     date_us = latest_date(head)
-    if date_us is None or abs(in_nearest_year(latest_us, date_us) - date_us) > _NEARBY:
+    if date_us is None or abs(in_nearest_year(latest_us, date_us) - date_us) > _MAX_DATE_DISTANCE:
         return None
-    return QuotedYear(years_to_add(latest_us, date_us + _NEARBY), is_exact=True)
+    return QuotedYear(years_to_add(latest_us, date_us + _MAX_DATE_DISTANCE), is_exact=True)
 
 
-def latest_undated(log: ParsedLog) -> int | None:
+def latest_yearless_time(log: ParsedLog) -> int | None:
     """Return the latest of the times without a year; None if all have one."""
     undated = [
         time_us for time_us, dated in zip(log.times, log.dated, strict=True) if not dated and time_us is not None
@@ -76,11 +76,11 @@ def latest_undated(log: ParsedLog) -> int | None:
     return max(undated, default=None)
 
 
-def years_of(log: ParsedLog, quoted: QuotedYear | None, collected_us: int) -> int:
+def year_shift_of(log: ParsedLog, quoted: QuotedYear | None, collected_us: int) -> int:
     """Return how many years to add to the times without a year."""
     if quoted is not None and quoted.is_exact:
         return quoted.years
-    latest_us = latest_undated(log)
+    latest_us = latest_yearless_time(log)
     return 0 if latest_us is None else years_to_add(latest_us, collected_us)
 
 

@@ -16,8 +16,8 @@ from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.text.plain_text import without_terminal_codes
 
 SMALL_LOG_BYTES = 1 << 18  # bytes of a log that is read as a whole
-_PROBES = 64  # initial probes, in file order so that year rollovers are counted correctly
-_SEARCHED = 180  # instants that are searched one by one; those between are interpolated
+_INITIAL_PROBES = 64  # initial probes, in file order so that year rollovers are counted correctly
+_MAX_BISECTIONS = 180  # instants that are searched one by one; those between are interpolated
 _PRECISION = 4096  # offsets are exact to 1/4096 of the range, which is less than a pixel
 
 
@@ -45,27 +45,27 @@ class LineCounter(NamedTuple):
     def _times(self, file: BinaryIO) -> Iterator[int]:
         """Yield the time of each line, to the second; a line without a time has that of the line before it."""
         reader, clock = LineReader(), FileClock()
-        time_us, same_second = 0, b""
+        time_us, previous_prefix = 0, b""
         for raw in islice(file, self.checkpoints[-1][1] - self.checkpoints[0][1]):
-            if same_second and raw.startswith(same_second):
+            if previous_prefix and raw.startswith(previous_prefix):
                 yield time_us
                 continue
             header, second, fraction, _ = reader.split(without_terminal_codes(raw.decode("utf-8", "replace")))
             moment = clock.read_text(second, fraction, header.offset_s)
             time_us = self.instant(moment) if moment is not None else time_us
-            same_second = b"".join(raw.partition(second.encode())[:2]) if second else b""
+            previous_prefix = b"".join(raw.partition(second.encode())[:2]) if second else b""
             yield time_us
 
     def _offsets(self, prober: Prober, times_us: Sequence[int]) -> list[float]:
         """Return the approximate byte offset of the first line at or after each time."""
         begin, end = self.checkpoints[0][0], self.checkpoints[-1][0]
         search = OffsetSearch(
-            prober, list(prober.probes_every((end - begin) // _PROBES, begin, end)), end, self.instant
+            prober, list(prober.probes_every((end - begin) // _INITIAL_PROBES, begin, end)), end, self.instant
         )
         if not times_us or not search.times:
             return [end] * len(times_us)
         first, last = ((search.around(edge, 1) or (begin, begin))[1] for edge in (times_us[0], times_us[-1]))
-        for time_us in times_us[:: max(len(times_us) // _SEARCHED, 1)]:
+        for time_us in times_us[:: max(len(times_us) // _MAX_BISECTIONS, 1)]:
             search.around(time_us, max((last - first) // _PRECISION, 1))
         return interpolate(times_us, search.times, search.offsets, (begin, end))
 

@@ -14,7 +14,7 @@ from parsers.logs.formats import FORMATS, REST_OF_HEADER, STAMPS, YEARS, LineFor
 from parsers.text.dates import MONTHS, offset_s
 
 _TIME_OF_DAY = lazy_compile(r"\d\d:\d\d:\d\d")
-_FORMATS_WITHOUT_TIME = tuple(row for row in FORMATS if not row.has_time)
+_FORMATS_WITHOUT_TIME = tuple(line_format for line_format in FORMATS if not line_format.has_time)
 # Text before the log line itself: grep's file name and line number, a mail's ">", a priority that some loggers write.
 _PREFIX = lazy_compile(
     r"[>\s]{0,8}(?:[a-z0-9]{1,9}\.[a-z]{1,7}<\d{1,3}>: |[^\s:]{1,200}:)?(?:\d{1,9}[:\s-]\s{0,8})?"
@@ -24,7 +24,7 @@ _LEADING_LABEL = lazy_compile(
     r"^[a-zA-Z]+(?<!\wError)(?<!Exception):\s+(?=\S)"
 )  # a non-standard level, or the program's name repeated
 # These match lines of other formats too, so the others are always tried first.
-_CATCH_ALL = ("dated", "headless", "hostless")
+_CATCH_ALL_FORMATS = ("dated", "headless", "hostless")
 _LEVELS = {"emerg": "crit", "alert": "crit", "err": "error", "warn": "warning", "trace": "debug"}
 _POSTGRESQL_LEVELS = {"LOG": "info", "WARNING": "warning", "ERROR": "error", "FATAL": "crit", "PANIC": "crit"}
 _PID_DIGITS = 9
@@ -46,7 +46,9 @@ class LineHeader:
 
 
 UNKNOWN = LineHeader("unknown")
-_HEADERS: dict[tuple[str, str, str], LineHeader] = {}  # of all logs: by format, and the text before and after the time
+_HEADER_CACHE: dict[
+    tuple[str, str, str], LineHeader
+] = {}  # of all logs: by format, and the text before and after the time
 LineParts = tuple[LineHeader, str | None, str | None, str]  # header, time to the second, its fraction, message
 AroundTime = tuple[str, str, str]  # format of a line, and its text before and after the time
 
@@ -62,24 +64,24 @@ class LineReader:
 
         All three are None if that format does not match.  The text around the time serves as a cache key.
         """
-        row = self._last_format
-        if row.name in _CATCH_ALL or (match := row.time.match(text)) is None:
+        line_format = self._last_format
+        if line_format.name in _CATCH_ALL_FORMATS or (match := line_format.time.match(text)) is None:
             return None, None, None
         before, second, fraction = match.group("before", "second", "fraction")
-        return (row.name, before, text[match.end() :]), second, fraction
+        return (line_format.name, before, text[match.end() :]), second, fraction
 
     def split_with_last_format(self, text: str) -> LineParts | None:
         """Split `text` with the previous line's format; None if that does not match."""
-        return None if self._last_format.name in _CATCH_ALL else _parts(self._last_format, text)
+        return None if self._last_format.name in _CATCH_ALL_FORMATS else _split_with_format(self._last_format, text)
 
     def split(self, text: str) -> LineParts:
         """Return the parts of `text`; a line of no known format is all message."""
         if parts := self.split_with_last_format(text):
             return parts
         text = text[prefix.end() :] if (prefix := _PREFIX.match(text)) else text
-        for row in FORMATS if _TIME_OF_DAY.search(text) else _FORMATS_WITHOUT_TIME:
-            if row.marker in text and (parts := _parts(row, text)):
-                self._last_format = row
+        for line_format in FORMATS if _TIME_OF_DAY.search(text) else _FORMATS_WITHOUT_TIME:
+            if line_format.marker in text and (parts := _split_with_format(line_format, text)):
+                self._last_format = line_format
                 return parts
         return UNKNOWN, None, None, text
 
@@ -92,17 +94,17 @@ class LineReader:
         )
 
 
-def _parts(row: LineFormat, text: str) -> LineParts | None:
-    time = row.time.match(text)
-    if time is None or (after := row.after.match(text, time.end())) is None:
+def _split_with_format(line_format: LineFormat, text: str) -> LineParts | None:
+    time = line_format.time.match(text)
+    if time is None or (after := line_format.after.match(text, time.end())) is None:
         return None
     before, second, fraction = time.group("before", "second", "fraction")
-    key = row.name, before, text[time.end() : after.start("message")]
-    header = _HEADERS.get(key)
+    key = line_format.name, before, text[time.end() : after.start("message")]
+    header = _HEADER_CACHE.get(key)
     if header is None:
-        if len(_HEADERS) >= _MAX_CACHED:
-            _HEADERS.clear()
-        header = _HEADERS[key] = header_of(row, time.groupdict() | after.groupdict())
+        if len(_HEADER_CACHE) >= _MAX_CACHED:
+            _HEADER_CACHE.clear()
+        header = _HEADER_CACHE[key] = header_of(line_format, time.groupdict() | after.groupdict())
     return header, second or None, fraction, after["message"].strip()
 
 
@@ -111,7 +113,7 @@ def fields_of(text: str) -> LineFields:
     text = text.lstrip("> \t")
     header, second, _, message = LineReader().split(text)
     if header.program is None and (rest := REST_OF_HEADER.match(message)):
-        level = _level(rest["level"]) or header.level
+        level = _normalised_level(rest["level"]) or header.level
         header = LineHeader(header.format, header.host, rest["program"], rest["instance"], level)
         message = rest["message"]
     if header.program in _POSTGRESQL_LEVELS:  # its zone and level appear where syslog has host and program
@@ -121,14 +123,14 @@ def fields_of(text: str) -> LineFields:
     return LineFields(message, header.host, header.program, header.instance, header.level, second is not None)
 
 
-def header_of(row: LineFormat, groups: dict[str, str | None]) -> LineHeader:
-    """Return the header of a line in which the expressions of `row` have found `groups`."""
+def header_of(line_format: LineFormat, groups: dict[str, str | None]) -> LineHeader:
+    """Return the header of a line in which the expressions of `line_format` have found `groups`."""
     get = groups.get
-    level, pid = _level(get("level")), whole_number(get("pid"), _PID_DIGITS)
-    return LineHeader(row.name, get("host"), get("program"), get("instance"), level, pid, offset_s(get("zone")))
+    level, pid = _normalised_level(get("level")), whole_number(get("pid"), _PID_DIGITS)
+    return LineHeader(line_format.name, get("host"), get("program"), get("instance"), level, pid, offset_s(get("zone")))
 
 
-def _level(word: str | None) -> str | None:
+def _normalised_level(word: str | None) -> str | None:
     return word and _LEVELS.get(word.lower(), word.lower())
 
 

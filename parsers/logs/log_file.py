@@ -32,13 +32,13 @@ from parsers.text.plain_text import without_terminal_codes
 MAX_EXAMPLES = 20  # unmatched lines that are kept to be shown
 EXAMPLE_LENGTH = 300  # characters of such a line
 _EPOCH_DIGITS = 10  # a longer number is damage, not a time
-_MAX_CACHED = 10_000  # lines
-_LONGEST_CACHED = 2000  # characters of a line
-_HEADERS_COUNTED = 1000  # distinct headers that are collected before their counts are added up
+_MAX_CACHED_LINES = 10_000  # lines
+_MAX_CACHED_LENGTH = 2000  # characters of a line
+_HEADER_BATCH_SIZE = 1000  # distinct headers that are collected before their counts are added up
 # Lines kept around a failure in a compressed file: enough for the quotes of other events near it.
-_AROUND_FAILURES = NEARBY_LINES + 40
+_FAILURE_CONTEXT_LINES = NEARBY_LINES + 40
 UNPACKED_RATIO = 8  # size of an unpacked log, in multiples of the compressed one
-_LARGE = 1 << 20  # compressed size from which a separate thread decompresses the file
+_READ_AHEAD_MIN_BYTES = 1 << 20  # compressed size from which a separate thread decompresses the file
 _CONTEXT_SIZE = 96 << 20  # bytes of lines that are kept of a compressed file: events and the lines around them
 
 
@@ -56,12 +56,12 @@ def read_log(path: Path, log: ParsedLog, part: slice | None = None) -> None:
             probed = part is not None or size >= PROBED_SIZE
             read_blocks(blocks_of(file.readinto, size), log, probed=probed, first=first)
             if log.input.bytes != size:
-                log.places.checkpoints = []
+                log.line_offsets.checkpoints = []
             return
-        large = path.stat().st_size >= _LARGE
+        large = path.stat().st_size >= _READ_AHEAD_MIN_BYTES
         with blocks_ahead(file.fill) if large else nullcontext(file.fill) as readinto:
             read_blocks(blocks_of(readinto), log, keep_context=True)
-    log.places.checkpoints = []
+    log.line_offsets.checkpoints = []
 
 
 def read_blocks(
@@ -123,7 +123,7 @@ class _CandidateReader:
 
     def __init__(self, log: ParsedLog, context_size: int, *, probed: bool) -> None:
         self.log = log
-        self.context = ContextRecorder(log.places.kept, context_size) if context_size else None
+        self.context = ContextRecorder(log.line_offsets.kept, context_size) if context_size else None
         self.lines = LineReader()
         self.sampler = Sampler(log, self.lines, edges_only=probed)
         self.matcher = message_matcher()
@@ -135,21 +135,21 @@ class _CandidateReader:
         """Read all candidate lines."""
         entry, scan = self.log.input, scanner()
         try:
-            watched = self.sampler.watch(self._counted(blocks))
+            watched = self.sampler.watch(self._count_and_trim(blocks))
             if self.context is not None:
                 watched = self.context.watch(watched)
             for candidates in scan.candidates(watched, first):
                 for candidate in candidates:
                     if b"debug: " not in candidate.text or not ROUTINE_MONITOR.search(candidate.text):
-                        self.take(candidate)
+                        self.read_candidate(candidate)
         finally:
             entry.lines += scan.lines
-            self.log.places.checkpoints = scan.checkpoints
+            self.log.line_offsets.checkpoints = scan.checkpoints
 
-    def _counted(self, blocks: Iterable[Buffer]) -> Iterator[Buffer]:
+    def _count_and_trim(self, blocks: Iterable[Buffer]) -> Iterator[Buffer]:
         for block in blocks:
             self.log.input.bytes += len(block)
-            if len(self.headers) > _HEADERS_COUNTED:
+            if len(self.headers) > _HEADER_BATCH_SIZE:
                 self._count_headers()
             if len(self.log.sudo_lines) > 2 * sudo_lines.MAX_COMMANDS:
                 self.log.sudo_lines = sudo_lines.limit_lines(self.log.sudo_lines)
@@ -164,17 +164,17 @@ class _CandidateReader:
         set_majority_format(self.log)
         self.log.input.events = len(self.log.times)
 
-    def take(self, candidate: CandidateLine) -> None:
+    def read_candidate(self, candidate: CandidateLine) -> None:
         """Add the event of a candidate line, or count the line as unmatched."""
         text = candidate.text.decode("utf-8", "replace")
         if "; COMMAND=" in text and "sudo" in text:  # split later, and only those that are kept
             self.log.sudo_lines.append((candidate.number, text[: sudo_lines.MAX_LINE_LENGTH]))
             return
         text = without_terminal_codes(text)
-        around, second, fraction = self.lines.split_at_time(text)
-        content = self.contents.get(around)
+        cache_key, second, fraction = self.lines.split_at_time(text)
+        content = self.contents.get(cache_key)
         if content is None:
-            content, second, fraction = self._read_line(text, candidate.anchors, around)
+            content, second, fraction = self._read_line(text, candidate.anchors, cache_key)
         header, event, message, unmatched = content
         self.headers[header] += 1
         if event is None:
@@ -191,19 +191,21 @@ class _CandidateReader:
         if message is not None:
             failed = message.groups is not None and self._add_record(message, message.groups, moment)
             if self.context is not None:
-                self.context.note(candidate.number, candidate.begin, _AROUND_FAILURES if failed else CONTEXT_LINES)
+                self.context.note(
+                    candidate.number, candidate.begin, _FAILURE_CONTEXT_LINES if failed else CONTEXT_LINES
+                )
 
     def _read_line(
-        self, text: str, anchors: tuple[int, ...], around: AroundTime | None
+        self, text: str, anchors: tuple[int, ...], cache_key: AroundTime | None
     ) -> tuple[_LineContent, str | None, str | None]:
         """Return the content of a line that is not in the cache, its time and the fraction; cache the content."""
-        as_before = self.lines.split_with_last_format(text)
-        header, second, fraction, message = as_before or self.lines.split(text)
+        same_format_parts = self.lines.split_with_last_format(text)
+        header, second, fraction, message = same_format_parts or self.lines.split(text)
         content = _line_content(header, message, self.matcher.match(message, anchors))
-        if as_before and len(text) <= _LONGEST_CACHED:  # `around` is of that format
-            if len(self.contents) >= _MAX_CACHED:
+        if same_format_parts and len(text) <= _MAX_CACHED_LENGTH:  # `cache_key` is of that format
+            if len(self.contents) >= _MAX_CACHED_LINES:
                 self.contents.clear()
-            self.contents[around] = content
+            self.contents[cache_key] = content
         return content, second, fraction
 
     def _count_headers(self) -> None:
@@ -253,9 +255,9 @@ def operation_key(groups: dict[str, str]) -> tuple[str, str, str]:
 
 def set_majority_format(log: ParsedLog) -> None:
     """Set a file's format to the most common format of its lines."""
-    known = [name for name, _ in log.formats.most_common() if name not in ("unknown", "dated")]
+    known_formats = [name for name, _ in log.formats.most_common() if name not in ("unknown", "dated")]
     fallback = "dated" if "dated" in log.formats else None
-    log.input.format = known[0] if known else fallback
+    log.input.format = known_formats[0] if known_formats else fallback
 
 
 def _split_at_host(event: EventFields, host: str) -> EventFields:

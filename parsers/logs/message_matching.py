@@ -83,7 +83,7 @@ class MessageMatcher:
     """Finds the pattern row that matches a message; caches results."""
 
     def __init__(self) -> None:
-        self._rows: dict[tuple[int, ...], tuple[Pattern, ...]] = {
+        self._patterns_by_anchors: dict[tuple[int, ...], tuple[Pattern, ...]] = {
             (number,): rows for number, rows in enumerate(pattern_table()[1])
         }
         self._cache: dict[str, MatchedMessage | None] = {}
@@ -100,15 +100,17 @@ class MessageMatcher:
 
     def _first_match(self, text: str, anchors: tuple[int, ...]) -> MatchedMessage | None:
         # The space lets anchors that begin with one match at the start, too.  rsyslog writes a tab as #011.
-        searched = f" {text[:MAX_MESSAGE_LENGTH]}".replace("#011", "\t")
-        for row in self._rows.get(anchors) or self._rows_of(anchors):
-            groups = row.match(searched)
+        padded_text = f" {text[:MAX_MESSAGE_LENGTH]}".replace("#011", "\t")
+        for row in self._patterns_by_anchors.get(anchors) or self._combine_patterns(anchors):
+            groups = row.match(padded_text)
             if groups is not None and has_plausible_numbers(groups):
                 return matched_message(row.kind, groups, text)
         return None
 
-    def _rows_of(self, anchors: tuple[int, ...]) -> tuple[Pattern, ...]:
-        self._rows[anchors] = rows = tuple(row for anchor in anchors for row in self._rows[anchor,])
+    def _combine_patterns(self, anchors: tuple[int, ...]) -> tuple[Pattern, ...]:
+        self._patterns_by_anchors[anchors] = rows = tuple(
+            row for anchor in anchors for row in self._patterns_by_anchors[anchor,]
+        )
         return rows
 
 

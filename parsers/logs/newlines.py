@@ -22,7 +22,7 @@ class CandidateLine(NamedTuple):
     begin: int  # byte offset of the line
 
 
-def newlines(block: Buffer, begin: int, end: int) -> int:
+def count_newlines(block: Buffer, begin: int, end: int) -> int:
     """Return the number of newlines between two bytes."""
     number: int = count(block, NEWLINE, begin, end)
     return number
@@ -34,9 +34,9 @@ def next_line(block: Buffer, offset: int) -> int:
     return newline + 1
 
 
-def lines_with(block: Buffer, hits: Hits, number: int, before: int) -> list[CandidateLine]:
-    """Return the lines with `hits`; `number` is that of the block's first line, and `before` the bytes before the block."""
-    counted, end = 0, -1
+def lines_with_hits(block: Buffer, hits: Hits, number: int, block_offset: int) -> list[CandidateLine]:
+    """Return the lines with `hits`; `number` is that of the block's first line, and `block_offset` the bytes before the block."""
+    counted_to, end = 0, -1
     candidates: list[CandidateLine] = []
     for offset, anchor in hits:
         if offset <= end:  # on the same line
@@ -48,8 +48,8 @@ def lines_with(block: Buffer, hits: Hits, number: int, before: int) -> list[Cand
         end = find(block, NEWLINE, offset)
         if end < 0:
             end = len(block)
-        number += count(block, NEWLINE, counted, first)
-        counted = first
+        number += count(block, NEWLINE, counted_to, first)
+        counted_to = first
         text = bytes(block[first : min(end, first + MAX_LINE_BYTES)])
-        candidates.append(CandidateLine(number, text, (anchor,), before + first))
+        candidates.append(CandidateLine(number, text, (anchor,), block_offset + first))
     return candidates

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from ha_report.incident.canonical_names import aliases_among
 from parsers.logs.parsed_log import ParsedLog
 
-_UNNAMED = ("localhost", "localhost.localdomain")
+_LOCALHOST_NAMES = ("localhost", "localhost.localdomain")
 
 
 def file_node(folders: Sequence[str], log: ParsedLog | None, known_nodes: Counter[str]) -> str | None:
@@ -27,12 +27,18 @@ def node_aliases(logs: Iterable[ParsedLog]) -> dict[str, str]:
     """
     hosts: set[str] = set()
     nodes: set[str] = set()
-    local: set[str] = set()
+    localhost_nodes: set[str] = set()
     for log in logs:
         hosts |= log.hosts.keys()
         nodes |= {event.node for event in log.event_fields if event.node is not None}
-        if not log.hosts.keys().isdisjoint(_UNNAMED):
-            results = (event for event in log.events if event.kind == "operation-result" and event.writer in _UNNAMED)
-            local |= {event.node for event in results if event.node is not None}
-    unnamed = dict.fromkeys(hosts.intersection(_UNNAMED) - nodes, min(local)) if len(local) == 1 else {}
-    return aliases_among(hosts, nodes) | unnamed
+        if not log.hosts.keys().isdisjoint(_LOCALHOST_NAMES):
+            results = (
+                event for event in log.events if event.kind == "operation-result" and event.writer in _LOCALHOST_NAMES
+            )
+            localhost_nodes |= {event.node for event in results if event.node is not None}
+    localhost_aliases = (
+        dict.fromkeys(hosts.intersection(_LOCALHOST_NAMES) - nodes, min(localhost_nodes))
+        if len(localhost_nodes) == 1
+        else {}
+    )
+    return aliases_among(hosts, nodes) | localhost_aliases

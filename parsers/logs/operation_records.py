@@ -29,13 +29,13 @@ _NOT_RECURRING = {
 }
 
 
-_NUMBERS = ("interval_ms", "call", "rc", "expected_rc", "epoch", "exec_ms", "timeout_ms", "exec", "timeout")
+_NUMERIC_GROUPS = ("interval_ms", "call", "rc", "expected_rc", "epoch", "exec_ms", "timeout_ms", "exec", "timeout")
 _MAX_DIGITS = 15  # longer numbers indicate a damaged line
 
 
 def has_plausible_numbers(groups: dict[str, str]) -> bool:
     """Return whether the numbers of a message are short enough to come from a daemon."""
-    return all(len(groups[name]) <= _MAX_DIGITS for name in _NUMBERS if name in groups)
+    return all(len(groups[name]) <= _MAX_DIGITS for name in _NUMERIC_GROUPS if name in groups)
 
 
 def operation_of(groups: dict[str, str]) -> tuple[str | None, int | None]:

@@ -44,20 +44,20 @@ class _Task(NamedTuple):
     number: int  # of the log
     log: Log
     part: slice | None
-    whole: slice | None = None  # in the first part of a log: the range of all its parts
+    full_range: slice | None = None  # in the first part of a log: the range of all its parts
 
 
 def read_logs(logs: Sequence[Log], jobs: int, on_read: OnRead = ignore_progress) -> Iterator[ParsedLog]:
     """Yield the content of each log, in order; large inputs are shared among `jobs` processes."""
-    sizes = [_size(log) for log in logs]
-    in_processes = sum(sizes) >= _MIN_SIZE and jobs > 1 and may_fork()
-    tasks = [task for number, log in enumerate(logs) for task in _tasks(number, log, jobs if in_processes else 1)]
-    parts: Iterator[ParsedLog] = map(_read, tasks)
-    if in_processes and len(tasks) > 1:
+    sizes = [_estimated_size(log) for log in logs]
+    use_workers = sum(sizes) >= _MIN_SIZE and jobs > 1 and may_fork()
+    tasks = [task for number, log in enumerate(logs) for task in _tasks(number, log, jobs if use_workers else 1)]
+    parts: Iterator[ParsedLog] = map(_run_task, tasks)
+    if use_workers and len(tasks) > 1:
         # So all processes end at about the same time.
         largest_first = sorted(range(len(tasks)), key=lambda number: -sizes[tasks[number].number])
-        parts = map_in_processes(_read, tasks, min(jobs, len(tasks)), largest_first)
-    return _joined(logs, _with_progress(tasks, parts, sizes, on_read), jobs)
+        parts = map_in_processes(_run_task, tasks, min(jobs, len(tasks)), largest_first)
+    return _join_parts(logs, _with_progress(tasks, parts, sizes, on_read), jobs)
 
 
 def _with_progress(
@@ -72,7 +72,7 @@ def _with_progress(
         yield task, part
 
 
-def _size(log: Log) -> int:
+def _estimated_size(log: Log) -> int:
     """Return about how many bytes of a log there are to read; 0 if that is unknown."""
     try:
         size = log.section.end - log.section.begin if log.section else log.path.stat().st_size
@@ -118,21 +118,23 @@ def _part_count(size: int, jobs: int) -> int:
     return max(parts - parts % jobs, min(parts, jobs))
 
 
-def _read(task: _Task) -> ParsedLog:
+def _run_task(task: _Task) -> ParsedLog:
     log = ParsedLog(InputFile(path=task.log.input.path))
-    if task.part and not task.whole:
+    if task.part and not task.full_range:
         log.unrequested = []
     try:
         read_log(task.log.path, log, task.part)
-        whole = task.whole if task.part else slice(0, log.input.bytes)
-        if whole and whole.stop - whole.start >= PROBED_SIZE and log.places.checkpoints:  # it is plain
-            probe_log(task.log.path, log, whole.start, whole.stop)
+        full_range = task.full_range if task.part else slice(0, log.input.bytes)
+        if (
+            full_range and full_range.stop - full_range.start >= PROBED_SIZE and log.line_offsets.checkpoints
+        ):  # it is plain
+            probe_log(task.log.path, log, full_range.start, full_range.stop)
     except DECOMPRESSION_ERRORS as problem:
         log.input.skipped = f"{PARTLY_READ}: {problem}"
     return log
 
 
-def _joined(logs: Sequence[Log], parts: Iterator[tuple[_Task, ParsedLog]], jobs: int) -> Iterator[ParsedLog]:
+def _join_parts(logs: Sequence[Log], parts: Iterator[tuple[_Task, ParsedLog]], jobs: int) -> Iterator[ParsedLog]:
     """Yield whole logs, joined from their parts."""
     for number, log_parts in groupby(parts, key=lambda done: done[0].number):
         pieces = (part for _, part in log_parts)
@@ -140,14 +142,14 @@ def _joined(logs: Sequence[Log], parts: Iterator[tuple[_Task, ParsedLog]], jobs:
         for part in pieces:
             join(whole, part)
             event_limit.trim_if_full(whole)
-        yield _completed(logs[number], whole, jobs)
+        yield _finish_log(logs[number], whole, jobs)
 
 
-def _completed(log: Log, whole: ParsedLog, jobs: int) -> ParsedLog:
+def _finish_log(log: Log, whole: ParsedLog, jobs: int) -> ParsedLog:
     """Return the log with its facts copied to the file's entry in the report."""
     set_majority_format(whole)
     if log.section is not None:
-        _place_section(whole, log.path, log.section, jobs)
+        _shift_to_section(whole, log.path, log.section, jobs)
     read, entry = whole.input, log.input
     entry.format, entry.bytes, entry.lines, entry.skipped = read.format, read.bytes, read.lines, read.skipped
     entry.undecoded, entry.undecoded_count = read.undecoded, read.undecoded_count
@@ -157,10 +159,10 @@ def _completed(log: Log, whole: ParsedLog, jobs: int) -> ParsedLog:
 
 
 def join(whole: ParsedLog, part: ParsedLog) -> None:
-    """Add to `whole` the part of the same file that follows it."""
+    """Add to `full_range` the part of the same file that follows it."""
     lines, size, events = whole.input.lines, whole.input.bytes, len(whole.times)
     _shift(part, part.clock.continue_from(whole.clock), lines, size)
-    _check_results(part, whole.expected_rcs)
+    _reclassify_results(part, whole.expected_rcs)
     whole.clock, whole.expected_rcs = part.clock, whole.expected_rcs | part.expected_rcs
     for name in ("times", "absolute", "dated", "lines", "begins", "headers", "event_fields", "samples", "sudo_lines"):
         getattr(whole, name).extend(getattr(part, name))
@@ -169,16 +171,20 @@ def join(whole: ParsedLog, part: ParsedLog) -> None:
     for name in ("hosts", "programs", "formats", "usual_gaps", "left_out"):
         getattr(whole, name).update(getattr(part, name))
     whole.first, whole.last = whole.first or part.first, part.last or whole.last
-    if whole.places.checkpoints:
-        whole.places.checkpoints += [(begin + size, before + lines) for begin, before in part.places.checkpoints[1:]]
+    if whole.line_offsets.checkpoints:
+        whole.line_offsets.checkpoints += [
+            (begin + size, before + lines) for begin, before in part.line_offsets.checkpoints[1:]
+        ]
     _join_inputs(whole.input, part.input)
 
 
-def _place_section(whole: ParsedLog, path: Path, section: LogSection, jobs: int) -> None:
+def _shift_to_section(whole: ParsedLog, path: Path, section: LogSection, jobs: int) -> None:
     """Shift the content of a section to its lines in the file; the lines after the section are not counted."""
     before = count_lines_before(path, section.begin, jobs)
     _shift(whole, 0, before, section.begin)
-    whole.places.checkpoints = [(begin + section.begin, lines + before) for begin, lines in whole.places.checkpoints]
+    whole.line_offsets.checkpoints = [
+        (begin + section.begin, lines + before) for begin, lines in whole.line_offsets.checkpoints
+    ]
     whole.first, whole.last, whole.section = section.first, section.last, section
     whole.input.lines += before
     whole.input.bytes = path.stat().st_size
@@ -216,7 +222,7 @@ def _shift(part: ParsedLog, years: int, lines: int, size: int) -> None:
     part.first, part.last = part.first and part.first.in_year(years), part.last and part.last.in_year(years)
 
 
-def _check_results(part: ParsedLog, expected: dict[tuple[str, str, str], int]) -> None:
+def _reclassify_results(part: ParsedLog, expected: dict[tuple[str, str, str], int]) -> None:
     """Decide which results of a part are failures, given the return codes that earlier parts expect."""
     if not expected or not part.unrequested:
         return

@@ -38,14 +38,14 @@ class ParsedLog:
     expected_rcs: dict[tuple[str, str, str], int] = field(default_factory=dict)  # by operation, of the latest request
     # In a later part of a file: indexes of the results whose request may appear in an earlier part.
     unrequested: list[int] | None = None
-    hosts: Counter[str] = field(default_factory=Counter)  # that wrote the candidate lines
+    hosts: Counter[str] = field(default_factory=Counter)  # the number of candidate lines by host
     programs: set[str] = field(default_factory=set)  # cluster daemons that wrote lines
     formats: Counter[str] = field(default_factory=Counter)  # of the candidate lines
     first: LineTime | None = None  # first time of the file
     last: LineTime | None = None
     samples: list[LineTime] = field(default_factory=list)  # times of lines spread over the file
     usual_gaps: Counter[int] = field(default_factory=Counter)  # microseconds between lines, where few were sampled
-    places: LineOffsets = field(default_factory=LineOffsets)  # where lines begin
+    line_offsets: LineOffsets = field(default_factory=LineOffsets)  # where lines begin
     section: LogSection | None = None  # the part of the file that was read; None for all of it
     left_out: Counter[str] = field(default_factory=Counter)  # kinds of the events that exceeded the limit
 
@@ -55,9 +55,9 @@ class ParsedLog:
         path, rows = self.input.path, zip(self.times, self.lines, self.headers, self.event_fields, strict=True)
         return [
             Event(
-                time_us, head.host, event.node, head.program, head.level, event.kind, *event[2:], path, line, head.pid
+                time_us, header.host, event.node, header.program, header.level, event.kind, *event[2:], path, line, header.pid
             )
-            for time_us, line, head, event in rows
+            for time_us, line, header, event in rows
         ]  # fmt: skip
 
     def add(self, moment: LineTime | None, line: int, begin: int, header: LineHeader, event: EventFields) -> None:
@@ -71,16 +71,20 @@ class ParsedLog:
         self.headers.append(header)
         self.event_fields.append(event)
 
-    def keep(self, kept: list[int]) -> None:
+    def keep(self, indexes: list[int]) -> None:
         """Keep only the events with these indexes, which must be ascending."""
         for name in ("times", "lines", "headers", "event_fields"):
             column = getattr(self, name)
-            setattr(self, name, [column[index] for index in kept])
-        self.begins = array("q", (self.begins[index] for index in kept))
-        self.absolute, self.dated = (bytearray(flags[index] for index in kept) for flags in (self.absolute, self.dated))
-        new_index = {index: position for position, index in enumerate(kept)}
+            setattr(self, name, [column[index] for index in indexes])
+        self.begins = array("q", (self.begins[index] for index in indexes))
+        self.absolute, self.dated = (
+            bytearray(flags[index] for index in indexes) for flags in (self.absolute, self.dated)
+        )
+        new_index = {index: position for position, index in enumerate(indexes)}
         self.records = [
-            (new_index[index], record, timed) for index, record, timed in self.records if index in new_index
+            (new_index[index], record, time_in_message)
+            for index, record, time_in_message in self.records
+            if index in new_index
         ]
         self.epochs = [(new_index[index], epoch) for index, epoch in self.epochs if index in new_index]
         if self.unrequested is not None:
@@ -102,12 +106,12 @@ class ParsedLog:
         if header.program in DAEMONS:
             self.programs.add(header.program)
 
-    def all_places(self) -> LineOffsets:
+    def all_line_offsets(self) -> LineOffsets:
         """Return where lines begin, including those of the events."""
-        self.places.total = self.input.lines
-        if self.places.checkpoints:
-            self.places.lines, self.places.begins = array("q", self.lines), self.begins
-        return self.places
+        self.line_offsets.total = self.input.lines
+        if self.line_offsets.checkpoints:
+            self.line_offsets.lines, self.line_offsets.begins = array("q", self.lines), self.begins
+        return self.line_offsets
 
     def __getstate__(self) -> dict[str, Any]:
         """Pass the events between processes as columns, which is several times faster than as tuples."""

@@ -50,27 +50,29 @@ def remove_overlap(files: Sequence[list[Event]]) -> set[Source]:
     """
     spans = [(times[0], times[-1], events) for events in files if (times := [e.time_us for e in events if e.time_us])]
     spans.sort(key=lambda span: (span[0], span[1]))
-    repeated: set[Source] = set()
-    end_us, older = 0, list[Event]()
-    for begin_us, last_us, newer in spans:
+    duplicates: set[Source] = set()
+    end_us, older_events = 0, list[Event]()
+    for begin_us, last_us, newer_events in spans:
         if begin_us <= end_us:
-            repeated.update(_remove_shared(older, newer, begin_us, end_us))
+            duplicates.update(_remove_shared(older_events, newer_events, begin_us, end_us))
         end_us = max(end_us, last_us)
-        older += newer
-    return repeated
+        older_events += newer_events
+    return duplicates
 
 
-def _remove_shared(older: list[Event], newer: list[Event], begin_us: int, end_us: int) -> Iterator[Source]:
-    """Remove the events that `older` also has in this period from `newer`, and yield their source lines."""
-    tail = takewhile(lambda event: (event.time_us or begin_us) >= begin_us - LOG_LINES_APART, reversed(older))
+def _remove_shared(
+    older_events: list[Event], newer_events: list[Event], begin_us: int, end_us: int
+) -> Iterator[Source]:
+    """Remove the events that `older_events` also has in this period from `newer_events`, and yield their source lines."""
+    tail = takewhile(lambda event: (event.time_us or begin_us) >= begin_us - LOG_LINES_APART, reversed(older_events))
     shared, kept = Counter(map(_event_key, tail)), []
-    for event in newer:
+    for event in newer_events:
         if event.time_us and event.time_us <= end_us and shared[_event_key(event)] > 0:
             shared[_event_key(event)] -= 1
             yield Source(event.file, event.line)
         else:
             kept.append(event)
-    newer[:] = kept
+    newer_events[:] = kept
 
 
 def remove_quoted(outputs: Sequence[list[Event]], logs: Sequence[list[Event]]) -> set[Source]:
@@ -95,12 +97,14 @@ def _event_key(event: Event) -> tuple[object, ...]:
 
 def _outside_in_group(group: list[LogHead], window: ReadWindow) -> Iterator[int]:
     """Yield the numbers of a log's compressed files outside the window; each file ends where the next begins."""
-    begins = [(head, moment) for head in group if (moment := first_time(head.text)) is not None]
-    if len({moment.dated for _, moment in begins}) > 1 or len({head.modified_us for head, _ in begins}) < len(begins):
+    first_times = [(head, moment) for head in group if (moment := first_time(head.text)) is not None]
+    if len({moment.dated for _, moment in first_times}) > 1 or len({head.modified_us for head, _ in first_times}) < len(
+        first_times
+    ):
         return  # their order is not certain
-    begins.sort(key=lambda begin: begin[1].time_us if begin[1].dated else begin[0].modified_us)
-    for (head, first), (_, next_first) in pairwise(begins):
-        if head.compressed and not _may_overlap(first, next_first, window, begins[-1][0].modified_us):
+    first_times.sort(key=lambda begin: begin[1].time_us if begin[1].dated else begin[0].modified_us)
+    for (head, first), (_, next_first) in pairwise(first_times):
+        if head.compressed and not _may_overlap(first, next_first, window, first_times[-1][0].modified_us):
             yield head.number
 
 

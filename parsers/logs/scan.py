@@ -10,12 +10,12 @@ from collections.abc import Callable, Iterable, Iterator
 from operator import attrgetter
 
 from parsers.logs.anchor_search import Finder, finder
-from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, CandidateLine, lines_with, newlines, next_line
+from parsers.logs.newlines import MAX_LINE_BYTES, Buffer, CandidateLine, count_newlines, lines_with_hits, next_line
 
 BLOCK = 1 << 19  # bytes read at a time
-_STEP = 1 << 18  # bytes between line number checkpoints
+_CHECKPOINT_BYTES = 1 << 18  # bytes between line number checkpoints
 _NEWLINE = ord("\n")
-_BEGIN = attrgetter("begin")
+_BY_OFFSET = attrgetter("begin")
 
 
 class Scanner:
@@ -31,29 +31,29 @@ class Scanner:
 
         `first` is the byte of the file at which the blocks begin.
         """
-        self.lines, self.checkpoints, size = 0, [(0, 0)], 0
+        self.lines, self.checkpoints, block_offset = 0, [(0, 0)], 0
         for block in blocks:
-            candidates = lines_with(block, self._find(block), self.lines + 1, size)
-            self._count_lines(block, candidates, size, first)
+            candidates = lines_with_hits(block, self._find(block), self.lines + 1, block_offset)
+            self._count_lines(block, candidates, block_offset, first)
             self.lines += len(block) > 0 and block[-1] != _NEWLINE
             yield candidates
-            size += len(block)
+            block_offset += len(block)
 
-    def _count_lines(self, block: Buffer, candidates: list[CandidateLine], size: int, first: int) -> None:
+    def _count_lines(self, block: Buffer, candidates: list[CandidateLine], block_offset: int, first: int) -> None:
         """Count the lines of a block, and remember the number of the first line after each _STEP bytes of the file.
 
         Checkpoints are at fixed file offsets, so the result does not depend on how the file was split.  Counting starts
         from the nearest candidate, whose line number is known.
         """
-        begin, counted, lines = first + size, 0, self.lines
-        marks = range((begin // _STEP + 1) * _STEP - begin - 1, len(block), _STEP)
+        begin, counted_to, lines = first + block_offset, 0, self.lines
+        marks = range((begin // _CHECKPOINT_BYTES + 1) * _CHECKPOINT_BYTES - begin - 1, len(block), _CHECKPOINT_BYTES)
         for end in (*filter(None, (next_line(block, mark) for mark in marks)), len(block)):
-            before = bisect_right(candidates, size + end, key=_BEGIN)
-            if before and candidates[before - 1].begin - size > counted:
-                counted, lines = candidates[before - 1].begin - size, candidates[before - 1].number - 1
-            lines += newlines(block, counted, end)
-            counted = end
-            self.checkpoints.append((size + end, lines))
+            before = bisect_right(candidates, block_offset + end, key=_BY_OFFSET)
+            if before and candidates[before - 1].begin - block_offset > counted_to:
+                counted_to, lines = candidates[before - 1].begin - block_offset, candidates[before - 1].number - 1
+            lines += count_newlines(block, counted_to, end)
+            counted_to = end
+            self.checkpoints.append((block_offset + end, lines))
         self.checkpoints.pop()  # the end of the block
         self.lines = lines
 
@@ -65,22 +65,26 @@ def blocks_of(readinto: Callable[[memoryview], int | None], limit: int | None = 
     MAX_LINE_BYTES but keep their newline, so line numbers stay correct.
     """
     buffer = bytearray(MAX_LINE_BYTES + BLOCK)
-    view, kept, skipping, left = memoryview(buffer), 0, False, limit
-    while left != 0 and (got := readinto(view[kept : kept + (BLOCK if left is None else min(BLOCK, left))])):
-        end = kept + got
-        left = None if left is None else left - got
+    view, carried_bytes, skipping, bytes_left = memoryview(buffer), 0, False, limit
+    while bytes_left != 0 and (
+        bytes_read := readinto(
+            view[carried_bytes : carried_bytes + (BLOCK if bytes_left is None else min(BLOCK, bytes_left))]
+        )
+    ):
+        end = carried_bytes + bytes_read
+        bytes_left = None if bytes_left is None else bytes_left - bytes_read
         if skipping:
-            newline = buffer.find(b"\n", kept, end)
+            newline = buffer.find(b"\n", carried_bytes, end)
             if newline < 0:
                 continue
-            view[kept : kept + end - newline] = bytes(view[newline:end])
-            end, skipping = kept + end - newline, False
-        cut = buffer.rfind(b"\n", kept, end) + 1
-        if cut:
-            yield view[:cut]
-            view[: end - cut] = bytes(view[cut:end])
-        kept = end - cut
-        if kept > MAX_LINE_BYTES - 1:
-            kept, skipping = min(kept, MAX_LINE_BYTES), True
-    if kept:
-        yield view[:kept]
+            view[carried_bytes : carried_bytes + end - newline] = bytes(view[newline:end])
+            end, skipping = carried_bytes + end - newline, False
+        lines_end = buffer.rfind(b"\n", carried_bytes, end) + 1
+        if lines_end:
+            yield view[:lines_end]
+            view[: end - lines_end] = bytes(view[lines_end:end])
+        carried_bytes = end - lines_end
+        if carried_bytes > MAX_LINE_BYTES - 1:
+            carried_bytes, skipping = min(carried_bytes, MAX_LINE_BYTES), True
+    if carried_bytes:
+        yield view[:carried_bytes]

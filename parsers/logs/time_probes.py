@@ -12,12 +12,12 @@ from parsers.logs.line_headers import LineReader
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
 from parsers.text.plain_text import without_terminal_codes
 
-_FIRST_READ = 1 << 12  # bytes read for a probe, at first
-_LONGEST_READ = 1 << 21  # and at most, for very long lines or many lines without a time
-_MAX_TRIED = 16  # lines tried per probe; a service's log may use an unknown time format throughout
+_FIRST_READ_BYTES = 1 << 12  # bytes read for a probe, at first
+_MAX_READ_BYTES = 1 << 21  # and at most, for very long lines or many lines without a time
+_MAX_LINES_PER_PROBE = 16  # lines tried per probe; a service's log may use an unknown time format throughout
 _TIME_OF_DAY = lazy_compile(rb":\d\d:\d\d")
-_TAIL = 1 << 15  # bytes in which the last time is searched
-_NEAR = 1 << 11  # bytes; shorter ranges are not subdivided
+_TAIL_BYTES = 1 << 15  # bytes in which the last time is searched
+_MIN_RANGE_BYTES = 1 << 11  # bytes; shorter ranges are not subdivided
 _MAX_PROBES = 1 << 15  # per file; a log of many years has many long gaps
 
 
@@ -34,21 +34,21 @@ class Prober:
     def __init__(self, descriptor: int) -> None:
         self.programs: set[str] = set()  # that wrote the lines
         self._descriptor = descriptor
-        self._lines = LineReader()
+        self._line_reader = LineReader()
         self._clock = FileClock()
         self._probes_left = _MAX_PROBES
 
     def probe_after(self, offset: int) -> Probe | None:
         """Return the first line with a time that begins after the byte `offset`; None if there is none near."""
-        for begin, raw in islice(self._lines_with_clock(offset), _MAX_TRIED):
+        for begin, raw in islice(self._lines_with_time(offset), _MAX_LINES_PER_PROBE):
             if (moment := self._time_in(raw)) is not None:
                 return Probe(begin, moment)
         return None
 
-    def _lines_with_clock(self, offset: int) -> Iterator[tuple[int, bytes]]:
+    def _lines_with_time(self, offset: int) -> Iterator[tuple[int, bytes]]:
         """Yield the offset and text of each following line that contains a time of day."""
-        size, end = _FIRST_READ, 0
-        while size <= _LONGEST_READ:
+        size, end = _FIRST_READ_BYTES, 0
+        while size <= _MAX_READ_BYTES:
             piece = os.pread(self._descriptor, size, offset)
             end = end or (offset and piece.find(b"\n") + 1)
             while (clock := _TIME_OF_DAY.search(piece, end)) and (newline := piece.find(b"\n", clock.end())) >= 0:
@@ -58,12 +58,12 @@ class Prober:
 
     def last_before(self, end: int) -> LineTime | None:
         """Return the last time shortly before the byte `end`."""
-        begin = max(end - _TAIL, 0)
+        begin = max(end - _TAIL_BYTES, 0)
         lines = os.pread(self._descriptor, end - begin, begin).split(b"\n")
         return next(filter(None, map(self._time_in, reversed(lines))), None)
 
     def _time_in(self, raw: bytes) -> LineTime | None:
-        header, second, fraction, _ = self._lines.split(without_terminal_codes(raw.decode("utf-8", "replace")))
+        header, second, fraction, _ = self._line_reader.split(without_terminal_codes(raw.decode("utf-8", "replace")))
         if header.program:
             self.programs.add(header.program)
         return self._clock.read_text(second, fraction, header.offset_s)
@@ -71,14 +71,14 @@ class Prober:
     def probes_every(self, step: int, begin: int, end: int) -> Iterator[Probe]:
         """Yield probes between two offsets, `step` bytes apart."""
         for offset in range(begin, end, step):
-            found = self.probe_after(offset)
-            if found is not None and found.offset < end:
-                yield found
+            probe = self.probe_after(offset)
+            if probe is not None and probe.offset < end:
+                yield probe
 
     def probes_between(self, low: Probe, high: Probe) -> Iterator[Probe]:
         """Bisect between two probes to locate long gaps in the log; yield the new probes in file order."""
         silence_us = abs(high.moment.time_us - low.moment.time_us)
-        if silence_us < LONG_SILENCE or high.offset - low.offset < _NEAR or self._probes_left <= 0:
+        if silence_us < LONG_SILENCE or high.offset - low.offset < _MIN_RANGE_BYTES or self._probes_left <= 0:
             return
         self._probes_left -= 1
         middle = self.probe_after((low.offset + high.offset) // 2)
@@ -106,26 +106,29 @@ class OffsetSearch:
         after = bisect_left(self.times, time_us)
         if after == 0:
             return None
-        older, found = self.offsets[after - 1], self.offsets[after] if after < len(self.offsets) else self._end
-        low, high = older - 1, found - 1
+        offset_before, offset_after = (
+            self.offsets[after - 1],
+            self.offsets[after] if after < len(self.offsets) else self._end,
+        )
+        low, high = offset_before - 1, offset_after - 1
         while high - low > precision:
             middle = (low + high) // 2
             probe = self._prober.probe_after(middle)
-            if probe is None or probe.offset >= found:
+            if probe is None or probe.offset >= offset_after:
                 high = middle
             elif self._add_probe(probe.offset, self._instant(probe.moment)) < time_us:
-                older, low = probe.offset, max(probe.offset - 1, middle)
+                offset_before, low = probe.offset, max(probe.offset - 1, middle)
             else:
-                high, found = middle, probe.offset
-        return older, found
+                high, offset_after = middle, probe.offset
+        return offset_before, offset_after
 
     def _add_probe(self, offset: int, time_us: int) -> int:
         """Record and return a line's time, clamped to its neighbours' times, since lines may be slightly out of order."""
         after = bisect_left(self.offsets, offset)
         if after < len(self.offsets) and self.offsets[after] == offset:
             return self.times[after]
-        limited = max(time_us, self.times[after - 1]) if after else time_us
-        limited = min(limited, self.times[after]) if after < len(self.times) else limited
+        clamped = max(time_us, self.times[after - 1]) if after else time_us
+        clamped = min(clamped, self.times[after]) if after < len(self.times) else clamped
         self.offsets.insert(after, offset)
-        self.times.insert(after, limited)
-        return limited
+        self.times.insert(after, clamped)
+        return clamped

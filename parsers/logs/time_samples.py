@@ -21,27 +21,27 @@ PROBED_SIZE = 2 << 20  # minimum size of a plain log that is probed
 _PROBES = 1024
 _MIN_STEP = 1 << 16  # bytes between two probes
 _EDGE_LINES = 200  # searched for the first and the last time of a file
-_TAIL = 1 << 15  # bytes in which the last time is searched
+_TAIL_BYTES = 1 << 15  # bytes in which the last time is searched
 _DENSE_BLOCKS = 4  # the first blocks are sampled densely
-_SAMPLES = 256  # per densely sampled block
+_SAMPLES_PER_BLOCK = 256  # per densely sampled block
 _SAMPLE_STEP = 1 << 11  # bytes between them
 _MAX_SAMPLES = 1 << 16  # of one file
-_LONGEST_LINE = 1 << 12  # bytes of a line that are read
+_MAX_LINE_BYTES = 1 << 12  # bytes of a line that are read
 
 
 def probe_log(path: Path, log: ParsedLog, begin: int, end: int) -> None:
     """Add time samples from a byte range of a plain log to `log`, with extra samples around long gaps."""
     step = max((end - begin) // _PROBES, _MIN_STEP)
-    before: Probe | None = None
+    previous: Probe | None = None
     with path.open("rb") as file:
         prober = Prober(file.fileno())
         for probe in prober.probes_every(step, begin, end):
-            if before is not None:
-                log.samples += [between.moment for between in prober.probes_between(before, probe)]
-                gap_us = abs(probe.moment.time_us - before.moment.time_us) * _SAMPLE_STEP // step
+            if previous is not None:
+                log.samples += [between.moment for between in prober.probes_between(previous, probe)]
+                gap_us = abs(probe.moment.time_us - previous.moment.time_us) * _SAMPLE_STEP // step
                 log.usual_gaps[gap_us] += step // _SAMPLE_STEP
             log.samples.append(probe.moment)
-            before = probe
+            previous = probe
         log.programs |= prober.programs & DAEMONS
 
 
@@ -51,26 +51,26 @@ class Sampler:
     def __init__(self, log: ParsedLog, lines: LineReader, *, edges_only: bool) -> None:
         self._log = log
         self._edges_only = edges_only
-        self._lines = lines
-        self._blocks = 0
-        self._timeless = False  # the first block has few lines, and none of them has a time
+        self._line_reader = lines
+        self._block_count = 0
+        self._has_no_times = False  # the first block has few lines, and none of them has a time
         self._tail = b""
 
     def watch(self, blocks: Iterable[Buffer]) -> Iterator[Buffer]:
         """Yield the blocks unchanged, and sample their times."""
         clock = self._log.clock
         for block in blocks:
-            if not self._blocks:
+            if not self._block_count:
                 lines = bytes(block).split(b"\n", _EDGE_LINES)
                 self._log.first = self._first_time(lines[:_EDGE_LINES])
-                self._timeless = self._log.first is None and len(lines) <= _EDGE_LINES
+                self._has_no_times = self._log.first is None and len(lines) <= _EDGE_LINES
             begin = clock.position
-            if not self._edges_only and (self._blocks or not self._timeless):
+            if not self._edges_only and (self._block_count or not self._has_no_times):
                 self._sample(block)
             end = clock.position
-            self._blocks += 1
-            tail = bytes(block[-_TAIL:])
-            self._tail = tail if len(tail) == _TAIL else (self._tail + tail)[-_TAIL:]
+            self._block_count += 1
+            tail = bytes(block[-_TAIL_BYTES:])
+            self._tail = tail if len(tail) == _TAIL_BYTES else (self._tail + tail)[-_TAIL_BYTES:]
             # Events are read from the start of the block again; that step back must not count as a year rollover.
             clock.move_to(begin)
             yield block
@@ -79,7 +79,7 @@ class Sampler:
 
     def finish(self) -> None:
         """Read the last time."""
-        if self._timeless and self._blocks == 1:
+        if self._has_no_times and self._block_count == 1:
             return
         lines = self._tail.rsplit(b"\n", _EDGE_LINES)
         whole_lines = lines if len(lines) <= _EDGE_LINES else lines[1:]  # the first piece may hold many lines
@@ -88,37 +88,39 @@ class Sampler:
 
     def _sample(self, block: Buffer) -> None:
         """Add the time of the last line, or many times if much time passed since the latest sample."""
-        if self._blocks >= _DENSE_BLOCKS:
+        if self._block_count >= _DENSE_BLOCKS:
             samples, last = self._log.samples, self._time_at(block, _begin_of_last_line(block))
             span = abs(last.time_us - samples[-1].time_us) if last and samples else 0
             if span < LONG_SILENCE or len(samples) > _MAX_SAMPLES:
                 if last:
                     samples.append(last)
-                    self._log.usual_gaps[span // _SAMPLES] += _SAMPLES
+                    self._log.usual_gaps[span // _SAMPLES_PER_BLOCK] += _SAMPLES_PER_BLOCK
                 return
         self._sample_densely(bytes(block))
 
     def _sample_densely(self, block: bytes) -> None:
-        read = -1
-        for offset in range(0, len(block), max(len(block) // _SAMPLES, 1)):
+        previous_begin = -1
+        for offset in range(0, len(block), max(len(block) // _SAMPLES_PER_BLOCK, 1)):
             begin = block.find(b"\n", offset) + 1
-            if begin == read:  # a block of few lines
+            if begin == previous_begin:  # a block of few lines
                 continue
-            read = begin
+            previous_begin = begin
             moment = self._time_at(block, begin)
             if moment is not None:
                 self._log.samples.append(moment)
 
     def _time_at(self, block: Buffer, begin: int) -> LineTime | None:
         """Return the time of the line that begins at the byte `begin`."""
-        raw = bytes(block[begin : begin + _LONGEST_LINE]).partition(b"\n")[0]
-        header, second, fraction, _ = self._lines.split(without_terminal_codes(raw.decode("utf-8", "replace")))
+        raw = bytes(block[begin : begin + _MAX_LINE_BYTES]).partition(b"\n")[0]
+        header, second, fraction, _ = self._line_reader.split(without_terminal_codes(raw.decode("utf-8", "replace")))
         self._log.note_program(header)
         return self._log.clock.read_text(second, fraction, header.offset_s)
 
     def _first_time(self, lines: list[bytes]) -> LineTime | None:
         for raw in lines:
-            header, second, fraction, _ = self._lines.split(without_terminal_codes(raw.decode("utf-8", "replace")))
+            header, second, fraction, _ = self._line_reader.split(
+                without_terminal_codes(raw.decode("utf-8", "replace"))
+            )
             self._log.formats[header.format] += 1
             if not self._edges_only:
                 self._log.note_program(header)
@@ -129,5 +131,5 @@ class Sampler:
 
 def _begin_of_last_line(block: Buffer) -> int:
     """Return where the last line of a block begins, if it is not overlong."""
-    tail = bytes(block[-_LONGEST_LINE:])
+    tail = bytes(block[-_MAX_LINE_BYTES:])
     return len(block) - len(tail) + tail.rstrip(b"\n").rfind(b"\n") + 1

@@ -56,12 +56,12 @@ class FileClock:
     offsets: list[int] = field(default_factory=list)  # seconds east of UTC, from lines with a zone
     first_month: int | None = None  # first and last month of the lines without a year
     last_month: int | None = None
-    new_years: int = 0  # how many year rollovers have passed since the first line
+    rollovers: int = 0  # how many year rollovers have passed since the first line
     _minutes: dict[str, _Minute] = field(default_factory=dict)  # by their text
 
     def read(self, stamp: LogTimestamp) -> LineTime:
-        """Return the moment of `stamp`, which may have no year and no zone."""
-        return self._moment(stamp.year, self._naive_us(stamp), stamp.offset_s)
+        """Convert a timestamp, which may have no year and no zone, to a LineTime."""
+        return self._line_time(stamp.year, self._naive_us(stamp), stamp.offset_s)
 
     def read_text(self, second: str | None, fraction: str | None, offset_s: int | None) -> LineTime | None:
         """Parse the time fields of a split log line; None if the time is missing or invalid."""
@@ -72,7 +72,7 @@ class FileClock:
             minute = self._read_minute(second[:-2])
         if minute is None:
             return None
-        return self._moment(minute[0], minute[2] + seconds_us + microseconds(fraction), offset_s)
+        return self._line_time(minute[0], minute[2] + seconds_us + microseconds(fraction), offset_s)
 
     def _read_minute(self, text: str) -> _Minute | None:
         stamp = parse_stamp(f"{text}00")
@@ -87,7 +87,7 @@ class FileClock:
         day_us = _day_us(stamp.year or self._base_year(stamp.month), stamp.month, stamp.day)
         return day_us + stamp.second * SECOND + stamp.microsecond
 
-    def _moment(self, year: int, time_us: int, offset_s: int | None) -> LineTime:
+    def _line_time(self, year: int, time_us: int, offset_s: int | None) -> LineTime:
         if not year:
             return LineTime(time_us, False, False)
         if self.latest_us is None or time_us > self.latest_us:
@@ -102,31 +102,31 @@ class FileClock:
         """Return the provisional year for a line in `month`, counting a year rollover if there was one."""
         if self.last_month is None:
             self.first_month = month
-        self.move_to((month, self.new_years + new_years_between(month - (self.last_month or month))))
-        return _BASE_YEAR + self.new_years
+        self.move_to((month, self.rollovers + rollovers_between(month - (self.last_month or month))))
+        return _BASE_YEAR + self.rollovers
 
     @property
     def position(self) -> tuple[int | None, int]:
         """The month of the latest line without a year, and the number of year rollovers before it."""
-        return self.last_month, self.new_years
+        return self.last_month, self.rollovers
 
     def move_to(self, position: tuple[int | None, int]) -> None:
         """Restore a `position`, to continue from another line of the file."""
-        if position[1] != self.new_years:
+        if position[1] != self.rollovers:
             self._minutes.clear()  # they belong to another year
-        self.last_month, self.new_years = position
+        self.last_month, self.rollovers = position
 
-    def continue_from(self, before: "FileClock") -> int:
+    def continue_from(self, previous: "FileClock") -> int:
         """Merge the state of the clock of the file's preceding part; return the years to add to this part."""
-        new_years = before.new_years
-        if before.last_month is not None and self.first_month is not None:
-            new_years += new_years_between(self.first_month - before.last_month)
-        self.new_years += new_years
-        self.first_month = self.first_month if before.first_month is None else before.first_month
-        self.last_month = before.last_month if self.last_month is None else self.last_month
-        self.latest_us = max((time for time in (self.latest_us, before.latest_us) if time is not None), default=None)
-        self.offsets = list(dict.fromkeys([*before.offsets, *self.offsets]))
-        return new_years
+        rollovers = previous.rollovers
+        if previous.last_month is not None and self.first_month is not None:
+            rollovers += rollovers_between(self.first_month - previous.last_month)
+        self.rollovers += rollovers
+        self.first_month = self.first_month if previous.first_month is None else previous.first_month
+        self.last_month = previous.last_month if self.last_month is None else self.last_month
+        self.latest_us = max((time for time in (self.latest_us, previous.latest_us) if time is not None), default=None)
+        self.offsets = list(dict.fromkeys([*previous.offsets, *self.offsets]))
+        return rollovers
 
 
 def timed_lines(lines: Iterable[str]) -> Iterator[tuple[int, LineHeader, LineTime, str]]:
@@ -138,7 +138,7 @@ def timed_lines(lines: Iterable[str]) -> Iterator[tuple[int, LineHeader, LineTim
             yield index, header, moment, message
 
 
-def new_years_between(months: int) -> int:
+def rollovers_between(months: int) -> int:
     """Return how many year rollovers lie between two lines whose months differ by `months`.
 
     A month that falls by half a year or more means a year rollover.  One that rises as much means a step back over it,
@@ -147,7 +147,7 @@ def new_years_between(months: int) -> int:
     return (months <= -HALF_A_YEAR) - (months >= HALF_A_YEAR)
 
 
-def new_years_before(moment: LineTime) -> int:
+def rollovers_before(moment: LineTime) -> int:
     """Return how many year rollovers lie between the first line of the file and `moment`; 0 where lines have a year."""
     return 0 if moment.dated else instant(moment.time_us).year - _BASE_YEAR
 
@@ -198,9 +198,9 @@ class CachedZone:
             moment = instant(quarter * QUARTER_S * SECOND)
             offset = moment.replace(tzinfo=self._zone).utcoffset() or timedelta(0)
             self._offsets[quarter] = int(offset.total_seconds())
-            again = moment.replace(tzinfo=self._zone, fold=1).utcoffset() or timedelta(0)
-            if again < offset:
-                self.repeated[quarter - self._offsets[quarter] // QUARTER_S] = (offset - again).seconds * SECOND
+            second_offset = moment.replace(tzinfo=self._zone, fold=1).utcoffset() or timedelta(0)
+            if second_offset < offset:
+                self.repeated[quarter - self._offsets[quarter] // QUARTER_S] = (offset - second_offset).seconds * SECOND
         return naive_us - self._offsets[quarter] * SECOND
 
     def repeated_after(self, time_us: int) -> int:

@@ -38,10 +38,10 @@ ROUTINE_MONITOR = lazy_compile(
     rb"|finished - rsc:\S+ action:monitor call_id:\d+ pid:\d+ exit-code:0 exec-time:\d{1,3}ms)"
 )
 
-_SEARCHED = 2048  # characters of a message, for a site's symptoms
+_MAX_SEARCHED_LENGTH = 2048  # characters of a message, for a site's symptoms
 AGENT_EVENT_KINDS = ("agent-error", "process-signalled")  # kinds of events that are about the resource in the header
-FENCE_AGENT = "fence_"  # how their names begin; they write to syslog without a level (lib/fencing.py of fence-agents)
-_WITHOUT_LEVEL = frozenset(
+FENCE_AGENT_PREFIX = "fence_"  # they write to syslog without a level (lib/fencing.py of fence-agents)
+_PROGRAMS_WITHOUT_LEVEL = frozenset(
     "corosync corosync-qdevice corosync-qnetd dlm_controld boothd boothd-site boothd-arbitrator booth sbd"
     " fenced cman aisexec openais gfs_controld groupd ccsd qdiskd rgmanager clurgmgrd".split()
 )
@@ -77,15 +77,15 @@ _PYTHON_AGENTS = frozenset(
 def kind_of(header: LineHeader, message: str) -> str | None:
     """Return the event kind of a line that no pattern matches; None if it is harmless or not from the cluster."""
     kind = _built_in_kind(header, message)
-    return (_kind_by_site(header, message) or kind) if kind in (None, "agent-warning") else kind
+    return (_site_symptom_kind(header, message) or kind) if kind in (None, "agent-warning") else kind
 
 
-def _kind_by_site(header: LineHeader, message: str) -> str | None:
+def _site_symptom_kind(header: LineHeader, message: str) -> str | None:
     """Return the kind of a line that one of the site's own symptoms matches, whatever its level."""
     for row in active_site().symptoms:
         matches_agent = any(_is_agent(header, agent.rpartition(":")[2]) for agent in row.agents)
         matches_daemon = row.programs and header.program in (None, *row.programs)
-        if (matches_agent or matches_daemon) and row.search(message[:_SEARCHED]):
+        if (matches_agent or matches_daemon) and row.search(message[:_MAX_SEARCHED_LENGTH]):
             return "agent-error" if matches_agent else "daemon-warning"
     return None
 
@@ -96,20 +96,20 @@ def _is_agent(header: LineHeader, name: str) -> bool:
 
 
 def _built_in_kind(header: LineHeader, message: str) -> str | None:
-    if (header.program or "").startswith(FENCE_AGENT) and _ERROR_KEYWORDS.search(message):
+    if (header.program or "").startswith(FENCE_AGENT_PREFIX) and _ERROR_KEYWORDS.search(message):
         return "agent-error"
     if header.level in ERROR_LEVELS:
         return _error_kind(header)
     if header.level == "warning" and (header.instance or header.program in _PYTHON_AGENTS):
         return "agent-warning"
-    if _has_error_keywords(header, message) or _is_decisive(header, message):
+    if _has_error_keywords(header, message) or _has_decisive_words(header, message):
         return "daemon-warning"
     return None
 
 
 def is_logged_by_fence_agent(header: LineHeader, kind: str) -> bool:
     """Return whether a fence agent's output was logged by the agent itself, rather than pasted from a terminal."""
-    return kind == "fence-agent-output" and (header.program or "").startswith(FENCE_AGENT)
+    return kind == "fence-agent-output" and (header.program or "").startswith(FENCE_AGENT_PREFIX)
 
 
 def _error_kind(header: LineHeader) -> str | None:
@@ -126,12 +126,16 @@ def _has_error_keywords(header: LineHeader, message: str) -> bool:
         return _LEVEL.match(message) is not None or (
             _SUBSYSTEM.match(message) is not None and _ERROR_KEYWORDS.search(message) is not None
         )
-    return header.program in _WITHOUT_LEVEL and header.level != "debug" and _ERROR_KEYWORDS.search(message) is not None
+    return (
+        header.program in _PROGRAMS_WITHOUT_LEVEL
+        and header.level != "debug"
+        and _ERROR_KEYWORDS.search(message) is not None
+    )
 
 
-def _is_decisive(header: LineHeader, message: str) -> bool:
-    known = (
+def _has_decisive_words(header: LineHeader, message: str) -> bool:
+    is_relevant_program = (
         header.program in (None, "systemd", "kernel", "dlm_stonith", "watchdog-mux", "fence_kdump")
         or header.program in DAEMONS
     )
-    return known and any(map(message.__contains__, decisive_words()))
+    return is_relevant_program and any(map(message.__contains__, decisive_words()))

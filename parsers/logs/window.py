@@ -13,13 +13,13 @@ from typing import NamedTuple
 
 from ha_report.incident.time_tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, MAX_ZONE_OFFSET
 from ha_report.times import SECOND, instant
-from parsers.logs.newlines import newlines
+from parsers.logs.newlines import count_newlines
 from parsers.logs.time_probes import OffsetSearch, Prober
-from parsers.logs.timestamps_and_year_rollover import LineTime, new_years_before, years_to_add
+from parsers.logs.timestamps_and_year_rollover import LineTime, rollovers_before, years_to_add
 
 MIN_SIZE = 64 << 20  # smaller logs are fast enough to read whole
 _PROBES = 256
-_NEAR = 1 << 14  # precision of the section's boundaries, in bytes
+_PRECISION_BYTES = 1 << 14  # precision of the section's boundaries, in bytes
 _READ_SIZE = 1 << 20  # bytes in which lines are counted at a time
 
 
@@ -51,26 +51,26 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
         return None
     with path.open("rb") as file:
         prober = Prober(file.fileno())
-        probes = list(prober.probes_every(max(size // _PROBES, _NEAR), 0, size))
+        probes = list(prober.probes_every(max(size // _PROBES, _PRECISION_BYTES), 0, size))
         if len({(probe.moment.absolute, probe.moment.dated) for probe in probes}) != 1:
             return None
         dated, last = probes[0].moment.dated, prober.last_before(size) or probes[-1].moment
         years = 0 if dated else years_to_add(last.time_us, collected_us)
         times = [probe.moment.in_year(years).time_us for probe in probes]
-        if not _in_order(times):
+        if not _is_chronological(times):
             return None
         search = OffsetSearch(prober, probes, size, lambda moment: moment.in_year(years).time_us)
-        begin_us, end_us = _widened(window, probes[0].moment)
-        begin = 0 if begin_us is None else (search.around(begin_us, _NEAR) or (0, 0))[0]
-        end = size if end_us is None else (search.around(end_us + 1, _NEAR) or (0, 0))[1]
+        begin_us, end_us = _widened_window(window, probes[0].moment)
+        begin = 0 if begin_us is None else (search.around(begin_us, _PRECISION_BYTES) or (0, 0))[0]
+        end = size if end_us is None else (search.around(end_us + 1, _PRECISION_BYTES) or (0, 0))[1]
     first_probe = next((probe for probe in reversed(probes) if probe.offset <= begin), probes[0])
-    before = new_years_before(first_probe.moment)
+    rollovers = rollovers_before(first_probe.moment)
     return LogSection(
         begin,
         max(begin, end),
-        probes[0].moment.in_year(-before),
-        last.in_year(-before),
-        None if dated else years + before,
+        probes[0].moment.in_year(-rollovers),
+        last.in_year(-rollovers),
+        None if dated else years + rollovers,
     )
 
 
@@ -88,20 +88,20 @@ def _count_newlines(path: Path, begin: int, end: int) -> int:
     with path.open("rb", buffering=0) as file:
         file.seek(begin)
         view = memoryview(buffer)
-        while begin < end and (got := file.readinto(view[: min(_READ_SIZE, end - begin)])):
-            lines += newlines(view, 0, got)
-            begin += got
+        while begin < end and (bytes_read := file.readinto(view[: min(_READ_SIZE, end - begin)])):
+            lines += count_newlines(view, 0, bytes_read)
+            begin += bytes_read
     return lines
 
 
-def _in_order(times: list[int]) -> bool:
+def _is_chronological(times: list[int]) -> bool:
     """Return whether there are enough times, and they are roughly ascending."""
     return len(times) > _PROBES // 4 and all(
         later >= earlier - HOSTS_OUT_OF_ORDER for earlier, later in pairwise(times)
     )
 
 
-def _widened(window: ReadWindow, moment: LineTime) -> tuple[int | None, int | None]:
+def _widened_window(window: ReadWindow, moment: LineTime) -> tuple[int | None, int | None]:
     """Return the window with some slack, converted to the log's own time; `moment` is a sample time from the log."""
     zone_known = moment.absolute or window.zone is not None
     slack = AROUND_WINDOW if zone_known else AROUND_WINDOW + MAX_ZONE_OFFSET

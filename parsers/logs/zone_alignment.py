@@ -36,32 +36,32 @@ def alignments(events: Iterable[Event], movable: Collection[str]) -> list[Alignm
     times = _times_by_node(events)
     if len(times) > _MAX_NODES:
         return []
-    waiting = sorted(times, key=lambda node: (node in movable, -len(times[node]), node))
+    unaligned = sorted(times, key=lambda node: (node in movable, -len(times[node]), node))
     shifts: dict[str, int] = {}
-    found: list[Alignment] = []
-    while waiting:
-        settled = [node for node in waiting if node not in movable] or waiting[:1]
-        shifts |= dict.fromkeys(settled, 0)
-        waiting = [node for node in waiting if node not in shifts]
-        for peer in settled:
-            for node in list(waiting):
-                if agreed := _zone_shift(times[node], times[peer]):
-                    shifts[node] = shifts[peer] + agreed[0]
-                    found.append(Alignment(node, peer, shifts[node], agreed[1]))
-                    settled.append(node)
-                    waiting.remove(node)
-    return found
+    results: list[Alignment] = []
+    while unaligned:
+        aligned = [node for node in unaligned if node not in movable] or unaligned[:1]
+        shifts |= dict.fromkeys(aligned, 0)
+        unaligned = [node for node in unaligned if node not in shifts]
+        for peer in aligned:
+            for node in list(unaligned):
+                if shift_and_count := _zone_shift(times[node], times[peer]):
+                    shifts[node] = shifts[peer] + shift_and_count[0]
+                    results.append(Alignment(node, peer, shifts[node], shift_and_count[1]))
+                    aligned.append(node)
+                    unaligned.remove(node)
+    return results
 
 
 def _times_by_node(events: Iterable[Event]) -> dict[str, _Times]:
     times: dict[str, _Times] = defaultdict(lambda: defaultdict(list))
     for event in events:
         if event.kind in _SHARED_KINDS and event.writer and event.time_us is not None:
-            known = times[event.writer][_event_key(event)]
-            if len(known) <= _MAX_REPEATS and not (
-                known and abs(event.time_us - known[-1]) <= REPEATED_EVENT_SKEW_S * SECOND
+            event_times = times[event.writer][_event_key(event)]
+            if len(event_times) <= _MAX_REPEATS and not (
+                event_times and abs(event.time_us - event_times[-1]) <= REPEATED_EVENT_SKEW_S * SECOND
             ):
-                known.append(event.time_us)
+                event_times.append(event.time_us)
     return times
 
 
@@ -83,14 +83,19 @@ def _zone_shift(node_times: Mapping[tuple[bool, Hashable], list[int]], peer: _Ti
     for key in node_times.keys() & peer.keys():
         if max(len(node_times[key]), len(peer[key])) > _MAX_REPEATS:
             continue
-        steps = [theirs - ours for ours in node_times[key] for theirs in peer[key]]
-        if any(abs(step_us) <= UNIQUE_EVENT_SKEW_S * SECOND for step_us in steps):
+        deltas = [theirs - ours for ours in node_times[key] for theirs in peer[key]]
+        if any(abs(delta_us) <= UNIQUE_EVENT_SKEW_S * SECOND for delta_us in deltas):
             return 0, 1
-        is_unique = key[0] and len(steps) == 1
+        is_unique = key[0] and len(deltas) == 1
         differences = {
-            zone_difference_s(step_us, UNIQUE_EVENT_SKEW_S if is_unique else REPEATED_EVENT_SKEW_S) for step_us in steps
+            zone_difference_s(delta_us, UNIQUE_EVENT_SKEW_S if is_unique else REPEATED_EVENT_SKEW_S)
+            for delta_us in deltas
         }
         votes.update(filter(None, differences))
         unique.update(filter(None, differences) if is_unique else ())
-    (best, count), (_, second) = [*votes.most_common(2), (0, 0), (0, 0)][:2]
-    return (best, count) if count > 2 * second and count >= (2 if best in unique else _MIN_AGREEING_EVENTS) else None
+    (best, count), (_, runner_up_count) = [*votes.most_common(2), (0, 0), (0, 0)][:2]
+    return (
+        (best, count)
+        if count > 2 * runner_up_count and count >= (2 if best in unique else _MIN_AGREEING_EVENTS)
+        else None
+    )

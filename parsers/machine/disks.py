@@ -13,11 +13,11 @@ _HEADING = lazy_compile(r"^Filesystem\s")
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the file systems with the share that is used, of blocks or of inodes."""
-    found: list[FileSystem] = []
+    file_systems: list[FileSystem] = []
     of_inodes = False
     for number, line in enumerate(lines, start=1):
         if _HEADING.match(line):
             of_inodes = _INODES.match(line) is not None
         elif row := _ROW.match(line):
-            found.append(FileSystem(row["mount"], int(row["used"]), of_inodes, Source(file, number)))
-    return MachineFacts(file_systems=tuple(found))
+            file_systems.append(FileSystem(row["mount"], int(row["used"]), of_inodes, Source(file, number)))
+    return MachineFacts(file_systems=tuple(file_systems))

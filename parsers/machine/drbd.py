@@ -31,7 +31,7 @@ def read_state(lines: Sequence[str], file: str) -> MachineFacts:
 def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
     """Return a row for each peer.  DRBD 9 prints a resource, its volumes, and then each peer with its volumes."""
     rows: list[DrbdConnection] = []  # includes a stateless row per resource, the template for its peers' rows
-    resource, host = None, None
+    resource_index, host = None, None
     for number, line in enumerate(lines, start=1):
         source = Source(file, number)
         if prompt := parse_any_prompt(line.strip()):
@@ -40,11 +40,11 @@ def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
             row = DrbdConnection(f"drbd{match['device']}", match["state"], match["role"], match["disk"], source, host)
             rows.append(row._replace(peer_disk=match["peer_disk"]))
         elif match := _RESOURCE.match(line):
-            resource = len(rows)
+            resource_index = len(rows)
             rows.append(DrbdConnection(match["name"], "", match["role"], None, source, host))
-        elif resource is not None and (match := _PEER.match(line)):
+        elif resource_index is not None and (match := _PEER.match(line)):
             peer = None if match["name"] == "peer" else match["name"]  # as DRBD 8.4 calls it
-            rows.append(rows[resource]._replace(state=match["state"] or "Connected", source=source, peer=peer))
+            rows.append(rows[resource_index]._replace(state=match["state"] or "Connected", source=source, peer=peer))
         elif rows and line[:1].isspace():
             rows[-1] = _with_volume(rows[-1], line, source)
     return [row for row in rows if row.state]
@@ -56,15 +56,16 @@ def _with_volume(row: DrbdConnection, line: str, source: Source) -> DrbdConnecti
         state = _disk_state(value)
         if name == "quorum" and value == "no":
             row = row._replace(has_quorum=False)
-        elif _replaces(name, row.disk):
+        elif _overrides_disk_state(name, row.disk):
             row = row._replace(disk=state, disk_source=source)
-        elif name.startswith("peer-") and _replaces(name.removeprefix("peer-"), row.peer_disk):
+        elif name.startswith("peer-") and _overrides_disk_state(name.removeprefix("peer-"), row.peer_disk):
             row = row._replace(peer_disk=state, peer_disk_source=source)
     progress = _PROGRESS.search(line)
     return row._replace(synced_percent=int(progress[1])) if progress else row
 
 
-def _replaces(field: str, known_state: str | None) -> bool:
+def _overrides_disk_state(field: str, known_state: str | None) -> bool:
+    """Return whether a field overrides the disk state so far: the first volume that is not UpToDate counts."""
     return (field, known_state) in (("disk", None), ("disk", "UpToDate"), ("client", None))
 
 

@@ -40,13 +40,17 @@ _OTHER_SERVICES = {
 }
 
 
-def closed_tables(rules: Sequence[str], file: str) -> Iterator[ClosedFirewall]:
+def default_deny_chains(rules: Sequence[str], file: str) -> Iterator[ClosedFirewall]:
     """Yield each chain for incoming IPv4 packets that ends in a drop or a reject."""
     for table, chains in _tables(rules).items():
-        inputs = [name for name in chains if name == "INPUT" or any("hook input" in text for text, _ in chains[name])]
-        closing = [(name, line) for name in inputs for text, line in chains[name] if _DEFAULT_DENY.fullmatch(text)]
-        if closing and "ip6" not in table:
-            name, line = closing[-1]
+        input_chains = [
+            name for name in chains if name == "INPUT" or any("hook input" in text for text, _ in chains[name])
+        ]
+        deny_rules = [
+            (name, line) for name in input_chains for text, line in chains[name] if _DEFAULT_DENY.fullmatch(text)
+        ]
+        if deny_rules and "ip6" not in table:
+            name, line = deny_rules[-1]
             ports = tuple(ports for text in _reachable_rules(chains, name) for ports in _accepted_ports(text))
             is_firewalld = "firewalld" in table or "INPUT_ZONES" in chains
             yield ClosedFirewall(ports, Source(file, line), is_firewalld)
@@ -60,9 +64,9 @@ def _tables(rules: Sequence[str]) -> dict[str, _Chains]:
             program = text
         elif text.startswith(("table ", "*")):
             table, chain = f"{program} {text}" if text.startswith("*") else text, ""
-        elif named := _CHAIN.fullmatch(text):
-            chain = named[1]
-            tables[table][chain].append((named[2], number))
+        elif match := _CHAIN.fullmatch(text):
+            chain = match[1]
+            tables[table][chain].append((match[2], number))
         elif chain and text:
             tables[table][chain].append((text, number))
     return tables
@@ -90,16 +94,16 @@ def _accepted_ports(rule: str) -> list[range]:
     if _NOT_FOR_NEW_UDP.search(rule):
         return []
     ports = _DESTINATION_PORTS.search(rule)
-    return _ranges(ports[1]) if ports else [_ALL_PORTS]
+    return _port_ranges(ports[1]) if ports else [_ALL_PORTS]
 
 
-def _ranges(text: str) -> list[range]:
+def _port_ranges(text: str) -> list[range]:
     return [
         range(int(first), int(last or first) + 1) for first, last in re.findall(r"(\d{1,5})(?:[-:](\d{1,5}))?", text)
     ]
 
 
-def closed_zones(lines: Sequence[str], file: str) -> Iterator[ClosedFirewall]:
+def default_deny_zones(lines: Sequence[str], file: str) -> Iterator[ClosedFirewall]:
     """Yield the active zones of firewalld as one firewall, with the ports that any of them opens."""
     ports: list[range] = []
     is_active, source = False, None
@@ -108,17 +112,17 @@ def closed_zones(lines: Sequence[str], file: str) -> Iterator[ClosedFirewall]:
             is_active = zone[1] is not None
         elif is_active:
             key, _, value = line.strip().partition(":")
-            ports += _opened_by_zone(key, value.split())
+            ports += _ports_opened_by_setting(key, value.split())
             if key == "services":
                 source = source or Source(file, number)
     if source:
         yield ClosedFirewall(tuple(ports), source, is_firewalld=True)
 
 
-def _opened_by_zone(key: str, words: list[str]) -> list[range]:
+def _ports_opened_by_setting(key: str, words: list[str]) -> list[range]:
     if key == "services":
         unusual = (word for word in words if word not in _OTHER_SERVICES)
         return [_HIGH_AVAILABILITY if word == "high-availability" else _ALL_PORTS for word in unusual]
     if key in ("ports", "source-ports"):
-        return [ports for word in words if word.endswith("/udp") for ports in _ranges(word)]
+        return [ports for word in words if word.endswith("/udp") for ports in _port_ranges(word)]
     return [_ALL_PORTS] if {"ACCEPT", "accept", "udp"} & {*key.split(), *words} else []

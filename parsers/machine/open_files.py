@@ -39,7 +39,7 @@ class _FuserQuery:
         self._mount: str | None = None  # of the file system that it lists
         self._rows: list[OpenFile] = []
 
-    def take(self, text: str, source: Source) -> bool:
+    def read_row(self, text: str, source: Source) -> bool:
         """Read a row; return whether the list may continue."""
         row = _FUSER.fullmatch(text)
         if row and row["kernel"] == "mount":
@@ -58,7 +58,7 @@ class _FuserQuery:
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the open files, at most one per process and directory."""
-    listed: dict[tuple[str, str], OpenFile] = {}  # by lsof: the first of a process in each directory
+    lsof_files: dict[tuple[str, str], OpenFile] = {}  # by lsof: the first of a process in each directory
     queries: list[_FuserQuery] = []
     host, in_fuser_output = None, False
     for number, line in enumerate(lines, start=1):
@@ -71,10 +71,12 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
             path = _REMARK.sub("", row["path"])
             # A process can have thousands of files open in a directory, and a single one keeps it from being unmounted.
             folder = path if row["type"] != "REG" else path.rpartition("/")[0]
-            listed.setdefault((row["pid"], folder), OpenFile(path, row["process"], int(row["pid"]), host, source))
+            lsof_files.setdefault((row["pid"], folder), OpenFile(path, row["process"], int(row["pid"]), host, source))
         elif label := _FUSER_LABEL.fullmatch(text):
             queries.append(_FuserQuery(label["path"], host))
-            in_fuser_output = queries[-1].take(label["row"] or "", source)
+            in_fuser_output = queries[-1].read_row(label["row"] or "", source)
         elif in_fuser_output:
-            in_fuser_output = queries[-1].take(text, source)
-    return MachineFacts(open_files=(*listed.values(), *(found for query in queries for found in query.files())))
+            in_fuser_output = queries[-1].read_row(text, source)
+    return MachineFacts(
+        open_files=(*lsof_files.values(), *(open_file for query in queries for open_file in query.files()))
+    )

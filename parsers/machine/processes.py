@@ -19,60 +19,60 @@ from ha_report.incident.model.core import Source
 from parsers.recognise import PS_HEAD, PS_ROW, PS_TREE, TTY
 from parsers.text.plain_text import without_terminal_codes
 
-_CALLED = lazy_compile(r"(?:sudo +)?(?:/\S*/)?(?P<program>pstree|pgrep)\b")
+_COMMAND = lazy_compile(r"(?:sudo +)?(?:/\S*/)?(?P<program>pstree|pgrep)\b")
 _HEAD, _ROW = lazy_compile(PS_HEAD), lazy_compile(PS_ROW)
 _PID = lazy_compile(r"\d{1,9}")
 # The command follows the CPU time.  The start time looks alike, but is followed by a year, a TTY or the CPU time.
 _TIME = r"(?:\d+-)?\d+:\d\d(?::\d\d|\.\d\d)?"
-_AFTER_TIME = lazy_compile(rf"\s{_TIME}\s+(?!(?:\d{{4}}|{TTY}|{_TIME})\s)(?P<command>\S.*)")
+_COMMAND_AFTER_TIME = lazy_compile(rf"\s{_TIME}\s+(?!(?:\d{{4}}|{TTY}|{_TIME})\s)(?P<command>\S.*)")
 _PGREP_ROW = lazy_compile(r"(?P<pid>\d{1,9}) (?P<command>\S.*)")
 _BRANCHES = lazy_compile(r"^[\s│|]*(?:[├└]─|[|`]-)?|─[┬─]─|-[+-]-")
-_IN_TREE = lazy_compile(r"(?:\d+\*\[)*(?P<name>[^\s{}()\[\]]+)(?:\((?P<pid>\d+)?[^)]*\))?\]*(?:\s.*)?")
+_TREE_ENTRY = lazy_compile(r"(?:\d+\*\[)*(?P<name>[^\s{}()\[\]]+)(?:\((?P<pid>\d+)?[^)]*\))?\]*(?:\s.*)?")
 _Row = tuple[str, str | None, bool | None]  # command line, PID, and whether the process is stopped
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the processes in the lists."""
-    found: list[RunningProcess] = []
-    host, program, head = None, "", list[str]()  # the prompt's host and program, and the columns of ps
+    processes: list[RunningProcess] = []
+    host, program, columns = None, "", list[str]()  # the prompt's host and program, and the columns of ps
     for number, line in enumerate(lines, start=1):
         text, rows = without_terminal_codes(line)[:MAX_PROMPT_LENGTH], list[_Row]()
         if prompt := parse_any_prompt(text.strip()):
-            called = _CALLED.match(prompt.command)
-            host, program, head = prompt.host, called["program"] if called else "", []
+            command_match = _COMMAND.match(prompt.command)
+            host, program, columns = prompt.host, command_match["program"] if command_match else "", []
         elif _HEAD.fullmatch(text.rstrip()) or not text.strip():
-            head = text.split()
+            columns = text.split()
         elif program == "pstree" or re.match(PS_TREE, text):
-            program, matches = "pstree", map(_IN_TREE.fullmatch, _BRANCHES.split(text.rstrip()))
+            program, matches = "pstree", map(_TREE_ENTRY.fullmatch, _BRANCHES.split(text.rstrip()))
             rows = [(row["name"], row["pid"], None) for row in matches if row]
         elif program == "pgrep":
             rows = [(row["command"], row["pid"], None)] if (row := _PGREP_ROW.fullmatch(text.strip())) else []
-        elif head or _ROW.match(text):
-            rows = _row_of_ps(text, head)
-        found += [
+        elif columns or _ROW.match(text):
+            rows = _parse_ps_row(text, columns)
+        processes += [
             RunningProcess(name, int(pid) if pid else None, host, Source(file, number), is_stopped)
             for command, pid, is_stopped in rows
-            if (name := _program(command))
+            if (name := _program_name(command))
         ]
-    return MachineFacts(processes=tuple(found))
+    return MachineFacts(processes=tuple(processes))
 
 
-def _row_of_ps(text: str, head: list[str]) -> list[_Row]:
+def _parse_ps_row(text: str, columns: list[str]) -> list[_Row]:
     """Read a row of ps: without a heading, the PID is the first number."""
     words = text.split()
-    pid_column = head.index("PID") if head else next(i for i, word in enumerate(words) if word.isdigit())
+    pid_column = columns.index("PID") if columns else next(i for i, word in enumerate(words) if word.isdigit())
     if len(words) <= pid_column or not _PID.fullmatch(words[pid_column]):
         return []
-    if not head or head[-2].startswith("TIME"):
-        after = _AFTER_TIME.search(text)
+    if not columns or columns[-2].startswith("TIME"):
+        after = _COMMAND_AFTER_TIME.search(text)
         command = after["command"] if after else ""
     else:
-        command = text.split(None, len(head) - 1)[-1] if len(words) >= len(head) else ""
-    state = dict(zip(head, words, strict=False)).get("STAT")
+        command = text.split(None, len(columns) - 1)[-1] if len(words) >= len(columns) else ""
+    state = dict(zip(columns, words, strict=False)).get("STAT")
     return [(command, words[pid_column], state[0] in "Tt" if state else None)]
 
 
-def _program(command: str) -> str | None:
+def _program_name(command: str) -> str | None:
     """Return the name of the program that a command line runs; None for threads of the kernel and dead processes.
 
     `ps f` draws a tree before the name, and daemons append their activity: "postgres: checkpointer".

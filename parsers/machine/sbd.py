@@ -43,11 +43,11 @@ def read_slots(lines: Sequence[str], file: str) -> MachineFacts:
 
 def read_settings(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the variables that are set, in the order of the file."""
-    found = ((_SETTING.match(line), Source(file, number)) for number, line in enumerate(lines, start=1))
+    matches = ((_SETTING.match(line), Source(file, number)) for number, line in enumerate(lines, start=1))
     return MachineFacts(
         sbd_settings=tuple(
             SbdSetting(match["name"], match["double"] or match["single"] or match["bare"] or "", source)
-            for match, source in found
+            for match, source in matches
             if match
         )
     )

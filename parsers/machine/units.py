@@ -12,15 +12,15 @@ from ha_report.incident.model.core import Source
 # Without UTF-8, the mark of a failed unit is the letter x.
 _UNIT = lazy_compile(r"^\W{0,3}(?:x )?(?P<unit>[\w@.:\\-]+\.service)(?: - .*)?$")
 _ACTIVE = lazy_compile(r"^\s+Active: (?P<state>[\w-]+)")
-_ENDED = lazy_compile(r"^\s+Main PID: \d+ \(code=(?P<code>\w+), (?:status|signal)=(?P<status>[^)\s]+)\)")
+_EXIT_LINE = lazy_compile(r"^\s+Main PID: \d+ \(code=(?P<code>\w+), (?:status|signal)=(?P<status>[^)\s]+)\)")
 
 
 def read(lines: Sequence[str], file: str) -> MachineFacts:
     """Return the services whose main process ended with an error or by a signal."""
-    return MachineFacts(ended_units=tuple(_ended(lines, file)))
+    return MachineFacts(ended_units=tuple(_ended_units(lines, file)))
 
 
-def _ended(lines: Sequence[str], file: str) -> Iterator[EndedUnit]:
+def _ended_units(lines: Sequence[str], file: str) -> Iterator[EndedUnit]:
     unit, is_active = None, False
     for number, line in enumerate(lines, start=1):
         if match := _UNIT.match(line.rstrip()):
@@ -28,7 +28,7 @@ def _ended(lines: Sequence[str], file: str) -> Iterator[EndedUnit]:
             unit, is_active = name.lower() + at + instance, False  # editors of documents write "Pacemaker.service"
         elif match := _ACTIVE.match(line):
             is_active = match["state"] == "active"
-        elif unit and not is_active and (match := _ENDED.match(line)) and match["status"].partition("/")[0] != "0":
+        elif unit and not is_active and (match := _EXIT_LINE.match(line)) and match["status"].partition("/")[0] != "0":
             yield EndedUnit(unit, match["code"], match["status"], Source(file, number))
         if line.lstrip().startswith("Main PID:"):
             unit = None  # the next one belongs to another unit, even if its heading is not understood

@@ -6,7 +6,7 @@ from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import Source
 from ha_report.numerals import whole_number
 
-_DIGITS = 12  # of a number at most
+_MAX_DIGITS = 12
 
 
 class StrippedLine(NamedTuple):
@@ -36,4 +36,4 @@ class FactsBuilder:
 
 def number(text: str | None) -> int | None:
     """Return an integer; None for other text and for too many digits."""
-    return whole_number(text, _DIGITS)
+    return whole_number(text, _MAX_DIGITS)

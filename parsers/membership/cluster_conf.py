@@ -16,8 +16,12 @@ from parsers.membership.builder import FactsBuilder, number
 from parsers.text.xml_tree import XmlElement
 
 # Elements and their attributes, with the field of the facts that each gives.
-_TEXTS = {("cluster", "name"): "cluster_name", ("cman", "transport"): "transport", ("logging", "logfile"): "logfile"}
-_NUMBERS = {("totem", "token"): "token_ms", ("cman", "expected_votes"): "expected_votes"}
+_TEXT_FIELDS = {
+    ("cluster", "name"): "cluster_name",
+    ("cman", "transport"): "transport",
+    ("logging", "logfile"): "logfile",
+}
+_NUMBER_FIELDS = {("totem", "token"): "token_ms", ("cman", "expected_votes"): "expected_votes"}
 
 
 def read(root: XmlElement, file: str) -> StackFacts:
@@ -26,9 +30,9 @@ def read(root: XmlElement, file: str) -> StackFacts:
     for element in root.iter("cluster", "cman", "totem", "logging"):
         source = Source(file, element.line)
         for name, value in element.attrib.items():
-            if field := _TEXTS.get((element.tag, name)):
+            if field := _TEXT_FIELDS.get((element.tag, name)):
                 facts.set(field, value or None, source)
-            elif field := _NUMBERS.get((element.tag, name)):
+            elif field := _NUMBER_FIELDS.get((element.tag, name)):
                 facts.set(field, number(value), source)
             elif (element.tag, name) == ("cman", "two_node"):
                 facts.set(name, boolean(value), source)

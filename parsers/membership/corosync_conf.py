@@ -32,7 +32,15 @@ from parsers.membership.builder import FactsBuilder, StrippedLine, number
 _BLOCK = lazy_compile(r"(?P<name>[A-Za-z_]+)\s*\{")
 _SETTING = lazy_compile(r"(?P<name>[A-Za-z0-9_.]+)\s*:\s*(?P<value>.*)")
 _ADDRESS = lazy_compile(r"ring(?P<ring>[0-9]{1,2})_addr")
-_SHARED = ("transport", "knet_transport", "mcastport", "mcastaddr", "secauth", "crypto_cipher", "crypto_hash")
+_CLUSTER_WIDE_SETTINGS = (
+    "transport",
+    "knet_transport",
+    "mcastport",
+    "mcastaddr",
+    "secauth",
+    "crypto_cipher",
+    "crypto_hash",
+)
 SIGNATURE_LINE = lazy_compile(r"(?:totem|nodelist|quorum|logging|amf|aisexec)\s*\{")
 
 
@@ -57,7 +65,7 @@ def read(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
         facts.set("nodes", tuple(map(_member, nodes)), nodes[0].source)
     if interfaces := [block for block in blocks if block.name == "totem.interface"]:
         facts.set("links", tuple(map(_link, interfaces, count())), interfaces[0].source)
-    _read_shared(blocks, facts)
+    _read_cluster_wide_settings(blocks, facts)
     facts.values["settings"] = tuple(_settings(blocks))
 
 
@@ -71,12 +79,12 @@ def _settings(blocks: Sequence[_Block]) -> Iterator[Setting]:
                 yield Setting(f"{path}.{name}", value, source)
 
 
-def _read_shared(blocks: Sequence[_Block], facts: FactsBuilder) -> None:
+def _read_cluster_wide_settings(blocks: Sequence[_Block], facts: FactsBuilder) -> None:
     """Add the totem settings that must be equal on all nodes; with several interfaces, the first one counts."""
     shared: dict[str, str] = {}
     for block in blocks:
         for name, (value, source) in block.values.items():
-            if block.name.startswith("totem") and name in _SHARED and name not in shared:
+            if block.name.startswith("totem") and name in _CLUSTER_WIDE_SETTINGS and name not in shared:
                 shared[name], facts.sources[name] = value, source
     facts.values["shared_settings"] = shared
 
@@ -88,8 +96,8 @@ def _blocks(lines: Sequence[StrippedLine], facts: FactsBuilder) -> list[_Block]:
     for line in lines:
         if line.text.startswith("#"):
             continue
-        if begun := _BLOCK.fullmatch(line.text):
-            name = f"{open_blocks[-1].name}.{begun['name']}" if open_blocks else begun["name"]
+        if opening := _BLOCK.fullmatch(line.text):
+            name = f"{open_blocks[-1].name}.{opening['name']}" if open_blocks else opening["name"]
             open_blocks.append(_Block(name, line.source, {}))
             blocks.append(open_blocks[-1])
         elif line.text == "}" and open_blocks:
@@ -119,7 +127,7 @@ def _read_block(block: _Block, facts: FactsBuilder) -> None:
 
 
 def _member(block: _Block) -> Member:
-    rings = {int(found["ring"]): block.values[name][0] for name in block.values if (found := _ADDRESS.fullmatch(name))}
+    rings = {int(match["ring"]): block.values[name][0] for name in block.values if (match := _ADDRESS.fullmatch(name))}
     addresses = [rings[ring] for ring in sorted(rings)] or [value for value in [block.get("memberaddr")] if value]
     votes, node_id = number(block.get("quorum_votes")), number(block.get("nodeid"))
     return Member(block.get("name"), node_id, tuple(addresses), votes, block.source)

@@ -59,21 +59,21 @@ def read_cfgtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     links: list[Link] = []
     name, address, peer = "", None, None  # in the headings above the current line
     for source, text in lines:
-        if found := _LOCAL.fullmatch(text):
-            facts.set("local_id", int(found["id"]), source)
-            facts.set("transport", found["transport"], source)
-        elif found := _LINK.fullmatch(text):
-            name, address = found["id"], None
-        elif found := _ADDRESS.fullmatch(text):
-            address = found["address"]
-        elif found := _PEER_HEAD.fullmatch(text):
-            peer = found["id"]
-        elif found := _STATUS.fullmatch(text):
-            links.append(Link(name, None, address, found["state"] or None, source))
-        elif found := _PEER.fullmatch(text):
-            links.append(Link(name, found["id"], address, _state(found["state"]), source))
-        elif found := _PEER_LINK.fullmatch(text):
-            links.append(Link(found["id"], peer, found["address"], _state_of_peer_link(found["state"]), source))
+        if match := _LOCAL.fullmatch(text):
+            facts.set("local_id", int(match["id"]), source)
+            facts.set("transport", match["transport"], source)
+        elif match := _LINK.fullmatch(text):
+            name, address = match["id"], None
+        elif match := _ADDRESS.fullmatch(text):
+            address = match["address"]
+        elif match := _PEER_HEAD.fullmatch(text):
+            peer = match["id"]
+        elif match := _STATUS.fullmatch(text):
+            links.append(Link(name, None, address, match["state"] or None, source))
+        elif match := _PEER.fullmatch(text):
+            links.append(Link(name, match["id"], address, _state(match["state"]), source))
+        elif match := _PEER_LINK.fullmatch(text):
+            links.append(Link(match["id"], peer, match["address"], _state_of_peer_link(match["state"]), source))
         elif not _IGNORED_LINE.fullmatch(text):
             facts.undecoded.append(source)
     facts.values["links"] = tuple(links)
@@ -81,10 +81,10 @@ def read_cfgtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
 
 def _state(text: str) -> str:
     """Return a link's state as corosync 3.1 names it; 3.0 prints digits."""
-    found = _RAW_STATE.match(text)
-    if found is None:
+    match = _RAW_STATE.match(text)
+    if match is None:
         return text
-    return "connected" if found["connected"] == "1" else "disconnected"
+    return "connected" if match["connected"] == "1" else "disconnected"
 
 
 def _state_of_peer_link(text: str) -> str:
@@ -96,12 +96,12 @@ def read_quorumtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     """Add the votes and the members."""
     members: list[Member] = []
     for source, text in lines:
-        if found := _MEMBER.fullmatch(text):
-            member = Member(found["name"], _node_id(found["id"]), (), int(found["votes"]), source)
+        if match := _MEMBER.fullmatch(text):
+            member = Member(match["name"], _node_id(match["id"]), (), int(match["votes"]), source)
             members.append(member)
-            facts.set("local_id", member.id if found["local"] else None, source)
-        elif found := DEVICE_ROW.fullmatch(text):
-            facts.set("device_votes", int(found["votes"]), source)
+            facts.set("local_id", member.id if match["local"] else None, source)
+        elif match := DEVICE_ROW.fullmatch(text):
+            facts.set("device_votes", int(match["votes"]), source)
         elif (setting := _SETTING.fullmatch(text)) and _read_setting(setting["name"], setting["value"], source, facts):
             continue
         elif not _TABLE.fullmatch(text):

@@ -37,8 +37,8 @@ def read_ha_cf(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
     nodes: list[Member] = []
     links: list[Link] = []
     for source, text in lines:
-        found = _DIRECTIVE.fullmatch(text)
-        name, value = found.groups() if found else ("", "")
+        match = _DIRECTIVE.fullmatch(text)
+        name, value = match.groups() if match else ("", "")
         if name == "node":
             nodes += [Member(word, None, (), None, source) for word in value.split()]
         elif name in _MEDIA:
@@ -65,8 +65,8 @@ def _media(name: str, value: str) -> list[tuple[str, str | None]]:
 
 
 def _seconds(value: str) -> float | None:
-    found = _TIME.fullmatch(value)
-    return float(found["number"]) * _SECONDS[found["unit"]] if found else None
+    match = _TIME.fullmatch(value)
+    return float(match["number"]) * _SECONDS[match["unit"]] if match else None
 
 
 def read_cl_status(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:

@@ -30,10 +30,10 @@ def read(lines: Sequence[str], file: str) -> StackFacts:
         for number, raw in enumerate(lines, start=1)
     )
     text_lines = [line for line in stripped if line.text]
-    for typical, stack, read_lines in _FORMATS:
-        if any(typical.fullmatch(line.text) for line in text_lines):
+    for signature, stack, read_lines in _FORMATS:
+        if any(signature.fullmatch(line.text) for line in text_lines):
             facts = FactsBuilder(text_lines[0].source, stack)
             read_lines(text_lines, facts)
-            facts.values["members_seen"] = members_seen.in_outputs(text_lines)
+            facts.values["members_seen"] = members_seen.members_per_output(text_lines)
             return facts.build()
     return StackFacts(Source(file, 1))

@@ -80,7 +80,7 @@ PROGRAMS = (
 # Versions in sentences are not read: they may be other ones, such as the version that fixed a bug.
 _ITEM = rf"{_NAME.replace('?P<name>', '')} [0-9][\w.+:~^-]*(?: \([^()]*\))?"
 _LIST = lazy_compile(rf"(?:[A-Za-z ]+: )?(?P<list>{_ITEM}(?:, {_ITEM})+)")
-_IN_LIST = lazy_compile(rf"{_NAME} {_VERSION}(?: \([^()]*\))?(?:, )?")
+_LIST_ITEM = lazy_compile(rf"{_NAME} {_VERSION}(?: \([^()]*\))?(?:, )?")
 _DISTRIBUTION = lazy_compile(r"PRETTY_NAME=(?P<quoted>.*)|Distribution: (?P<plain>.+)|Description:\t(?P<lsb>.+)")
 _NO_DISTRIBUTION = ("None", "unknown", "")
 _KERNEL = lazy_compile(r"Kernel release: (?P<plain>\S+)|Linux \S+ (?P<uname>[0-9]\S*) .*")
@@ -98,27 +98,27 @@ def read(lines: Sequence[str], file: str) -> VersionFacts:
         text, source = without_terminal_codes(raw).strip(), Source(file, number)
         if not text or len(text) > MAX_VERSION_LINE:
             continue
-        if found := _KERNEL.fullmatch(text):
-            kernel = kernel or Version(found["plain"] or found["uname"], source)
-        elif found := _DISTRIBUTION.fullmatch(text):
-            name = found[found.lastindex or 0].strip("\"'")
+        if match := _KERNEL.fullmatch(text):
+            kernel = kernel or Version(match["plain"] or match["uname"], source)
+        elif match := _DISTRIBUTION.fullmatch(text):
+            name = match[match.lastindex or 0].strip("\"'")
             distribution = distribution or (None if name in _NO_DISTRIBUTION else Version(name, source))
-        elif package := _by_rows(_PACKAGES, text):
+        elif package := _name_and_version(_PACKAGES, text):
             packages.setdefault(package[0], Version(package[1], source))
         else:
-            for name, version in _programs_in(text):
+            for name, version in _program_versions(text):
                 programs.setdefault(name, Version(version, source))
     return VersionFacts(programs | packages, distribution, kernel)
 
 
-def _by_rows(rows: Sequence[tuple[re.Pattern[str], str | None]], text: str) -> tuple[str, str] | None:
+def _name_and_version(rows: Sequence[tuple[re.Pattern[str], str | None]], text: str) -> tuple[str, str] | None:
     """Return the name and the version in a line, by the first row that matches."""
     matches = ((pattern.fullmatch(text), name) for pattern, name in rows)
-    return next(((name or found["name"].lower(), found["version"]) for found, name in matches if found), None)
+    return next(((name or match["name"].lower(), match["version"]) for match, name in matches if match), None)
 
 
-def _programs_in(text: str) -> list[tuple[str, str]]:
-    if program := _by_rows(_PROGRAMS, text):
+def _program_versions(text: str) -> list[tuple[str, str]]:
+    if program := _name_and_version(_PROGRAMS, text):
         return [program]
-    listed = _LIST.fullmatch(text)
-    return [(name.lower(), version) for name, version in _IN_LIST.findall(listed["list"])] if listed else []
+    match = _LIST.fullmatch(text)
+    return [(name.lower(), version) for name, version in _LIST_ITEM.findall(match["list"])] if match else []

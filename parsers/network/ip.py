@@ -72,86 +72,94 @@ class IpReader:
         """Return the facts in a line; None if these programs do not print such lines."""
         if text.startswith("valid_lft "):  # below each address
             return []
-        for take in (self._head, self._link, self._inet, self._neighbour, self._route, self._table, self._brief):
-            rows = take(text, source)
+        for read in (
+            self._read_heading,
+            self._read_link,
+            self._read_inet,
+            self._read_neighbour,
+            self._read_route,
+            self._read_route_table,
+            self._read_brief,
+        ):
+            rows = read(text, source)
             if rows is not None:
                 return rows
         return [] if _IGNORED_LINE.fullmatch(text) or _TABLE_HEAD.fullmatch(text) else None
 
-    def _head(self, text: str, source: Source) -> list[Row] | None:
-        found = _HEAD.fullmatch(text)
-        if found is None:
+    def _read_heading(self, text: str, source: Source) -> list[Row] | None:
+        match = _HEAD.fullmatch(text)
+        if match is None:
             return None
-        self._name = found["name"]
-        mtu, link = _MTU.search(found["rest"]), _LINK.search(found["rest"])
-        up, carrier = _flags(found["flags"])
-        return [Interface(found["name"], up, _mac(link), int(mtu["mtu"]) if mtu else None, source, carrier)]
+        self._name = match["name"]
+        mtu, link = _MTU.search(match["rest"]), _LINK.search(match["rest"])
+        up, carrier = _up_and_carrier(match["flags"])
+        return [Interface(match["name"], up, _mac(link), int(mtu["mtu"]) if mtu else None, source, carrier)]
 
-    def _link(self, text: str, source: Source) -> list[Row] | None:
-        found = _LINK.match(text)
-        if found is None or self._name is None:
+    def _read_link(self, text: str, source: Source) -> list[Row] | None:
+        match = _LINK.match(text)
+        if match is None or self._name is None:
             return None
-        return [Interface(self._name, None, _mac(found), None, source)]
+        return [Interface(self._name, None, _mac(match), None, source)]
 
-    def _inet(self, text: str, source: Source) -> list[Row] | None:
+    def _read_inet(self, text: str, source: Source) -> list[Row] | None:
         """Read an address; if the interface's own line is missing, the label contains its name."""
-        found = _INET.fullmatch(text)
-        scope = _SCOPE.search(found["rest"]) if found else None
-        if found is None or not (scope or found["prefix"]):
+        match = _INET.fullmatch(text)
+        scope = _SCOPE.search(match["rest"]) if match else None
+        if match is None or not (scope or match["prefix"]):
             return None
-        label = None if found["six"] else _label(scope)
-        name = found["name"] or self._name or (label or "").partition(":")[0]
+        label = None if match["six"] else _label(scope)
+        name = match["name"] or self._name or (label or "").partition(":")[0]
         if not name:
             return None
-        prefix_text = found["peer_prefix"] or found["prefix"]
-        prefix, family = int(prefix_text) if prefix_text else None, 6 if found["six"] else 4
-        secondary, label = "secondary" in found["rest"].split(), None if label == name else label
+        prefix_text = match["peer_prefix"] or match["prefix"]
+        prefix, family = int(prefix_text) if prefix_text else None, 6 if match["six"] else 4
+        secondary, label = "secondary" in match["rest"].split(), None if label == name else label
         return [
-            Address(name, found["address"], prefix, family, secondary, scope["scope"] if scope else None, label, source)
+            Address(name, match["address"], prefix, family, secondary, scope["scope"] if scope else None, label, source)
         ]
 
-    def _neighbour(self, text: str, source: Source) -> list[Row] | None:
+    def _read_neighbour(self, text: str, source: Source) -> list[Row] | None:
         for pattern in (_NEIGHBOUR, _ARP, _ARP_ROW):
-            if found := pattern.fullmatch(text):
-                mac = found["mac"].lower() if found["mac"] else None
-                state = found["state"] if pattern is _NEIGHBOUR else None
-                return [Neighbour(found["address"], found["interface"], mac, state, source)]
+            if match := pattern.fullmatch(text):
+                mac = match["mac"].lower() if match["mac"] else None
+                state = match["state"] if pattern is _NEIGHBOUR else None
+                return [Neighbour(match["address"], match["interface"], mac, state, source)]
         return None
 
-    def _route(self, text: str, source: Source) -> list[Row] | None:
+    def _read_route(self, text: str, source: Source) -> list[Row] | None:
         """Read a route; one with several next hops has a line for each of them."""
-        if self._destination is not None and (found := _NEXT_HOP.fullmatch(text)):
-            return [_route_to(self._destination, found["rest"], source)]
-        found = _ROUTE.fullmatch(text)
-        if found is None or not (found["type"] or found["rest"]):
+        if self._destination is not None and (match := _NEXT_HOP.fullmatch(text)):
+            return [_route_to(self._destination, match["rest"], source)]
+        match = _ROUTE.fullmatch(text)
+        if match is None or not (match["type"] or match["rest"]):
             return None
-        unicast = found["type"] in (None, "unicast ")
-        self._destination = found["destination"] if unicast else found["type"] + found["destination"]
-        route = _route_to(self._destination, found["rest"], source)
+        unicast = match["type"] in (None, "unicast ")
+        self._destination = match["destination"] if unicast else match["type"] + match["destination"]
+        route = _route_to(self._destination, match["rest"], source)
         return [] if unicast and route.interface is None and route.gateway is None else [route]
 
-    def _table(self, text: str, source: Source) -> list[Row] | None:
+    def _read_route_table(self, text: str, source: Source) -> list[Row] | None:
         """Read a row of `route -n`."""
-        found = _TABLE_ROW.fullmatch(text)
-        if found is None:
+        match = _TABLE_ROW.fullmatch(text)
+        if match is None:
             return None
-        destination = _network(found["destination"], found["mask"])
-        if "!" in found["flags"]:
+        destination = _network(match["destination"], match["mask"])
+        if "!" in match["flags"]:
             destination = f"unreachable {destination}"
-        gateway = None if found["gateway"] in ("*", "-", "0.0.0.0") else found["gateway"]  # noqa: S104 - read, not bound to
-        interface = None if found["interface"] in ("*", "-") else found["interface"]
+        gateway = None if match["gateway"] in ("*", "-", "0.0.0.0") else match["gateway"]  # noqa: S104 - read, not bound to
+        interface = None if match["interface"] in ("*", "-") else match["interface"]
         return [Route(destination, interface, gateway, None, None, source)]
 
-    def _brief(self, text: str, source: Source) -> list[Row] | None:
+    def _read_brief(self, text: str, source: Source) -> list[Row] | None:
         """Read a line of `ip -br addr` or `ip -br link`."""
-        if found := _BRIEF_LINK.fullmatch(text):
-            up, carrier = _flags(found["flags"])
-            return [Interface(found["name"], up, _mac(found), None, source, carrier)]
-        if (found := _BRIEF.fullmatch(text)) is None:
+        if match := _BRIEF_LINK.fullmatch(text):
+            up, carrier = _up_and_carrier(match["flags"])
+            return [Interface(match["name"], up, _mac(match), None, source, carrier)]
+        if (match := _BRIEF.fullmatch(text)) is None:
             return None
-        name, runs = found["name"], True if found["state"] == "UP" else None
-        rows: list[Row] = [Interface(name, runs, None, None, source, runs)]
-        for address in _BRIEF_ADDRESS.finditer(found["rest"]):
+        name, is_up = match["name"], True if match["state"] == "UP" else None
+        rows: list[Row] = [Interface(name, is_up, None, None, source, is_up)]
+        for address in _BRIEF_ADDRESS.finditer(match["rest"]):
             family = 6 if ":" in address["address"] else 4
             rows.append(Address(name, address["address"], int(address["prefix"]), family, None, None, None, source))
         return rows
@@ -165,14 +173,14 @@ def _network(address: str, mask: str) -> str:
     return address if prefix in (None, 32) else f"{address}/{prefix}"
 
 
-def _flags(text: str) -> tuple[bool, bool | None]:
+def _up_and_carrier(text: str) -> tuple[bool, bool | None]:
     """Return whether an interface is up, and whether it has a carrier; None if it is down, when that is unknown."""
     flags = text.split(",")
     return "UP" in flags, "LOWER_UP" in flags if "UP" in flags else None
 
 
-def _mac(found: re.Match[str] | None) -> str | None:
-    mac = found["mac"].lower() if found and found["mac"] else None
+def _mac(match: re.Match[str] | None) -> str | None:
+    mac = match["mac"].lower() if match and match["mac"] else None
     return mac if mac is not None and mac.strip("0:") else None
 
 
@@ -183,7 +191,7 @@ def _label(scope: re.Match[str] | None) -> str | None:
 
 def _route_to(destination: str, rest: str, source: Source) -> Route:
     """Return a route from its destination and the text after it."""
-    words = {name: found[1] for name, pattern in _WORD_AFTER.items() if (found := pattern.search(rest))}
+    words = {name: match[1] for name, pattern in _WORD_AFTER.items() if (match := pattern.search(rest))}
     via = _VIA.search(rest)
     return Route(
         destination, words.get("dev"), via["gateway"] if via else None, words.get("scope"), words.get("src"), source

@@ -19,12 +19,12 @@ from ha_report.incident.model.core import Source
 
 LATE_FACTOR = 10  # a reply is late if it takes this many times as long as the median
 LATE_MS = 1.0  # and at least this long, as a busy processor explains shorter delays
-MIN_FOR_LATE = 3  # with fewer timed replies, none counts as late
+MIN_REPLIES_FOR_MEDIAN = 3  # with fewer timed replies, none counts as late
 MAX_LOST = 100_000  # lost sequence numbers kept per run, since a damaged file may contain any number
 _WRAP = 1 << 16  # the sequence number has 16 bits
 
 _HEAD = lazy_compile(r"PING6? ?(?P<name>[^\s(]+?):?(?: ?\((?P<address>[^()\s]+)\))?(?P<rest>:? .*)?")
-_FROM_ZERO = lazy_compile(r": \d+ data bytes")  # BSD and busybox, which begin with 0
+_ZERO_BASED_HEADING = lazy_compile(r": \d+ data bytes")  # BSD and busybox, which begin with 0
 _STAMP = r"(?:\[(?P<stamp>\d{1,12}(?:\.\d+)?)\] )?"
 _REPLY = lazy_compile(
     _STAMP + r"\d+ bytes from (?P<sender>.+?):? (?:icmp_[sr]eq|icmp_req|seq)=(?P<number>\d{1,5})\b(?P<rest>.*)"
@@ -35,7 +35,7 @@ _LOST = lazy_compile(
 )
 _TIME = lazy_compile(r"time[=<](?P<ms>\d+(?:\.\d+)?) ?ms")
 _SUMMARY = lazy_compile(r"(?P<sent>\d{1,9}) packets transmitted, (?P<received>\d{1,9})(?: packets)? received.*")
-_TOOK = lazy_compile(r", time (?P<ms>\d{1,12})ms")
+_TOTAL_TIME = lazy_compile(r", time (?P<ms>\d{1,12})ms")
 _IGNORED_LINE = lazy_compile(r"--- .+ ping statistics ---|(?:rtt|round-trip) min/avg/max.*|pipe \d+")
 
 
@@ -50,17 +50,17 @@ class _Run:
     replies: list[Reply] = field(default_factory=list)
     lost: set[int] = field(default_factory=set)
     stamps: list[tuple[int, float]] = field(default_factory=list)  # sequence number, and seconds since 1970
-    wraps: int = 0
+    wrap_offset: int = 0
     sent: int | None = None
     received: int | None = None
-    took_s: float | None = None
+    duration_s: float | None = None
 
     def unwrapped(self, number: int) -> int:
         """Return a sequence number that keeps growing where ping's own starts again at 0."""
         highest = self.replies[-1].sequence if self.replies else 0
-        if number + self.wraps < highest - _WRAP // 2:
-            self.wraps += _WRAP
-        return number + self.wraps
+        if number + self.wrap_offset < highest - _WRAP // 2:
+            self.wrap_offset += _WRAP
+        return number + self.wrap_offset
 
     def skip_to(self, number: int) -> None:
         """Continue at `number`; the numbers before it are missing."""
@@ -74,11 +74,11 @@ class _Run:
         self.skip_to(number)
         self.lost.add(number)
 
-    def add_summary(self, found: re.Match[str]) -> None:
+    def add_summary(self, match: re.Match[str]) -> None:
         """Read how many pings were sent; if no lines are left out, those after the last reply are missing."""
-        self.sent, self.received = int(found["sent"]), int(found["received"])
-        took = _TOOK.search(found[0])
-        self.took_s = int(took["ms"]) / 1000 if took else None
+        self.sent, self.received = int(match["sent"]), int(match["received"])
+        duration = _TOTAL_TIME.search(match[0])
+        self.duration_s = int(duration["ms"]) / 1000 if duration else None
         if self.first is not None and self.sent <= MAX_LOST:
             self.skip_to(self.first + self.sent)
 
@@ -89,7 +89,7 @@ class _Run:
             self.target,
             tuple(self.replies),
             tuple(sorted(self.lost - answered)),
-            tuple(_late(self.replies)),
+            tuple(_late_replies(self.replies)),
             self.sent,
             self.received,
             self._interval_s(),
@@ -97,23 +97,23 @@ class _Run:
         )
 
     def _interval_s(self) -> float | None:
-        if self.took_s is not None and self.sent is not None and self.sent > 1:
-            return round(self.took_s / (self.sent - 1), 2)
+        if self.duration_s is not None and self.sent is not None and self.sent > 1:
+            return round(self.duration_s / (self.sent - 1), 2)
         if len(self.stamps) > 1 and self.stamps[-1][0] > self.stamps[0][0]:
             (first, begin), (last, end) = self.stamps[0], self.stamps[-1]
             return round((end - begin) / (last - first), 2)
         return None
 
 
-def _late(replies: list[Reply]) -> Iterator[Reply]:
+def _late_replies(replies: list[Reply]) -> Iterator[Reply]:
 
     times = [reply.time_ms for reply in replies if reply.time_ms is not None]
-    if len(times) < MIN_FOR_LATE:
+    if len(times) < MIN_REPLIES_FOR_MEDIAN:
         return
     from statistics import median  # noqa: PLC0415 - it loads decimal and fractions
 
-    least = max(LATE_MS, LATE_FACTOR * median(times))
-    yield from (reply for reply in replies if reply.time_ms is not None and reply.time_ms >= least)
+    threshold_ms = max(LATE_MS, LATE_FACTOR * median(times))
+    yield from (reply for reply in replies if reply.time_ms is not None and reply.time_ms >= threshold_ms)
 
 
 class PingReader:
@@ -125,34 +125,34 @@ class PingReader:
     def take(self, text: str, source: Source) -> bool:
         """Read a line; return whether ping prints such lines."""
         run = self.runs[-1] if self.runs else None
-        if found := _REPLY.fullmatch(text):
-            self._reply(found, source)
-        elif found := _LOST.fullmatch(text):
+        if match := _REPLY.fullmatch(text):
+            self._read_reply(match, source)
+        elif match := _LOST.fullmatch(text):
             if run:
-                run.add_lost(int(found["refused"] or found["none"] or found["timeout"]))
-        elif text.startswith("PING") and (found := _HEAD.fullmatch(text)):
-            first = 0 if _FROM_ZERO.search(text) else 1
-            self.runs.append(_Run(found["address"] or found["name"], source, first, first - 1))
-        elif run and (found := _SUMMARY.fullmatch(text)):
-            run.add_summary(found)
+                run.add_lost(int(match["refused"] or match["none"] or match["timeout"]))
+        elif text.startswith("PING") and (match := _HEAD.fullmatch(text)):
+            first = 0 if _ZERO_BASED_HEADING.search(text) else 1
+            self.runs.append(_Run(match["address"] or match["name"], source, first, first - 1))
+        elif run and (match := _SUMMARY.fullmatch(text)):
+            run.add_summary(match)
         elif not _IGNORED_LINE.fullmatch(text):
             if run:  # lines of ping may be missing here
                 run.last = run.first = None
             return False
         return True
 
-    def _reply(self, found: re.Match[str], source: Source) -> None:
+    def _read_reply(self, match: re.Match[str], source: Source) -> None:
         """Read a reply; it begins a run if the lines before it are missing."""
-        sender = found["sender"]
+        sender = match["sender"]
         address = sender[sender.rfind("(") + 1 : -1] if sender.endswith(")") else sender
         if not self.runs or self.runs[-1].sent is not None:
             self.runs.append(_Run(address, source))
-        if "DUP!" in found["rest"]:
+        if "DUP!" in match["rest"]:
             return
         run = self.runs[-1]
-        number = run.unwrapped(int(found["number"]))
-        took = _TIME.search(found["rest"])
+        number = run.unwrapped(int(match["number"]))
+        duration = _TIME.search(match["rest"])
         run.skip_to(number)
-        run.replies.append(Reply(number, float(took["ms"]) if took else None, source))
-        if found["stamp"]:
-            run.stamps.append((number, float(found["stamp"])))
+        run.replies.append(Reply(number, float(duration["ms"]) if duration else None, source))
+        if match["stamp"]:
+            run.stamps.append((number, float(match["stamp"])))

@@ -45,23 +45,23 @@ def read(lines: Sequence[str], file: str) -> NetworkFacts:
     rows: list[Row] = []
     undecoded: list[Source] = []
     unknown: list[Source] = []  # since the last known line
-    has_begun = False
+    saw_known_line = False
     for number, raw in enumerate(lines, start=1):
         text, source = without_terminal_codes(raw).strip(), Source(file, number)
         if not text or len(text) > MAX_NETWORK_LINE or text.startswith(_COMMAND_MARKS):
             unknown.clear()
             continue
-        found: Sequence[Row] | None = ifconfig.take(text, source)
-        found = ip.take(text, source) if found is None else found
-        if found is not None or ping.take(text, source):
-            rows += found or ()
+        line_rows: Sequence[Row] | None = ifconfig.take(text, source)
+        line_rows = ip.take(text, source) if line_rows is None else line_rows
+        if line_rows is not None or ping.take(text, source):
+            rows += line_rows or ()
             undecoded += unknown
-            unknown, has_begun = [], True
-        elif has_begun:
+            unknown, saw_known_line = [], True
+        elif saw_known_line:
             unknown.append(source)
     return NetworkFacts(
-        _merged((row.name, row) for row in rows if isinstance(row, Interface)),
-        _merged(((row.interface, row.address), row) for row in rows if isinstance(row, Address)),
+        _merge_by_key((row.name, row) for row in rows if isinstance(row, Interface)),
+        _merge_by_key(((row.interface, row.address), row) for row in rows if isinstance(row, Address)),
         tuple(row for row in rows if isinstance(row, Route)),
         tuple(row for row in rows if isinstance(row, Neighbour)),
         tuple(run.build() for run in ping.runs),
@@ -79,14 +79,14 @@ def is_truncated(text: str) -> bool:
     return "\\" not in last and bool(is_unfinished or (not text.endswith("\n") and _PARTIAL_LINE.match(last)))
 
 
-def _merged(rows: Iterable[tuple[object, _Merged]]) -> tuple[_Merged, ...]:
+def _merge_by_key(rows: Iterable[tuple[object, _Merged]]) -> tuple[_Merged, ...]:
     """Return one row for each key; later rows fill the missing fields of the first."""
     merged: dict[object, _Merged] = {}
     for key, row in rows:
-        merged[key] = _filled(merged[key], row) if key in merged else row
+        merged[key] = _fill_missing_fields(merged[key], row) if key in merged else row
     return tuple(merged.values())
 
 
-def _filled(row: _Merged, later: _Merged) -> _Merged:
+def _fill_missing_fields(row: _Merged, later: _Merged) -> _Merged:
     missing = [name for name, value in row._asdict().items() if value is None]
     return row._replace(**{name: getattr(later, name) for name in missing})

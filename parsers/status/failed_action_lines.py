@@ -16,18 +16,18 @@ from parsers.status.pasted_lines import MAX_PARTS, StatusLine
 _PADDING = lazy_compile(r"(?<=\S) {24,}(?=\S)")
 
 
-def take_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction | None, int]:
+def read_entry(lines: Sequence[StatusLine], position: int) -> tuple[FailedAction | None, int]:
     """Return the failure that begins at `position`, and how many lines it takes."""
     parts = _without_padding(lines[position])
-    failure, taken = _most_complete(parts), 1
-    for index, line in _following(lines, position):
-        if failure and failure.whole:
+    failure, line_count = _most_complete_parse(parts), 1
+    for index, line in _continuation_candidates(lines, position):
+        if failure and failure.is_complete:
             break
         parts += _without_padding(line)
-        joined = _most_complete(parts)
+        joined = _most_complete_parse(parts)
         if _completeness(joined) > _completeness(failure):
-            failure, taken = joined, index - position + 1
-    return failure, taken
+            failure, line_count = joined, index - position + 1
+    return failure, line_count
 
 
 def _without_padding(line: StatusLine) -> list[StatusLine]:
@@ -40,11 +40,11 @@ def _without_padding(line: StatusLine) -> list[StatusLine]:
     ]
 
 
-def _most_complete(parts: Sequence[StatusLine]) -> FailedAction | None:
+def _most_complete_parse(parts: Sequence[StatusLine]) -> FailedAction | None:
     return max(map(read_failure, _joined_texts(parts[:MAX_PARTS])), key=_completeness)
 
 
-def _following(lines: Sequence[StatusLine], position: int) -> Iterator[tuple[int, StatusLine]]:
+def _continuation_candidates(lines: Sequence[StatusLine], position: int) -> Iterator[tuple[int, StatusLine]]:
     """Yield the lines that may belong to the entry; after an empty line, only those that cannot begin an entry."""
     after_blank = False
     for index, line in enumerate(lines[position + 1 : position + MAX_PARTS], start=position + 1):
@@ -52,7 +52,7 @@ def _following(lines: Sequence[StatusLine], position: int) -> Iterator[tuple[int
             after_blank = True
             continue
         continues = CONTINUATION.match(line.bare) is not None
-        if not continues and (line.begins or after_blank):
+        if not continues and (line.starts_entry or after_blank):
             return
         yield index, line
 

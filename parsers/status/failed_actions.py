@@ -87,12 +87,12 @@ class FailedAction(NamedTuple):
     exit_reason: str | None
     time: str | None  # as printed
     exec_ms: int | None
-    whole: bool  # nothing can follow it on another line
+    is_complete: bool  # nothing can follow it on another line
 
     @property
     def completeness(self) -> int:
         """The number of valid fields; the correct way to join an entry's lines gives the highest."""
-        present = sum(value is not None for value in self) + self.whole
+        present = sum(value is not None for value in self) + self.is_complete
         valid = ((self.status or "").lower() in STATUS_WORDS, read_time(self.time, timezone.utc) is not None)
         return present + sum(valid)
 
@@ -108,12 +108,12 @@ class FailedAction(NamedTuple):
 def read_failure(text: str) -> FailedAction | None:
     """Return the failure in an entry that is joined to one line; None for other text, or if too much is missing."""
     bare = BULLET.sub("", text, count=1).strip()
-    if found := OLD_SHAPE.match(bare):
-        return _old(found)
-    if found := DETAIL_SHAPE.match(bare):
-        return _detailed(found)
-    found = FRIENDLY_SHAPE.match(bare)
-    return _friendly(found) if found else None
+    if match := OLD_SHAPE.match(bare):
+        return _parse_old_format(match)
+    if match := DETAIL_SHAPE.match(bare):
+        return _parse_detailed_format(match)
+    match = FRIENDLY_SHAPE.match(bare)
+    return _parse_friendly_format(match) if match else None
 
 
 def reason_of(text: str | None) -> str | None:
@@ -122,49 +122,49 @@ def reason_of(text: str | None) -> str | None:
     return None if bare in ("", "none") else bare
 
 
-def _old(found: re.Match[str]) -> FailedAction | None:
-    key = split_key(found["key"])
+def _parse_old_format(match: re.Match[str]) -> FailedAction | None:
+    key = split_key(match["key"])
     if key is None:
         return None
     resource, operation, interval_ms = key
-    text, status = _REMARK.split(found["text"].strip())[0], found["status"]
+    text, status = _REMARK.split(match["text"].strip())[0], match["status"]
     if status is None and text.lower() in STATUS_WORDS:
         text, status = "", text
     return FailedAction(
-        found["node"], resource, operation, interval_ms, integer(found["call"]), int(found["rc"]), text or None,
-        status and status.strip(), None, found["time"], integer(found["exec"]), rc_of(text) is not None or not text,
+        match["node"], resource, operation, interval_ms, integer(match["call"]), int(match["rc"]), text or None,
+        status and status.strip(), None, match["time"], integer(match["exec"]), rc_of(text) is not None or not text,
     )  # fmt: skip
 
 
-def _detailed(found: re.Match[str]) -> FailedAction | None:
-    key = split_key(found["key"])
+def _parse_detailed_format(match: re.Match[str]) -> FailedAction | None:
+    key = split_key(match["key"])
     if key is None:
         return None
     resource, operation, interval_ms = key
-    rest = found["rest"]
-    reason = _first(_REASON, rest) or _first(_REASON_THEN_REMARK, rest)
+    rest = match["rest"]
+    reason = _first_group(_REASON, rest) or _first_group(_REASON_THEN_REMARK, rest)
     fields = _REASON.sub("", rest)  # the reason itself may contain "status=" or "exec="
-    executed = _first(_EXEC, fields)
+    exec_ms = _first_group(_EXEC, fields)
     return FailedAction(
-        found["node"], resource, operation, interval_ms, integer(_first(_CALL, rest)), int(found["rc"]), found["text"] or None,
-        _first(_STATUS, fields), reason_of(reason), _first(_TIME, fields), integer(executed), executed is not None,
+        match["node"], resource, operation, interval_ms, integer(_first_group(_CALL, rest)), int(match["rc"]), match["text"] or None,
+        _first_group(_STATUS, fields), reason_of(reason), _first_group(_TIME, fields), integer(exec_ms), exec_ms is not None,
     )  # fmt: skip
 
 
-def _friendly(found: re.Match[str]) -> FailedAction | None:
-    ending = _FRIENDLY_TIMED.match(found["rest"]) or _FRIENDLY_UNTIMED.fullmatch(found["rest"])
+def _parse_friendly_format(match: re.Match[str]) -> FailedAction | None:
+    ending = _FRIENDLY_TIMED.match(match["rest"]) or _FRIENDLY_UNTIMED.fullmatch(match["rest"])
     reasons = ending and _FRIENDLY_REASON.fullmatch(ending["remark"])
-    interval_ms = duration_ms(found["interval"]) if found["interval"] else 0
-    if ending is None or reasons is None or interval_ms is None or (found["status"] and not ending["remark"]):
+    interval_ms = duration_ms(match["interval"]) if match["interval"] else 0
+    if ending is None or reasons is None or interval_ms is None or (match["status"] and not ending["remark"]):
         return None  # other text, or a reason that continues on the next line
-    operation = "monitor" if found["operation"] == "probe" else found["operation"]
+    operation = "monitor" if match["operation"] == "probe" else match["operation"]
     reason = reason_of(reasons["reason"] or reasons["status_reason"] or reasons["because"])
     return FailedAction(
-        found["node"], found["resource"], operation, interval_ms, None, rc_of(found["text"]), found["text"],
-        found["status"] or COMPLETE, reason, ending.groupdict().get("time"), duration_ms(ending["after"]), (ending["after"] or "").endswith("s"),
+        match["node"], match["resource"], operation, interval_ms, None, rc_of(match["text"]), match["text"],
+        match["status"] or COMPLETE, reason, ending.groupdict().get("time"), duration_ms(ending["after"]), (ending["after"] or "").endswith("s"),
     )  # fmt: skip
 
 
-def _first(pattern: re.Pattern[str], text: str) -> str | None:
-    found = pattern.search(text)
-    return found[1].strip() if found else None
+def _first_group(pattern: re.Pattern[str], text: str) -> str | None:
+    match = pattern.search(text)
+    return match[1].strip() if match else None

@@ -21,8 +21,8 @@ _ENTRY = lazy_compile(
 _SECOND_LINE = lazy_compile(r"(?:delegate|client|origin|completed|last-failed|last-successful)=")
 _DELEGATE = lazy_compile(r"\bdelegate=([^\s,]+)")
 _TIME = lazy_compile(r"(?:completed|last-failed|last-successful)='([^']+)'")
-_LATER = lazy_compile(r"\(a later attempt from (\S+) succeeded\)")
-_ENDED = {"failed": "failed", "successful": "OK", "success": "OK"}
+_LATER_SUCCESS = lazy_compile(r"\(a later attempt from (\S+) succeeded\)")
+_STATUS_BY_OUTCOME = {"failed": "failed", "successful": "OK", "success": "OK"}
 
 
 def is_entry(text: str) -> bool:
@@ -30,42 +30,44 @@ def is_entry(text: str) -> bool:
     return _ENTRY.match(text) is not None
 
 
-def take_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzinfo) -> tuple[list[Event], int]:
+def read_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzinfo) -> tuple[list[Event], int]:
     """Return the fencing results in the entry at `position`, and how many lines it takes: 0 if it is not an entry."""
-    text, taken = lines[position].bare, 1
-    while position + taken < len(lines) and _SECOND_LINE.match(lines[position + taken].bare):
-        text, taken = f"{text} {lines[position + taken].bare}", taken + 1
-    found = _ENTRY.fullmatch(text)
-    if found is None:
+    text, line_count = lines[position].bare, 1
+    while position + line_count < len(lines) and _SECOND_LINE.match(lines[position + line_count].bare):
+        text, line_count = f"{text} {lines[position + line_count].bare}", line_count + 1
+    match = _ENTRY.fullmatch(text)
+    if match is None:
         return [], 0
-    delegate, time = _DELEGATE.search(found["more"]), _TIME.search(found["more"])
-    result = _result(
-        found["node"], found["action"], found["ended"], text, Source(file, lines[position].number)
+    delegate, time = _DELEGATE.search(match["more"]), _TIME.search(match["more"])
+    result = _fencing_event(
+        match["node"], match["action"], match["ended"], text, Source(file, lines[position].number)
     )._replace(
-        time_us=read_time(found["time"] or (time[1] if time else None), zone),
-        reason=found["reason"] or None,
-        value=found["by"] or (delegate[1] if delegate else None),
+        time_us=read_time(match["time"] or (time[1] if time else None), zone),
+        reason=match["reason"] or None,
+        value=match["by"] or (delegate[1] if delegate else None),
     )
-    later = _LATER.search(text)
-    return [result, *([result._replace(status="OK", value=later[1], reason=None)] if later else [])], taken
+    later = _LATER_SUCCESS.search(text)
+    return [result, *([result._replace(status="OK", value=later[1], reason=None)] if later else [])], line_count
 
 
 def fencing_events(history: XmlElement | None, file: str, zone: tzinfo) -> Iterator[Event]:
     """Yield the fencing results in `<fence_history>`."""
     for element in history.findall("fence_event") if history else ():
-        ended, node = element.get("status") or element.get("state") or "", element.get("target")
-        if ended in _ENDED and node:
+        outcome, node = element.get("status") or element.get("state") or "", element.get("target")
+        if outcome in _STATUS_BY_OUTCOME and node:
             action = element.get("action")
-            yield _result(node, action, ended, f"{action} of {node} {ended}", Source(file, element.line))._replace(
+            yield _fencing_event(
+                node, action, outcome, f"{action} of {node} {outcome}", Source(file, element.line)
+            )._replace(
                 time_us=read_time(element.get("completed"), zone),
                 reason=element.get("exit-reason") or None,
                 value=element.get("delegate") or None,
             )
 
 
-def _result(node: str, action: str | None, ended: str, text: str, source: Source) -> Event:
+def _fencing_event(node: str, action: str | None, outcome: str, text: str, source: Source) -> Event:
     """Return a result without its time, its reason and who fenced."""
     return Event(
-        None, None, node, "crm_mon", "error" if ended == "failed" else "notice", "fencing-result", None, action, None,
-        None, None, _ENDED[ended], None, None, text, *source,
+        None, None, node, "crm_mon", "error" if outcome == "failed" else "notice", "fencing-result", None, action, None,
+        None, None, _STATUS_BY_OUTCOME[outcome], None, None, text, *source,
     )  # fmt: skip

@@ -29,7 +29,7 @@ def read(lines: Sequence[str], file: str) -> Snapshot:
             sid = match[1] if match else "sid"
         elif sid is not None and words:
             roles, state = _ROLES.search(line), _SYNC_STATE.search(line)
-            found = {f"hana_{sid}_roles": roles, f"hana_{sid}_sync_state": state}
+            matches = {f"hana_{sid}_roles": roles, f"hana_{sid}_sync_state": state}
             if roles or state:
-                snapshot.attributes[words[0]] = {name: match[0] for name, match in found.items() if match}
+                snapshot.attributes[words[0]] = {name: match[0] for name, match in matches.items() if match}
     return snapshot

@@ -7,7 +7,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import ClusterFacts
 from parsers.status.printed_times import read_time
 
-_FACT = lazy_compile(
+_FIELD = lazy_compile(
     r"(?P<name>Stack|Current DC|Version|Last updated|Cluster name|Using the original execution date of)\s?:(?:\s+(?P<value>.*))?"
 )
 # Pacemaker 3.0 adds pacemakerd's state to the stack.  In "classic openais (with plugin)" the brackets belong to the name.
@@ -16,15 +16,15 @@ _DAEMON_STATE = lazy_compile(
 )
 _DC_VERSION = lazy_compile(r"\(version ([^()]+)\)")
 
-_KNOWN = lazy_compile(
+_IGNORED_LINE = lazy_compile(
     r"=====+|Last change:.*|Status of pacemakerd:.*"
     r"|\d+ nodes?(?: and \d+ resources?(?: instances?)?)? configured\b.*|\d+ (?:of \d+ )?resources?(?: instances?)? (?:configured|DISABLED)\b.*"
     r"|\*\*\* .*|Resource management is DISABLED.*|The cluster (?:will|has|is)\b.*|No (?:active |inactive )?resources"
     r"|WARNING: .*|No stonith devices and stonith-enabled is not false|(?:Ok|Warning): ?\d.*|CLUSTER (?:OK|WARN).*",
     re.IGNORECASE,
 )
-_COUNTED = lazy_compile(r"(?<!of )\b(\d{1,5}) resources?(?: instances?)? configured", re.IGNORECASE)
-_BEGINNING = lazy_compile(
+_RESOURCE_COUNT = lazy_compile(r"(?<!of )\b(\d{1,5}) resources?(?: instances?)? configured", re.IGNORECASE)
+_FIRST_LINE = lazy_compile(
     r"=====+|Last updated:|Stack:|Cluster Summary:|Current cluster status:|Cluster name:|Status of pacemakerd:"
 )
 
@@ -47,33 +47,33 @@ class StatusHeader:
 
     def take(self, bare: str, zone: tzinfo) -> bool:
         """Read a line; return whether it belongs to the header."""
-        found = _FACT.fullmatch(bare)
-        if found is None:
-            if "onfigured" in bare and (counted := _COUNTED.search(bare)):
+        match = _FIELD.fullmatch(bare)
+        if match is None:
+            if "onfigured" in bare and (counted := _RESOURCE_COUNT.search(bare)):
                 self.instances = int(counted[1])
-            return _KNOWN.fullmatch(bare) is not None
-        value = (found["value"] or "").strip()
-        if found["name"] == "Current DC":
+            return _IGNORED_LINE.fullmatch(bare) is not None
+        value = (match["value"] or "").strip()
+        if match["name"] == "Current DC":
             self._read_dc(value)
-        elif found["name"] in ("Last updated", "Using the original execution date of"):
+        elif match["name"] in ("Last updated", "Using the original execution date of"):
             self.time_us = read_time(value, zone)
-        elif found["name"] == "Stack" and value:
+        elif match["name"] == "Stack" and value:
             self.stack = _DAEMON_STATE.sub("", value)
-        elif found["name"] == "Version" and value[:1].isdigit():
+        elif match["name"] == "Version" and value[:1].isdigit():
             self.version = value
-        elif found["name"] == "Cluster name" and value:
+        elif match["name"] == "Cluster name" and value:
             self.name = value
         return True
 
     def _read_dc(self, value: str) -> None:
         name = value.partition(" ")[0]
         self.dc = None if name in ("", "NONE") else name
-        if found := _DC_VERSION.search(value):
-            self.version = None if found[1] == "unknown" else found[1]
-        if found := re.search(r"partition (with|WITHOUT)(?: quorum|$)", value):
-            self.quorum = found[1] == "with"
+        if match := _DC_VERSION.search(value):
+            self.version = None if match[1] == "unknown" else match[1]
+        if match := re.search(r"partition (with|WITHOUT)(?: quorum|$)", value):
+            self.quorum = match[1] == "with"
 
 
 def begins_snapshot(bare: str) -> bool:
     """Return whether a line appears only at the top of an output, so that a new snapshot begins with it."""
-    return _BEGINNING.match(bare) is not None
+    return _FIRST_LINE.match(bare) is not None

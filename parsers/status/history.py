@@ -35,29 +35,29 @@ _RESULT = lazy_compile(r"\brc=(?P<rc>-?\d{1,6}) \((?P<rc_text>.*)\)")
 
 def read_attribute(bare: str) -> tuple[str, str] | None:
     """Read `name    : value`, without the remark on connectivity."""
-    found = _ATTRIBUTE.fullmatch(bare)
-    return (found["name"], (found["value"] or "").strip()) if found else None
+    match = _ATTRIBUTE.fullmatch(bare)
+    return (match["name"], (match["value"] or "").strip()) if match else None
 
 
 def read_summary(bare: str, node: str) -> tuple[str, list[FailCount]] | None:
     """Read the line above a resource's history; return the resource, and its fail count if it has one."""
     if orphan := _ORPHAN.fullmatch(bare):
         return orphan["resource"] or orphan["name"], []
-    found = _SUMMARY.fullmatch(bare)
-    if found is None:
+    match = _SUMMARY.fullmatch(bare)
+    if match is None:
         return None
-    resource, count, last = found["resource"], fail_count(found["count"]), found["last"] or None
-    return resource, [FailCount(resource, node, count or "0", found["threshold"], last)] if count or last else []
+    resource, count, last = match["resource"], fail_count(match["count"]), match["last"] or None
+    return resource, [FailCount(resource, node, count or "0", match["threshold"], last)] if count or last else []
 
 
 def read_operation(bare: str) -> dict[str, str] | None:
     """Read `(call) task: interval=.. rc=N (text)`; return its fields under the names that crm_mon's XML gives them."""
-    found = _OPERATION.fullmatch(bare)
-    if found is None:
+    match = _OPERATION.fullmatch(bare)
+    if match is None:
         return None
-    result = _RESULT.search(found["rest"])
-    pairs = {name: first or second or third for name, first, second, third in _PAIR.findall(found["rest"])}
-    return pairs | {"call": found["call"], "task": found["task"]} | (result.groupdict() if result else {"rc": ""})
+    result = _RESULT.search(match["rest"])
+    pairs = {name: first or second or third for name, first, second, third in _PAIR.findall(match["rest"])}
+    return pairs | {"call": match["call"], "task": match["task"]} | (result.groupdict() if result else {"rc": ""})
 
 
 def failure_in_history(
@@ -90,24 +90,27 @@ def fail_count(value: str | None) -> str | None:
     return str(int(bare)) if int(bare) else None
 
 
-def with_history(records: list[OperationRecord], history: Iterable[OperationRecord | None]) -> list[OperationRecord]:
+def merge_with_history(
+    records: list[OperationRecord], history: Iterable[OperationRecord | None]
+) -> list[OperationRecord]:
     """Return the records of the listed failed actions, and of the failures that only the history has.
 
     Lists since 2.1.2 have no call number, which is taken from the history, so that records match those of logs.
     """
-    in_list = {_execution(record) for record in records}
+    listed_keys = {_operation_key(record) for record in records}
     failed = [record for record in history if record]
-    calls = {_execution(record): record.call for record in failed}
-    listed = [
-        record if record.call is not None else record._replace(call=calls.get(_execution(record))) for record in records
+    calls = {_operation_key(record): record.call for record in failed}
+    listed_records = [
+        record if record.call is not None else record._replace(call=calls.get(_operation_key(record)))
+        for record in records
     ]
-    return listed + [
+    return listed_records + [
         record
         for record in failed
-        if _execution(record) not in in_list
+        if _operation_key(record) not in listed_keys
         and not is_masked_probe(record.operation, record.interval_ms, record.rc, record.status)
     ]
 
 
-def _execution(record: OperationRecord) -> tuple[str | None, str, str, int | None]:
+def _operation_key(record: OperationRecord) -> tuple[str | None, str, str, int | None]:
     return record.node, record.resource, record.operation, record.interval_ms

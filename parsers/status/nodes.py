@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import NodeState
 
-_LISTS: dict[str, tuple[str, tuple[str, ...]]] = {
+_STATE_AND_ROLES_BY_LABEL: dict[str, tuple[str, tuple[str, ...]]] = {
     "online": ("online", ()),
     "offline": ("offline", ()),
     "standby": ("standby", ()),
@@ -20,7 +20,7 @@ _LISTS: dict[str, tuple[str, tuple[str, ...]]] = {
     "standby with resource(s) running": ("standby", ()),
 }
 _LIST = lazy_compile(r"(?P<kind>[A-Z][A-Za-z ()]+?) ?:\s*\[(?P<names>[^\]]*)\]?.*")
-_BARE_LIST = lazy_compile(
+_PCS_LIST = lazy_compile(
     r"(?P<kind>Online|Standby|Standby with resource\(s\) running|Maintenance|Offline):(?P<names>.*)"
 )  # pcs status nodes
 
@@ -74,15 +74,15 @@ class NodeFlags(NamedTuple):
 
 def read_list(bare: str) -> list[NodeState] | None:
     """Read `Online: [ a b ]`; None if the line is not a list of nodes."""
-    found = _LIST.fullmatch(bare)
-    kind = _LISTS.get(found["kind"].lower()) if found else None
-    return _nodes(found["names"], *kind) if found and kind else None
+    match = _LIST.fullmatch(bare)
+    kind = _STATE_AND_ROLES_BY_LABEL.get(match["kind"].lower()) if match else None
+    return _nodes(match["names"], *kind) if match and kind else None
 
 
-def read_bare_list(bare: str) -> list[NodeState] | None:
+def read_pcs_list(bare: str) -> list[NodeState] | None:
     """Read `Online: a b` as `pcs status nodes` prints it; None if the line is no such list."""
-    found = _BARE_LIST.fullmatch(bare)
-    return _nodes(found["names"], *_LISTS[found["kind"].lower()]) if found else None
+    match = _PCS_LIST.fullmatch(bare)
+    return _nodes(match["names"], *_STATE_AND_ROLES_BY_LABEL[match["kind"].lower()]) if match else None
 
 
 def _nodes(names: str, state: str, roles: tuple[str, ...]) -> list[NodeState]:
@@ -91,23 +91,23 @@ def _nodes(names: str, state: str, roles: tuple[str, ...]) -> list[NodeState]:
 
 def read_node(bare: str) -> NodeState | None:
     """Read `Node n (id): UNCLEAN (offline)`; the state is None where none is printed."""
-    found = _NODE.fullmatch(bare)
-    if found is None:
+    match = _NODE.fullmatch(bare)
+    if match is None:
         return None
-    roles = _ROLES[found["kind"]]
-    name = _without_host(found["name"], roles)
-    state = _STATE.fullmatch(found["state"] or "")
-    if state is None and found["state"]:
+    roles = _ROLES[match["kind"]]
+    name = _without_host(match["name"], roles)
+    state = _STATE.fullmatch(match["state"] or "")
+    if state is None and match["state"]:
         return None  # other text
     return NodeState(name, state["state"].replace("OFFLINE", "offline") if state else None, roles)
 
 
 def read_heading(bare: str, guests: set[str]) -> str | None:
     """Return the node in the heading above a node's attributes or history."""
-    found = _HEADING.fullmatch(bare)
-    if found is None:
+    match = _HEADING.fullmatch(bare)
+    if match is None:
         return None
-    name = found["name"]
+    name = match["name"]
     host = name.rpartition("@")[0]
     return host if host in guests else name
 

@@ -70,13 +70,13 @@ def split_key(key: str | None) -> tuple[str, str, int] | None:
 
     None for the ids of history entries (r_ip_last_0, r_ip_last_failure_0), which name no operation.
     """
-    found = KEY.fullmatch(key or "")
-    if found is None or found["operation"] in ("last", "failure"):
+    match = KEY.fullmatch(key or "")
+    if match is None or match["operation"] in ("last", "failure"):
         return None
-    resource, operation = found["resource"], found["operation"]
+    resource, operation = match["resource"], match["operation"]
     if resource.endswith("_migrate") and operation in ("to", "from"):
         resource, operation = resource.removesuffix("_migrate"), f"migrate_{operation}"
-    return (resource, operation, int(found["interval"])) if resource else None
+    return (resource, operation, int(match["interval"])) if resource else None
 
 
 def is_failure(

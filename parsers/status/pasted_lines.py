@@ -20,11 +20,11 @@ _ESCAPES_AND_CONTROL = lazy_compile(
     r"(?:\x1b|\^\[)\[[0-9;?]*[ -/]*[@-~]"  # colours and other escape sequences, also as ^[
     r"|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)?|\x1b[()][A-Z0-9]|" + _CONTROL.pattern
 )
-_QUOTED = lazy_compile(r"(?:> ?)+")
+_MAIL_QUOTE = lazy_compile(r"(?:> ?)+")
 
 AGENT = r"(?:ocf|lsb|stonith|systemd|upstart|service|heartbeat|nagios)::?[^\s()]+"
 # How lines of crm_mon begin.  Any other line may be the rest of the line before it.
-_BEGINNING = lazy_compile(
+_LINE_START = lazy_compile(
     r"[*+•·-]\s|=====|\*\*\*|$"
     r"|[A-Za-z][\w ()/-]*:\s*(?:\[|$)"  # headings, and lists of nodes
     r"|(?:Stack|Current DC|Version|Last updated|Last change|Cluster name|Status of pacemakerd|Node|Resource Group|WARNING)\b[^:]*:"
@@ -34,8 +34,8 @@ _BEGINNING = lazy_compile(
     rf"|\S.*\({AGENT}(?: ORPHANED)?\)|\S+: (?:migration-threshold=|orphan)|\S+ +:\s"
     rf"|(?:{ENTRY_START.pattern})|\S+_\d+ (?:on |\(node=)"
 )
-_OPEN = lazy_compile(rf"\[[^\[\]]*$|='[^']*$|\({AGENT}\):$|Current DC: (?!NONE)(?!.*(?:quorum|NONE)).*$")
-_ENTRY = lazy_compile(r"\S+_\d+ (?:on|\(node=)|\S+ (?:\S+-interval )?[a-z_-]+ on \S+ (?:returned|could)")
+_UNFINISHED_LINE = lazy_compile(rf"\[[^\[\]]*$|='[^']*$|\({AGENT}\):$|Current DC: (?!NONE)(?!.*(?:quorum|NONE)).*$")
+_FAILED_ACTION_START = lazy_compile(r"\S+_\d+ (?:on|\(node=)|\S+ (?:\S+-interval )?[a-z_-]+ on \S+ (?:returned|could)")
 
 
 class StatusLine(NamedTuple):
@@ -46,7 +46,7 @@ class StatusLine(NamedTuple):
     bare: str  # without indentation and bullet
     bullet: bool
     width: int  # of its last part
-    begins: bool  # whether it begins like a line of crm_mon
+    starts_entry: bool  # whether it begins like a line of crm_mon
     separator: str | None = None  # text that a terminal removed when it broke the line: "" or a space; None: not broken
 
     @property
@@ -62,12 +62,12 @@ def has_control_characters(text: str) -> bool:
 
 def restore_lines(lines: Sequence[str]) -> list[StatusLine]:
     """Return the lines as crm_mon printed them."""
-    raw = [_line(number, text) for number, text in enumerate(lines, start=1)]
+    raw = [_parse_line(number, text) for number, text in enumerate(lines, start=1)]
     width = _terminal_width(raw)
     if width:
         separators = {width: "", width - 1: " "}
         raw = [line._replace(separator=separators.get(line.width)) for line in raw]
-    return list(_joined(raw))
+    return list(_join_wrapped_lines(raw))
 
 
 def _terminal_width(lines: Sequence[StatusLine]) -> int | None:
@@ -75,7 +75,7 @@ def _terminal_width(lines: Sequence[StatusLine]) -> int | None:
     widths = [
         line.width
         for line, following in itertools.pairwise(lines)
-        if line.bare and line.begins and _is_continuation(following)
+        if line.bare and line.starts_entry and _is_continuation(following)
     ]
     widest = max(widths, default=0)
     if widest + 1 in (80, 100, 120, 132):
@@ -84,47 +84,59 @@ def _terminal_width(lines: Sequence[StatusLine]) -> int | None:
 
 
 def _is_continuation(line: StatusLine) -> bool:
-    return not line.blank and not line.begins and line.indent <= 1
+    return not line.blank and not line.starts_entry and line.indent <= 1
 
 
-def _line(number: int, raw: str) -> StatusLine:
+def _parse_line(number: int, raw: str) -> StatusLine:
     if not raw or raw.isspace():
-        return StatusLine(number, 0, "", bullet=False, width=0, begins=True)
+        return StatusLine(number, 0, "", bullet=False, width=0, starts_entry=True)
     if not raw.isprintable() or "^[" in raw:
         raw = _ESCAPES_AND_CONTROL.sub("", raw.replace("\u00a0", " ")).expandtabs()
     text = raw.rstrip()
     if text.startswith(">"):
-        text = _QUOTED.sub("", text, count=1)
+        text = _MAIL_QUOTE.sub("", text, count=1)
     bare = _HEADING.sub("", text.lstrip(), count=1)
     content = BULLET.sub("", bare, count=1)
     bullet = content != bare
-    return StatusLine(number, len(text) - len(bare), content, bullet, len(text), _begins(content, bullet=bullet))
+    return StatusLine(
+        number, len(text) - len(bare), content, bullet, len(text), _starts_status_line(content, bullet=bullet)
+    )
 
 
 # In running text, the heading of the list and its first entry share a line.
 _HEADING = lazy_compile(r"^Failed (?:[Rr]esource )?[Aa]ctions:\s+(?:[*+•]\s*)?(?=\S+_\d+ (?:on |\(node=))")
 
 
-def _begins(bare: str, *, bullet: bool) -> bool:
-    return bullet or _BEGINNING.match(bare) is not None
+def _starts_status_line(bare: str, *, bullet: bool) -> bool:
+    return bullet or _LINE_START.match(bare) is not None
 
 
-def _joined(lines: list[StatusLine]) -> Iterator[StatusLine]:
+def _join_wrapped_lines(lines: list[StatusLine]) -> Iterator[StatusLine]:
     position = 0
     while position < len(lines):
-        line, taken = lines[position], 1
-        while taken < MAX_PARTS and position + taken < len(lines) and _continues(line, lines[position + taken]):
-            line = _join(line, lines[position + taken])
-            taken += 1
+        line, line_count = lines[position], 1
+        while (
+            line_count < MAX_PARTS
+            and position + line_count < len(lines)
+            and _continues(line, lines[position + line_count])
+        ):
+            line = _join(line, lines[position + line_count])
+            line_count += 1
         yield line
-        position += taken
+        position += line_count
 
 
 def _continues(line: StatusLine, following: StatusLine) -> bool:
     """Return whether `following` is the rest of `line`; parsers.status.failed_action_lines joins failed actions."""
-    if line.blank or following.blank or following.begins or _ENTRY.match(line.bare) or not line.begins:
+    if (
+        line.blank
+        or following.blank
+        or following.starts_entry
+        or _FAILED_ACTION_START.match(line.bare)
+        or not line.starts_entry
+    ):
         return False
-    return _OPEN.search(line.bare) is not None or (line.separator is not None and following.indent <= 1)
+    return _UNFINISHED_LINE.search(line.bare) is not None or (line.separator is not None and following.indent <= 1)
 
 
 def _join(line: StatusLine, following: StatusLine) -> StatusLine:
@@ -134,5 +146,7 @@ def _join(line: StatusLine, following: StatusLine) -> StatusLine:
     if separator is None:
         separator = "" if inside_number else " "
     bare = line.bare + (" " if following.indent else separator) + following.bare
-    begins = _begins(bare, bullet=line.bullet)
-    return following._replace(number=line.number, indent=line.indent, bare=bare, bullet=line.bullet, begins=begins)
+    begins = _starts_status_line(bare, bullet=line.bullet)
+    return following._replace(
+        number=line.number, indent=line.indent, bare=bare, bullet=line.bullet, starts_entry=begins
+    )

@@ -34,7 +34,7 @@ _HEADING = "heading"
 
 
 @cache
-def _hints() -> tuple[Callable[[str], Iterable[Match]], list[str | None]]:
+def _hint_finder() -> tuple[Callable[[str], Iterable[Match]], list[str | None]]:
     """Return the function that finds the hints, and the kind of each; None for those that are enough alone."""
     hints: list[tuple[str, str | None]] = [(hint, kind) for kind, texts in _HINTS.items() for hint in texts]
     hints += [(hint, None) for hint in _STRONG_HINTS]
@@ -52,7 +52,7 @@ def has_hints(text: str) -> bool:
     if has_control_characters(text):
         return True
     lower = text.replace("\u00a0", " ").replace("\t", " ").lower()
-    find, kinds = _hints()
+    find, kinds = _hint_finder()
     seen: set[str] = set()
     for hint, _, end in find(lower):
         kind = kinds[hint]

@@ -57,28 +57,28 @@ class Parent(NamedTuple):
 
 def read_parent(bare: str, indent: int, outer: Parent | None) -> Parent | None:
     """Read the line above the members of a group, clone or bundle; `outer` is the parent around it."""
-    found = _SET.fullmatch(bare)
-    if found is None:
+    match = _SET.fullmatch(bare)
+    if match is None:
         return None
-    flags = _flags(found["flags"])
-    bundle = "ontainer" in found["kind"]
+    flags = _flags(match["flags"])
+    bundle = "ontainer" in match["kind"]
     promotable = (
         bundle
-        or found["kind"].startswith("Master")
+        or match["kind"].startswith("Master")
         or "promotable" in flags
         or (outer is not None and outer.promotable)
     )
-    return Parent(indent, found["id"], None if bundle else found["child"], promotable, flags)
+    return Parent(indent, match["id"], None if bundle else match["child"], promotable, flags)
 
 
 def read_members(bare: str, parent: Parent) -> list[ResourceState] | None:
     """Read `Masters: [ node01 ]` below the line of a clone; None if it is another line."""
-    found = _MEMBERS.fullmatch(bare)
-    if found is None:
+    match = _MEMBERS.fullmatch(bare)
+    if match is None:
         return None
-    role = _ROLE.get(found["role"], found["role"])
-    flags = parent.flags | _flags(f"({found['flags'] or ''})")
-    members = (_member(name, role, parent, not UNMANAGED & flags) for name in found["names"].split())
+    role = _ROLE.get(match["role"], match["role"])
+    flags = parent.flags | _flags(f"({match['flags'] or ''})")
+    members = (_member(name, role, parent, not UNMANAGED & flags) for name in match["names"].split())
     return [member._replace(disabled="disabled" in flags or None) for member in members]
 
 
@@ -96,52 +96,52 @@ def read_resource(bare: str, parent: Parent | None, node: str | None) -> list[Re
 
     `node` is the node in the heading above the line, if resources are grouped by node.
     """
-    found = None if _BRIEF.fullmatch(bare) else _RESOURCE.fullmatch(bare)
-    rest = _REST.fullmatch(found["rest"]) if found else None
-    if found is None or rest is None:
+    match = None if _BRIEF.fullmatch(bare) else _RESOURCE.fullmatch(bare)
+    rest = _REST.fullmatch(match["rest"]) if match else None
+    if match is None or rest is None:
         return None
     flags = _flags(rest["more"]) | (parent.flags if parent else frozenset())
     failed = bool(rest["failed"]) or re.search(r"(?:^|[\s)])FAILED\b", _FLAGS.sub(" ", rest["more"])) is not None
     nodes = _nodes(rest, node)
     state = ResourceState(
-        id=found["id"], agent=_agent(found), role=_role(rest["role"], failed, nodes, parent), node=None,
+        id=match["id"], agent=_agent(match), role=_role(rest["role"], failed, nodes, parent), node=None,
         parent=parent.id if parent else None, managed=not UNMANAGED & flags, failed=failed, blocked="blocked" in flags,
-        orphaned=bool(found["orphan"] or rest["orphan"]), disabled="disabled" in flags or None,
+        orphaned=bool(match["orphan"] or rest["orphan"]), disabled="disabled" in flags or None,
     )  # fmt: skip
     return [state._replace(node=name) for name in nodes]
 
 
-def _agent(found: re.Match[str]) -> str | None:
+def _agent(match: re.Match[str]) -> str | None:
     """Return the agent; None for a replica of a bundle, which has an address and shows the agent inside it."""
-    agent: str = found["agent"]
-    return None if found["address"] else agent.replace("::", ":")
+    agent: str = match["agent"]
+    return None if match["address"] else agent.replace("::", ":")
 
 
-def is_known(bare: str) -> bool:
+def is_ignored_line(bare: str) -> bool:
     """Return whether a line is known but names no resource: a count by agent, a replica of a bundle."""
     return _BRIEF.fullmatch(bare) is not None or _REPLICA.fullmatch(bare) is not None
 
 
 def without_duplicates(states: Iterable[ResourceState]) -> list[ResourceState]:
     """Return each instance on each node once: views by node and of inactive resources list some twice."""
-    known: dict[tuple[str, str | None], ResourceState] = {}
+    merged: dict[tuple[str, str | None], ResourceState] = {}
     for state in states:
-        before = known.setdefault((state.id, state.node), state)
+        before = merged.setdefault((state.id, state.node), state)
         missing = {
             name: getattr(state, name)
             for name in ("agent", "role", "parent", "blocked")
             if getattr(before, name) is None
         }
-        known[state.id, state.node] = before._replace(**missing)
-    return list(known.values())
+        merged[state.id, state.node] = before._replace(**missing)
+    return list(merged.values())
 
 
-def _nodes(rest: re.Match[str], heading: str | None) -> list[str | None]:
-    listed = _NODES.search(rest["more"])
-    if listed:
-        return list(listed["nodes"].split()) or [None]
-    if heading is not None:
-        return [heading]
+def _nodes(rest: re.Match[str], heading_node: str | None) -> list[str | None]:
+    node_list = _NODES.search(rest["more"])
+    if node_list:
+        return list(node_list["nodes"].split()) or [None]
+    if heading_node is not None:
+        return [heading_node]
     return [rest["node"].strip() if rest["node"] else None]
 
 

@@ -50,7 +50,7 @@ HEADINGS = tuple(_SECTION_OF)  # in lower case
 _HEADING = lazy_compile(r"([A-Za-z][A-Za-z ]+?) ?:")
 
 # Lines of crm_mon or pcs that the snapshot does not keep.
-_KNOWN = {
+_IGNORED_LINES = {
     StatusSection.OTHER: lazy_compile(
         r"[\w.@-]+: +(?:active|inactive|failed|unknown|online|offline|activating|deactivating)\b.*"
         r"|\S+\s+prevents \S+ from running .*on .*|\S+\s+(?:granted|revoked)\b.*|(?:Fencing of failed nodes|STONITH of failed nodes|Cluster is"
@@ -66,11 +66,11 @@ _KNOWN = {
 
 def section_of(bare: str) -> StatusSection | None:
     """Return the section that a heading begins; None for any other line."""
-    found = _HEADING.fullmatch(bare)
-    return _SECTION_OF.get(found[1].lower()) if found else None
+    match = _HEADING.fullmatch(bare)
+    return _SECTION_OF.get(match[1].lower()) if match else None
 
 
-def is_known(section: StatusSection | None, bare: str) -> bool:
+def is_ignored_line(section: StatusSection | None, bare: str) -> bool:
     """Return whether a line is expected in its section, but ignored."""
-    pattern = _KNOWN.get(section) if section else None
+    pattern = _IGNORED_LINES.get(section) if section else None
     return pattern is not None and pattern.fullmatch(bare) is not None

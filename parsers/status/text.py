@@ -12,13 +12,13 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import NodeState, OperationRecord, Snapshot, Source
 from parsers.status import fencing, nodes, resources
 from parsers.status import history as crm_mon_history
-from parsers.status.failed_action_lines import take_entry
+from parsers.status.failed_action_lines import read_entry
 from parsers.status.failed_actions import ENTRY_START
 from parsers.status.header import StatusHeader, begins_snapshot
-from parsers.status.history import failure_in_history, with_history
+from parsers.status.history import failure_in_history, merge_with_history
 from parsers.status.pasted_lines import StatusLine, restore_lines
 from parsers.status.resources import Parent
-from parsers.status.sections import StatusSection, is_known, section_of
+from parsers.status.sections import StatusSection, is_ignored_line, section_of
 
 FORMAT = "crm_mon-text"
 
@@ -40,7 +40,7 @@ class SnapshotReader:
 
     def __init__(self, file: str, zone: tzinfo) -> None:
         self.snapshot, self.zone, self.header = Snapshot(file, FORMAT), zone, StatusHeader()
-        self.earlier: list[Snapshot] = []  # nodes in the outputs before the last one
+        self.earlier_snapshots: list[Snapshot] = []  # nodes in the outputs before the last one
         self.newest: Snapshot | None = None  # the latest of the earlier outputs, by its timestamp
         self.history: list[OperationRecord | None] = []  # None: an operation that did not fail
         self._section: StatusSection | None = None  # None: no line of crm_mon yet
@@ -60,23 +60,23 @@ class SnapshotReader:
         if begins_snapshot(line.bare) and self._section is not StatusSection.HEADER:
             self._begin_snapshot()
         elif line.bare.startswith("Cluster Name:") and self.snapshot.nodes:
-            self._enter(StatusSection.FORECAST)  # `pcs config`, whose lists of nodes show no state
+            self._enter_section(StatusSection.FORECAST)  # `pcs config`, whose lists of nodes show no state
         if self._section is StatusSection.FORECAST:
             return 1
         self._listing = listing.lastgroup if (listing := _LISTING.search(line.bare)) else self._listing
         if (section := section_of(line.bare)) is not None:
             if section is StatusSection.NODES and self.snapshot.nodes and self._section is not StatusSection.HEADER:
                 self._begin_snapshot()  # only the lists of nodes were copied
-            self._enter(section)
+            self._enter_section(section)
             return 1
         if self._section is StatusSection.FENCING:
-            results, taken = fencing.take_entry(lines, position, self.snapshot.file, self.zone)
-            if taken:
+            results, line_count = fencing.read_entry(lines, position, self.snapshot.file, self.zone)
+            if line_count:
                 self.snapshot.fencings += results
-                return taken
-        if ENTRY_START.match(line.bare) or (self._section is StatusSection.FAILED and line.begins):
+                return line_count
+        if ENTRY_START.match(line.bare) or (self._section is StatusSection.FAILED and line.starts_entry):
             return self._read_entry(lines, position)
-        self._count_line(line, known=self._read_line(line))
+        self._note_if_undecoded(line, is_recognised=self._read_line(line))
         return 1
 
     def is_cut_off(self) -> bool:
@@ -87,10 +87,10 @@ class SnapshotReader:
             or self._listing == "part"
         ):
             return False
-        listed = len(snapshot.resources) + sum(
+        listed_count = len(snapshot.resources) + sum(
             "guest" in node.roles for node in snapshot.nodes
         )  # each guest has a hidden connection resource
-        return (self._listing == "all" or not snapshot.resources) and listed < (self.header.instances or 0)
+        return (self._listing == "all" or not snapshot.resources) and listed_count < (self.header.instances or 0)
 
     def lacks_resources(self) -> bool:
         """Return whether the output neither lists a resource nor says that there is none."""
@@ -109,17 +109,17 @@ class SnapshotReader:
         snapshot = self.snapshot
         if snapshot.nodes or snapshot.resources:
             # Another node may print the nodes differently.
-            self.earlier.append(
+            self.earlier_snapshots.append(
                 Snapshot(snapshot.file, FORMAT, self.header.time_us, self.header.facts(), nodes=snapshot.nodes)
             )
             if self.header.time_us and self.header.time_us >= (self.newest.time_us or 0 if self.newest else 0):
-                self.newest = _completed(self)
+                self.newest = _finish_snapshot(self)
             self.snapshot = Snapshot(
                 snapshot.file, FORMAT, operations=snapshot.operations, undecoded=snapshot.undecoded
             )
             self.header, self._listing = StatusHeader(), None
 
-    def _enter(self, section: StatusSection | None) -> None:
+    def _enter_section(self, section: StatusSection | None) -> None:
         self._section, self._node, self._resource, self._last_parent = section, None, None, None
         self._after_blank = False
         self._parents.clear()
@@ -127,25 +127,25 @@ class SnapshotReader:
     def _source(self, line: StatusLine) -> Source:
         return Source(self.snapshot.file, line.number)
 
-    def _count_line(self, line: StatusLine, *, known: bool) -> None:
+    def _note_if_undecoded(self, line: StatusLine, *, is_recognised: bool) -> None:
         """Count an unknown line as undecoded, unless the output has ended before it."""
-        if known:
+        if is_recognised:
             self._after_blank = False
         elif _PROMPT.match(line.bare) or (self._after_blank and _is_other_text(line)):
-            self._enter(None)
+            self._enter_section(None)
         elif self._section is not None:
             self.snapshot.undecoded.append(self._source(line))
 
     def _read_entry(self, lines: Sequence[StatusLine], position: int) -> int:
-        failure, taken = take_entry(lines, position)
+        failure, line_count = read_entry(lines, position)
         line = lines[position]
         if failure is None:
-            self._count_line(line, known=self._read_line(line))
+            self._note_if_undecoded(line, is_recognised=self._read_line(line))
             return 1
         self._after_blank = False
         self._section = self._section or StatusSection.FAILED
         self.snapshot.operations.append(failure.record(self.zone, self._source(line)))
-        return taken
+        return line_count
 
     def _read_line(self, line: StatusLine) -> bool:
         """Read a line by its section, or else by its own words; return whether it is known."""
@@ -159,7 +159,7 @@ class SnapshotReader:
             self._read_header(line)
             or self._read_nodes(line)
             or self._read_resources(line)
-            or is_known(self._section, line.bare)
+            or is_ignored_line(self._section, line.bare)
         )
 
     def _read_header(self, line: StatusLine) -> bool:
@@ -171,7 +171,7 @@ class SnapshotReader:
     def _read_nodes(self, line: StatusLine) -> bool:
         states = nodes.read_list(line.bare)
         if states is None and self._section is StatusSection.NODES:
-            states = nodes.read_bare_list(line.bare)
+            states = nodes.read_pcs_list(line.bare)
         if states is not None:
             self._add_nodes(states, None)
             return True
@@ -205,7 +205,7 @@ class SnapshotReader:
     def _read_resource(self, line: StatusLine) -> bool:
         states = resources.read_resource(line.bare, self._parent_of(line), self._node)
         if states is None:
-            return resources.is_known(line.bare) or line.bare == "Resources:"
+            return resources.is_ignored_line(line.bare) or line.bare == "Resources:"
         self.snapshot.resources += states
         if self._node is None:
             self._section = StatusSection.RESOURCES
@@ -258,19 +258,19 @@ def read(lines: Sequence[str], file: str, zone: tzinfo) -> Snapshot:
 def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
     """Return any earlier snapshots that contradict the newest one, followed by the newest."""
     reader = SnapshotReader(file, zone)
-    printed = restore_lines(lines)
+    status_lines = restore_lines(lines)
     position = 0
-    while position < len(printed):
-        position += reader.take(printed, position)
-    last = _completed(reader)
+    while position < len(status_lines):
+        position += reader.take(status_lines, position)
+    last = _finish_snapshot(reader)
     last.is_cut_off = reader.is_cut_off()
     last.lacks_resources = reader.lacks_resources()
     if reader.newest and last.time_us and last.time_us < (reader.newest.time_us or 0):
-        reader.earlier.append(Snapshot(file, FORMAT, last.time_us, last.cluster, nodes=last.nodes))
+        reader.earlier_snapshots.append(Snapshot(file, FORMAT, last.time_us, last.cluster, nodes=last.nodes))
         last = reader.newest
     last.resources = resources.without_duplicates(last.resources)
-    last.operations = with_history(last.operations, reader.history)
-    return [*(snapshot for snapshot in reader.earlier if _contradicts(snapshot, last)), last]
+    last.operations = merge_with_history(last.operations, reader.history)
+    return [*(snapshot for snapshot in reader.earlier_snapshots if _contradicts(snapshot, last)), last]
 
 
 def _contradicts(snapshot: Snapshot, other: Snapshot) -> bool:
@@ -286,7 +286,7 @@ def _online_and_offline(snapshot: Snapshot) -> tuple[set[str], set[str]]:
     return {node.name for node in snapshot.nodes} - offline, offline
 
 
-def _completed(reader: SnapshotReader) -> Snapshot:
+def _finish_snapshot(reader: SnapshotReader) -> Snapshot:
     snapshot = reader.snapshot
     snapshot.time_us = reader.header.time_us
     snapshot.cluster = reader.header.facts()

@@ -19,7 +19,7 @@ from ha_report.incident.operations.return_codes import normalised_status
 from ha_report.numerals import integer
 from parsers.status.failed_actions import reason_of
 from parsers.status.fencing import fencing_events
-from parsers.status.history import fail_count, failure_in_history, with_history
+from parsers.status.history import fail_count, failure_in_history, merge_with_history
 from parsers.status.nodes import NodeFlags
 from parsers.status.operation_results import split_key
 from parsers.status.printed_times import epoch_us, read_time
@@ -36,7 +36,7 @@ _PARENTS = frozenset({"group", "clone", "bundle"})
 def read(root: XmlElement, file: str, zone: tzinfo) -> Snapshot:
     """Return the snapshot in a document; times without a zone are in `zone`."""
     summary = root.find("summary") or XmlElement("summary", {}, root.line)
-    snapshot = Snapshot(file, FORMAT, _update_time(summary, zone), _facts(summary))
+    snapshot = Snapshot(file, FORMAT, _update_time(summary, zone), _cluster_facts(summary))
     snapshot.is_cut_off = (root.find("resources") or root).is_cut_off
     snapshot.nodes = [_node(node) for node in _section_children(root, "nodes", "node") if node.get("name")]
     snapshot.resources = without_duplicates(_resources(root))
@@ -51,9 +51,9 @@ def read(root: XmlElement, file: str, zone: tzinfo) -> Snapshot:
     records = [
         record
         for failure in _section_children(root, "failures", "failure")
-        if (record := _failure(failure, file, zone))
+        if (record := _failure_record(failure, file, zone))
     ]
-    snapshot.operations = with_history(records, _history(root, file, zone))
+    snapshot.operations = merge_with_history(records, _failures_in_history(root, file, zone))
     return snapshot
 
 
@@ -73,7 +73,7 @@ def _update_time(summary: XmlElement, zone: tzinfo) -> int | None:
     return read_time(updated.get("time"), zone) if updated else None
 
 
-def _facts(summary: XmlElement) -> ClusterFacts:
+def _cluster_facts(summary: XmlElement) -> ClusterFacts:
     stack, dc = summary.find("stack"), summary.find("current_dc")
     kind = (stack.get("type") or None) if stack else None
     if dc is None or _flag(dc, "present") is False:
@@ -90,7 +90,9 @@ def _facts(summary: XmlElement) -> ClusterFacts:
 def _node(node: XmlElement) -> NodeState:
     kind = "guest" if node.get("id_as_resource") else node.get("type")  # a guest is of type remote, too
     roles = [
-        role for role, holds in (("DC", _flag(node, "is_dc")), (kind, kind in ("remote", "guest"))) if holds and role
+        role
+        for role, applies in (("DC", _flag(node, "is_dc")), (kind, kind in ("remote", "guest")))
+        if applies and role
     ]
     return NodeState(node.attrib["name"], _state(node), tuple(roles))
 
@@ -112,13 +114,13 @@ def _resources(root: XmlElement) -> Iterator[ResourceState]:
         if element.is_cut_off and element.tag in ("resource", "clone", "bundle"):
             continue  # the instance that runs may be in the missing part
         if element.tag == "resource":
-            yield from _resource(element, parent, node)
+            yield from _resource_states(element, parent, node)
             continue
         inner_parent = element.get("id") if element.tag in _PARENTS else parent
         to_read[:0] = [(child, inner_parent, node) for child in element.children]
 
 
-def _resource(element: XmlElement, parent: str | None, node: str | None) -> Iterator[ResourceState]:
+def _resource_states(element: XmlElement, parent: str | None, node: str | None) -> Iterator[ResourceState]:
     removed = _flag(element, "removed")
     for name in [child.get("name") for child in element.findall("node")] or [node]:
         yield ResourceState(
@@ -150,14 +152,14 @@ def _fail_count(node: str, history: XmlElement) -> FailCount | None:
     return FailCount(history.attrib.get("id", ""), node, value or "0", history.get("migration-threshold"), last)
 
 
-def _history(root: XmlElement, file: str, zone: tzinfo) -> Iterator[OperationRecord | None]:
+def _failures_in_history(root: XmlElement, file: str, zone: tzinfo) -> Iterator[OperationRecord | None]:
     for node, history in _histories(root):
         for entry in history.findall("operation_history"):
             yield failure_in_history(entry.attrib, node, history.attrib.get("id", ""), zone, Source(file, entry.line))
 
 
-def _failure(element: XmlElement, file: str, zone: tzinfo) -> OperationRecord | None:
-    key = split_key(element.get("op_key")) or split_key(element.get("id")) or _without_key(element)
+def _failure_record(element: XmlElement, file: str, zone: tzinfo) -> OperationRecord | None:
+    key = split_key(element.get("op_key")) or split_key(element.get("id")) or _key_from_task(element)
     if key is None:
         return None
     changed = element.get("last-rc-change")
@@ -177,7 +179,7 @@ def _reason(element: XmlElement) -> str | None:
     return reason_of(text)
 
 
-def _without_key(element: XmlElement) -> tuple[str, str, int] | None:
+def _key_from_task(element: XmlElement) -> tuple[str, str, int] | None:
     """Return resource, operation and interval from `task` and the id of a history entry."""
     name, task = element.get("op_key") or element.get("id") or "", element.get("task")
     resource = name.removesuffix("_last_failure_0").removesuffix("_last_0")

@@ -20,9 +20,9 @@ from parsers.system.local_times import NodeTime
 _TIME = r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) ([A-Z]{2,5}|[+-]\d{2,4})"
 _JOURNAL_BOOT = lazy_compile(rf" *-?\d+ [0-9a-f]{{32}} \S+ {_TIME}\W+\S+ {_TIME}")
 _WTMP_BOOT = lazy_compile(r"reboot +system boot +\S+ +\w{3} (\w{3} +\d+ \d\d:\d\d:\d\d \d{4})")
-_WRITTEN = "# written at "  # before each file that our collector prints
-_TITLE = "# /var/crash/"  # of a section of supportconfig
-_FOLDER = lazy_compile(r"(\d{4})-?(\d\d)-?(\d\d)-?(\d\d)[:-]?(\d\d)(?:[:-](\d\d))?/[^/]+$")
+_WRITTEN_AT = "# written at "  # before each file that our collector prints
+_SECTION_TITLE = "# /var/crash/"  # of a section of supportconfig
+_DUMP_FOLDER_TIME = lazy_compile(r"(\d{4})-?(\d\d)-?(\d\d)-?(\d\d)[:-]?(\d\d)(?:[:-](\d\d))?/[^/]+$")
 _PANIC = lazy_compile(r"Kernel panic - not syncing: (.{1,200})")
 _FAULT = lazy_compile(
     r"(?:\] |^)((?:watchdog: )?BUG: .{1,120}|kernel BUG at \S+|general protection fault|Unable to handle kernel .{1,80})"
@@ -33,19 +33,19 @@ _OOPS_LINES = 150  # lines of the kernel's report on the fault that led to a pan
 
 def listed(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the boots that the journal or wtmp lists."""
-    found = []
+    boots = []
     for number, line in enumerate(lines, start=1):
         first_us = last_us = None
         if match := _JOURNAL_BOOT.match(line):
-            first_us, last_us = _instant(match[1], time, match[2]), _instant(match[3], time, match[4])
+            first_us, last_us = _parse_time(match[1], time, match[2]), _parse_time(match[3], time, match[4])
         elif match := _WTMP_BOOT.match(line):
-            first_us = _instant(match[1], time)
+            first_us = _parse_time(match[1], time)
         if first_us is not None:
-            found.append(ListedBoot(first_us, last_us, Source(file, number)))
-    return SystemFacts(boots=tuple(found))
+            boots.append(ListedBoot(first_us, last_us, Source(file, number)))
+    return SystemFacts(boots=tuple(boots))
 
 
-def _instant(text: str, time: NodeTime, zone: str = "") -> int | None:
+def _parse_time(text: str, time: NodeTime, zone: str = "") -> int | None:
     from dateutil.parser import parse  # noqa: PLC0415 - takes a hundredth of a small report
 
     try:
@@ -57,25 +57,30 @@ def _instant(text: str, time: NodeTime, zone: str = "") -> int | None:
 
 def panics(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the panics in what kdump or pstore saved."""
-    begins = [index for index, line in enumerate(lines) if not index or line.startswith((_WRITTEN, _TITLE))]
-    found = (panic for begin, end in pairwise([*begins, len(lines)]) for panic in _panic(lines, begin, end, file, time))
-    return SystemFacts(panics=tuple(found))
+    begins = [index for index, line in enumerate(lines) if not index or line.startswith((_WRITTEN_AT, _SECTION_TITLE))]
+    all_panics = (
+        panic for begin, end in pairwise([*begins, len(lines)]) for panic in _panic(lines, begin, end, file, time)
+    )
+    return SystemFacts(panics=tuple(all_panics))
 
 
 def _panic(lines: Sequence[str], begin: int, end: int, file: str, time: NodeTime) -> Iterator[Panic]:
     """Yield the panic of one dump.  With kdump, an oops starts the dump before the kernel has printed that it panics."""
     report_lines = range(max(begin, end - _OOPS_LINES), end)
-    stated, fault, module = (
-        next(((match[1].strip(), Source(file, at + 1)) for at in within if (match := regex.search(lines[at]))), None)
+    panic_line, fault, module = (
+        next(
+            ((match[1].strip(), Source(file, index + 1)) for index in within if (match := regex.search(lines[index]))),
+            None,
+        )
         for regex, within in ((_PANIC, range(begin, end)), (_FAULT, report_lines), (_MODULE, report_lines))
     )
-    if reason := stated or fault:
-        sources = tuple(dict.fromkeys(hit[1] for hit in (stated, fault, module) if hit))
-        yield Panic(_saved_us(lines[begin], file, time), reason[0], module[0] if module else None, sources)
+    if reason := panic_line or fault:
+        sources = tuple(dict.fromkeys(hit[1] for hit in (panic_line, fault, module) if hit))
+        yield Panic(_dump_time_us(lines[begin], file, time), reason[0], module[0] if module else None, sources)
 
 
-def _saved_us(first_line: str, file: str, time: NodeTime) -> int | None:
-    if first_line.startswith(_WRITTEN):
-        return _instant(first_line.removeprefix(_WRITTEN)[:40], time)
-    folder = _FOLDER.search(first_line if first_line.startswith(_TITLE) else file)
-    return _instant("{}-{}-{} {}:{}:{}".format(*folder.groups("00")), time) if folder else None
+def _dump_time_us(first_line: str, file: str, time: NodeTime) -> int | None:
+    if first_line.startswith(_WRITTEN_AT):
+        return _parse_time(first_line.removeprefix(_WRITTEN_AT)[:40], time)
+    folder = _DUMP_FOLDER_TIME.search(first_line if first_line.startswith(_SECTION_TITLE) else file)
+    return _parse_time("{}-{}-{} {}:{}:{}".format(*folder.groups("00")), time) if folder else None

@@ -13,7 +13,7 @@ class NodeTime:
     def __init__(self, zone: tzinfo, collected_us: int) -> None:
         self.zone = zone
         self.collected_us = collected_us  # naive
-        self._cached = CachedZone(zone)
+        self._cached_zone = CachedZone(zone)
 
     def instant(self, stamp: LogTimestamp | None) -> int | None:
         """Return the instant of a time; without a year, it is the latest one before the files were collected."""
@@ -22,15 +22,15 @@ class NodeTime:
         if stamp.offset_s is not None and stamp.year:
             return FileClock().read(stamp).time_us
         naive_us = self._naive(stamp, self.collected_us)
-        return self._cached.to_utc(naive_us) if stamp.offset_s is None else naive_us - stamp.offset_s * SECOND
+        return self._cached_zone.to_utc(naive_us) if stamp.offset_s is None else naive_us - stamp.offset_s * SECOND
 
     def instants(self, stamps: list[LogTimestamp | None]) -> list[int | None]:
         """Return the instants of times without zone and year that are in order, and may span years."""
-        latest_us, found = self.collected_us, []
+        latest_us, times_us = self.collected_us, []
         for stamp in reversed(stamps):
             latest_us = self._naive(stamp, latest_us) if stamp else latest_us
-            found.append(self._cached.to_utc(latest_us) if stamp else None)
-        return found[::-1]
+            times_us.append(self._cached_zone.to_utc(latest_us) if stamp else None)
+        return times_us[::-1]
 
     @staticmethod
     def _naive(stamp: LogTimestamp, latest_us: int) -> int:

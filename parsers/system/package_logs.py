@@ -32,7 +32,7 @@ _YUM = lazy_compile(rf"({_YUM_TIME}) (Installed|Updated|Erased): (\S+)$")
 _ZYPP = lazy_compile(rf"({_TIME})\|(install|remove) *\|([^|]+)\|([^|]+)\|")
 _APT_PACKAGE = lazy_compile(r"(?:^|, )([^\s:,]{1,200})(?::\w+)? \(([^\s,()]{1,200})(?:, ([^\s,()]{1,200}))?\)")
 _RPM = lazy_compile(r"(?:(\d+):)?(.+)-(\d+:)?([^-]+-[^-]+)\.\w+")
-_PART = lazy_compile(r"(\D*)(\d{0,18})")
+_VERSION_PART = lazy_compile(r"(\D*)(\d{0,18})")
 _ACTIONS = {
     "Install": "installed", "Installed": "installed", "Reinstall": "installed",
     "Upgrade": "upgraded", "Updated": "upgraded", "Downgrade": "downgraded",
@@ -42,7 +42,11 @@ _ACTIONS = {
 
 def read(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the changes in the lines."""
-    changes = (change for reader in (_dpkg, _apt, _dnf, _yum, _zypp) for change in reader(lines, file, time))
+    changes = (
+        change
+        for reader in (_dpkg_changes, _apt_changes, _dnf_changes, _yum_changes, _zypp_changes)
+        for change in reader(lines, file, time)
+    )
     return SystemFacts(package_changes=tuple(changes))
 
 
@@ -52,7 +56,7 @@ def _matches(pattern: re.Pattern[str], lines: Sequence[str], file: str) -> Itera
             yield match.groups(), Source(file, number)
 
 
-def _dpkg(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
+def _dpkg_changes(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
     removed: set[str] = set()
     for (when, verb, name, old, new), source in _matches(_DPKG, lines, file):
         time_us = time.instant(parse_stamp(when))
@@ -64,7 +68,7 @@ def _dpkg(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageCh
             yield PackageChange(time_us, "removed", name, None if old == "<none>" else old, None, source)
 
 
-def _apt(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
+def _apt_changes(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
     time_us, user = None, None
     for number, line in enumerate(lines, start=1):
         key, _, value = line.partition(": ")
@@ -78,21 +82,21 @@ def _apt(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageCha
                 yield PackageChange(time_us, action, name, old, new, Source(file, number), user)
 
 
-def _dnf(lines: Sequence[str], file: str, time: NodeTime) -> list[PackageChange]:
+def _dnf_changes(lines: Sequence[str], file: str, time: NodeTime) -> list[PackageChange]:
     changes: list[PackageChange] = []
-    waiting: dict[str, int] = {}  # the old version comes in a later line
+    index_by_package: dict[str, int] = {}  # the old version comes in a later line
     for (when, zone, verb, package), source in _matches(_DNF, lines, file):
         name, version = _name_and_version(package)
         if verb in _ACTIONS:
             time_us = time.instant(parse_stamp(when, offset=offset_s(zone)))
-            waiting[name] = len(changes)
+            index_by_package[name] = len(changes)
             changes.append(_rpm_change(time_us, verb, name, version, source))
-        elif (index := waiting.pop(name, None)) is not None and changes[index].action == verb.lower():
+        elif (index := index_by_package.pop(name, None)) is not None and changes[index].action == verb.lower():
             changes[index] = changes[index]._replace(old_version=version)
     return changes
 
 
-def _yum(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
+def _yum_changes(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
     rows = list(_matches(_YUM, lines, file))
     times = time.instants([parse_stamp(when) for (when, _, _), _ in rows])
     versions: dict[str, str | None] = {}
@@ -103,7 +107,7 @@ def _yum(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageCha
         versions[name] = change.new_version
 
 
-def _zypp(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
+def _zypp_changes(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[PackageChange]:
     versions: dict[str, str] = {}  # an upgrade is logged as an installation
     for (when, verb, name, version), source in _matches(_ZYPP, lines, file):
         time_us, old = time.instant(parse_stamp(when)), versions.pop(name, None)
@@ -134,15 +138,15 @@ def _version_change(time_us: int | None, name: str, old: str | None, new: str, s
 
 def _is_older(version: str, other: str) -> bool:
     """Compare versions as dpkg does: epoch, version and revision, each as texts and numbers in turn."""
-    for ours, theirs in zip(_fields(version), _fields(other), strict=True):
-        for parts in zip_longest(_PART.findall(ours), _PART.findall(theirs), fillvalue=("", "")):
+    for ours, theirs in zip(_split_version(version), _split_version(other), strict=True):
+        for parts in zip_longest(_VERSION_PART.findall(ours), _VERSION_PART.findall(theirs), fillvalue=("", "")):
             left, right = (([*map(_rank, text), 0], int(number or 0)) for text, number in parts)
             if left != right:
                 return left < right
     return False
 
 
-def _fields(version: str) -> tuple[str, str, str]:
+def _split_version(version: str) -> tuple[str, str, str]:
     epoch, _, rest = version.rpartition(":")
     upstream, dash, revision = rest.rpartition("-")
     return (epoch, upstream, revision) if dash else (epoch, rest, "")

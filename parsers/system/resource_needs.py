@@ -22,19 +22,19 @@ _GROUP_FIELDS, _PASSWD_FIELDS = 4, 7  # in a line of /etc/group and of /etc/pass
 _AGENT = lazy_compile(r"([a-z]+:\S+) (installed|missing)")
 _ATTRIBUTE = lazy_compile(r"""\s([\w-]{1,40}) ?= ?(?:"([^"]*)"|'([^']*)')""")
 _TRUE = ("1", "true", "yes")
-_GIVEN_BY_PACEMAKER = ("action", "plug", "port")  # to a fence agent
+_PARAMETERS_SET_BY_FENCER = ("action", "plug", "port")  # to a fence agent
 _Element = tuple[str, dict[str, str]]  # its tag and attributes
 
 
 def accounts(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the accounts, each with its primary group first."""
-    found = []
+    parsed_accounts = []
     for number, line in enumerate(lines, start=1):
         if row := _ID.fullmatch(line[:_MAX_LENGTH]):
             groups = tuple(dict.fromkeys(_GROUP.findall(row[3] or "")))
             uid, gid = (int(text) if text else None for text in (row[2], row[4]))
-            found.append(Account(row[1], bool(row[2]), Source(file, number), uid, groups, gid))
-    return SystemFacts(accounts=tuple(found))
+            parsed_accounts.append(Account(row[1], bool(row[2]), Source(file, number), uid, groups, gid))
+    return SystemFacts(accounts=tuple(parsed_accounts))
 
 
 def needs(lines: Sequence[str], file: str) -> SystemFacts:
@@ -49,11 +49,11 @@ def needs(lines: Sequence[str], file: str) -> SystemFacts:
 def passwd_and_group(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the accounts in a text that has the lines of both /etc/passwd and /etc/group."""
     rows = [(line.split(":"), Source(file, number)) for number, line in enumerate(lines, start=1) if _ENTRY.match(line)]
-    names, joined = {}, defaultdict(list)
+    group_names, groups_by_user = {}, defaultdict(list)
     for name, _, gid, members in (fields for fields, _ in rows if len(fields) == _GROUP_FIELDS):
-        names[gid] = name
+        group_names[gid] = name
         for member in members.split(","):
-            joined[member].append(name)
+            groups_by_user[member].append(name)
     users = {fields[0]: (fields[2], fields[3], source) for fields, source in rows if len(fields) == _PASSWD_FIELDS}
     return SystemFacts(
         accounts=tuple(
@@ -62,7 +62,7 @@ def passwd_and_group(lines: Sequence[str], file: str) -> SystemFacts:
                 exists=True,
                 source=source,
                 uid=int(uid),
-                groups=tuple(dict.fromkeys([names.get(gid, gid), *joined[name]])),
+                groups=tuple(dict.fromkeys([group_names.get(gid, gid), *groups_by_user[name]])),
             )
             for name, (uid, gid, source) in users.items()
         )
@@ -71,36 +71,41 @@ def passwd_and_group(lines: Sequence[str], file: str) -> SystemFacts:
 
 def agents(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the agents; truncated meta-data is ignored."""
-    found: list[Agent] = []
+    parsed_agents: list[Agent] = []
     elements: list[_Element] = []
     for number, line in enumerate(lines, start=1):
         tag = line.lstrip(" <").partition(" ")[0]
         if row := _AGENT.fullmatch(line):
-            found.append(Agent(row[1], row[2] == "installed", Source(file, number)))
+            parsed_agents.append(Agent(row[1], row[2] == "installed", Source(file, number)))
             elements = []
-        elif tag.startswith("/resource-agent") and found and elements:
-            found[-1] = found[-1]._replace(parameters=_parameters(found[-1].name, elements), actions=_actions(elements))
+        elif tag.startswith("/resource-agent") and parsed_agents and elements:
+            parsed_agents[-1] = parsed_agents[-1]._replace(
+                parameters=_parameters(parsed_agents[-1].name, elements), actions=_actions(elements)
+            )
             elements = []
         else:
             pairs = _ATTRIBUTE.findall(line[:_MAX_LENGTH])
             elements.append((tag, {name: unescape(double or single) for name, double, single in pairs}))
-    return SystemFacts(agents=tuple(found))
+    return SystemFacts(agents=tuple(parsed_agents))
 
 
 def _parameters(agent: str, elements: Sequence[_Element]) -> tuple[AgentParameter, ...]:
-    """Return the parameters.  One that has an old and a new name is required under neither, since the other will do."""
-    optional = {*_GIVEN_BY_PACEMAKER} if agent.startswith("stonith:") else set()
+    """Return an agent's parameters.
+
+    A renamed parameter counts as optional under both its names, since either may be used.
+    """
+    optional = {*_PARAMETERS_SET_BY_FENCER} if agent.startswith("stonith:") else set()
     optional.update(
         name for _, row in elements if "obsoletes" in row for name in (row["obsoletes"], row.get("name", ""))
     )
-    found: list[AgentParameter] = []
+    parameters: list[AgentParameter] = []
     for tag, row in elements:
         if tag == "parameter" and "name" in row:
             required = row.get("required") in _TRUE and row["name"] not in optional
-            found.append(AgentParameter(row["name"], required, row.get("unique") in _TRUE, None))
-        elif tag == "content" and found:
-            found[-1] = found[-1]._replace(default=row.get("default") or None)
-    return tuple(found)
+            parameters.append(AgentParameter(row["name"], required, row.get("unique") in _TRUE, None))
+        elif tag == "content" and parameters:
+            parameters[-1] = parameters[-1]._replace(default=row.get("default") or None)
+    return tuple(parameters)
 
 
 def _actions(elements: Sequence[_Element]) -> tuple[AgentAction, ...]:

@@ -33,32 +33,32 @@ def modes(lines: Sequence[str], file: str) -> SystemFacts:
 
 
 def _modes(lines: Sequence[str], file: str) -> Iterator[Setting]:
-    listed_mode = None  # of the profiles that aa-status lists below a heading
-    for number, whole in enumerate(lines, start=1):
-        line, source = whole[:_MAX_LENGTH].rstrip(), Source(file, number)
+    heading_mode = None  # of the profiles that aa-status lists below a heading
+    for number, raw_line in enumerate(lines, start=1):
+        line, source = raw_line[:_MAX_LENGTH].rstrip(), Source(file, number)
         if match := _SELINUX.fullmatch(line):
             yield Setting("SELinux", match[1], source)
         elif match := _APPARMOR.fullmatch(line):
             yield Setting("AppArmor", "enabled" if match[1] == "loaded" else "disabled", source)
         elif match := _HEADING.fullmatch(line):
-            listed_mode = match[1]
-        elif listed_mode and line.startswith(" "):
-            yield Setting(f"AppArmor {line.strip()}", listed_mode, source)
+            heading_mode = match[1]
+        elif heading_mode and line.startswith(" "):
+            yield Setting(f"AppArmor {line.strip()}", heading_mode, source)
         elif match := _PROFILE.fullmatch(line):
             yield Setting(f"AppArmor {match[1]}", match[2], source)
 
 
 def denials(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the denials among the records of auditd."""
-    found = []
+    all_denials = []
     for number, line in enumerate(lines, start=1):
         record = _RECORD.match(line[:_MAX_LENGTH]) if "AVC " in line else None
-        if record and _DENIED.search(record[0]) and (second_us := _second_of(record, time)) is not None:
-            found.append(Denial(second_us + int(record["ms"]) * 1000, record[0], Source(file, number)))
-    return SystemFacts(denials=tuple(found[-_MAX_DENIALS:]))
+        if record and _DENIED.search(record[0]) and (second_us := _whole_second_us(record, time)) is not None:
+            all_denials.append(Denial(second_us + int(record["ms"]) * 1000, record[0], Source(file, number)))
+    return SystemFacts(denials=tuple(all_denials[-_MAX_DENIALS:]))
 
 
-def _second_of(record: re.Match[str], time: NodeTime) -> int | None:
+def _whole_second_us(record: re.Match[str], time: NodeTime) -> int | None:
     if record["epoch"]:
         return int(record["epoch"]) * SECOND
     return time.instant(parse_stamp(f"20{record['year']}-{record['month']}-{record['day']} {record['clock']}"))

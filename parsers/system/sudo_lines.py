@@ -31,8 +31,10 @@ def limit_lines(lines: Lines) -> Lines:
 
 def read(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
     """Return the commands in a log of logins, or in sudo.txt."""
-    found = [(number, line[:MAX_LINE_LENGTH]) for number, line in enumerate(lines, start=1) if "COMMAND=" in line]
-    return SystemFacts(sudo_commands=tuple(command for _, command in commands(limit_lines(found), file, time)))
+    command_lines = [
+        (number, line[:MAX_LINE_LENGTH]) for number, line in enumerate(lines, start=1) if "COMMAND=" in line
+    ]
+    return SystemFacts(sudo_commands=tuple(command for _, command in commands(limit_lines(command_lines), file, time)))
 
 
 def commands(lines: Iterable[tuple[int, str]], file: str, time: NodeTime) -> Iterator[tuple[str | None, SudoCommand]]:

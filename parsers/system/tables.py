@@ -23,7 +23,7 @@ _VOLATILE_SYSCTL = lazy_compile(
 )
 _UNIT = lazy_compile(r"(\S+\.(?:service|socket|target|timer|path|mount|automount|swap)) +([a-z-]+)(?: +\S+)? *")
 _LVM = lazy_compile(r'#.*|(?<!\w)(?P<section>\w+)\s*\{|(?P<end>\})|(?<!\w)(?P<name>\w+)\s*=\s*(?P<value>\[(?:"[^"\n]*"|#.*\n|[^]"#=])*\]|"[^"\n]*"|[^\s#}]+)')  # fmt: skip
-_IN_LIST = lazy_compile(r'#.*|("[^"\n]*"|[\w.-]+)')
+_LVM_LIST_ITEM = lazy_compile(r'#.*|("[^"\n]*"|[\w.-]+)')
 _BASE_PACKAGES = (
     "coreutils",
     "coreutils-single",
@@ -31,7 +31,7 @@ _BASE_PACKAGES = (
 )  # lists of the cluster's packages alone have none of these
 
 
-def _rows(lines: Sequence[str], file: str) -> Iterator[tuple[str, Source]]:
+def _content_lines(lines: Sequence[str], file: str) -> Iterator[tuple[str, Source]]:
     for number, line in enumerate(lines, start=1):
         if line and len(line) <= _MAX_LENGTH and not line.lstrip().startswith("#"):
             yield line.rstrip(), Source(file, number)
@@ -39,12 +39,12 @@ def _rows(lines: Sequence[str], file: str) -> Iterator[tuple[str, Source]]:
 
 def hosts(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the lines of /etc/hosts."""
-    found = []
-    for line, source in _rows(lines, file):
+    entries = []
+    for line, source in _content_lines(lines, file):
         address, *names = line.partition("#")[0].split() or [""]
         if names and all(map(_HOST.fullmatch, names)) and _is_address(address):
-            found.append(HostEntry(address, tuple(names), source))
-    return SystemFacts(hosts=tuple(found))
+            entries.append(HostEntry(address, tuple(names), source))
+    return SystemFacts(hosts=tuple(entries))
 
 
 def _is_address(text: str) -> bool:
@@ -65,7 +65,7 @@ def mounts(lines: Sequence[str], file: str) -> SystemFacts:
     return SystemFacts(mounts=tuple(row for row in _mounts(lines, file) if row.directory.startswith("/")))
 
 
-def mounts_among_disks(lines: Sequence[str], file: str) -> SystemFacts:
+def mounts_in_disks_txt(lines: Sequence[str], file: str) -> SystemFacts:
     """Return what is mounted, from disks.txt of ha-report's bundles."""
     begin = next((number for number, line in enumerate(lines, start=1) if line == "$ cat /proc/mounts"), len(lines))
     end = next((number for number in range(begin, len(lines)) if lines[number].startswith("$ ")), len(lines))
@@ -73,7 +73,7 @@ def mounts_among_disks(lines: Sequence[str], file: str) -> SystemFacts:
 
 
 def _mounts(lines: Sequence[str], file: str) -> Iterator[Mount]:
-    for line, source in _rows(lines, file):
+    for line, source in _content_lines(lines, file):
         words = line.partition(" #")[0].split()
         if words[1:2] == ["on"] and (match := _MOUNT_OUTPUT.fullmatch(line)):
             yield Mount(match[1], match[2], match[3], tuple(match[4].split(",")), source)
@@ -95,28 +95,30 @@ def packages(versions: VersionFacts) -> SystemFacts:
 
 def sysctls(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the settings that `sysctl -a` prints."""
-    matches = ((_SYSCTL.fullmatch(line), source) for line, source in _rows(lines, file))
-    found = (Setting(match[1], " ".join(match[2].split()), source) for match, source in matches if match)
-    return SystemFacts(sysctls=tuple(row for row in found if not _VOLATILE_SYSCTL.fullmatch(row.name)))
+    matches = ((_SYSCTL.fullmatch(line), source) for line, source in _content_lines(lines, file))
+    settings = (Setting(match[1], " ".join(match[2].split()), source) for match, source in matches if match)
+    return SystemFacts(sysctls=tuple(row for row in settings if not _VOLATILE_SYSCTL.fullmatch(row.name)))
 
 
 def unit_files(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the units that `systemctl list-unit-files` prints."""
-    matches = ((_UNIT.fullmatch(line), source) for line, source in _rows(lines, file))
+    matches = ((_UNIT.fullmatch(line), source) for line, source in _content_lines(lines, file))
     return SystemFacts(unit_files=tuple(UnitFile(match[1], match[2], source) for match, source in matches if match))
 
 
 def lvm_settings(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the settings of lvm.conf.  Strings are unquoted, and lists are formatted as `["a", "b"]`."""
-    text, sections, found = "\n".join(lines), list[str](), []
-    number, counted = 1, 0
+    text, sections, settings = "\n".join(lines), list[str](), []
+    number, counted_to = 1, 0
     for match in _LVM.finditer(text):
         if match["section"]:
             sections = [*sections[:3], match["section"]]
         elif match["end"]:
             sections = sections[:-1]
         elif value := match["value"]:
-            number, counted = number + text.count("\n", counted, match.start()), match.start()
-            value = f"[{', '.join(filter(None, _IN_LIST.findall(value)))}]" if value[0] == "[" else value.strip('"')
-            found.append(Setting("/".join([*sections, match["name"]]), value, Source(file, number)))
-    return SystemFacts(lvm_settings=tuple(found))
+            number, counted_to = number + text.count("\n", counted_to, match.start()), match.start()
+            value = (
+                f"[{', '.join(filter(None, _LVM_LIST_ITEM.findall(value)))}]" if value[0] == "[" else value.strip('"')
+            )
+            settings.append(Setting("/".join([*sections, match["name"]]), value, Source(file, number)))
+    return SystemFacts(lvm_settings=tuple(settings))

@@ -11,7 +11,7 @@ from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Setting, SystemFacts, UnitSetting
 
 # Properties that should be equal on all nodes; this excludes the state, and limits derived from the memory size.
-_COMPARED = lazy_compile(
+_COMPARED_PROPERTY = lazy_compile(
     r"DropInPaths|User|Group|Type|Restart|Timeout(?:Start|Stop)USec|Limit(?:NOFILE|AS|FSIZE)|Memory(?:Max|High|Limit)"
     r"|Protect(?:System|Home)|Private(?:Tmp|Devices|Network)|(?:ReadOnly|ReadWrite|Inaccessible)(?:Paths|Directories)"
 )
@@ -20,7 +20,7 @@ _OTHER_PROPERTIES = (
     r"|Conflicts|DynamicUser|(?:Working|Root|State|Runtime|Logs|Cache)Directory|PIDFile|EnvironmentFiles?|SyslogIdentifier"
     r"|Exec(?:Condition|StartPre|Start|StartPost|Stop)|(?:Watchdog|RuntimeMax)USec|LimitNOFILESoft|AmbientCapabilities"
 )
-_PROPERTY = lazy_compile(rf"({_COMPARED.pattern}|{_OTHER_PROPERTIES})=(.*)")
+_PROPERTY = lazy_compile(rf"({_COMPARED_PROPERTY.pattern}|{_OTHER_PROPERTIES})=(.*)")
 _ASSIGNMENT = lazy_compile(r"\s*([A-Z]\w*)\s*=\s*(.*)")
 _UNIT_FILE = lazy_compile(
     r"/(?:etc|run|(?:usr/)?lib)/systemd/(?:system|generator)[\w.]*/(?:[^/\s]+\.d/[^/]+\.conf|[^/\s]+\.service)$"
@@ -32,8 +32,8 @@ _MAX_LENGTH = 4096  # characters of a line
 
 def read(lines: Sequence[str], file: str) -> SystemFacts:
     """Return the properties of each unit, named as in "nginx.service Restart", and the assignments in their files."""
-    if copied := _UNIT_FILE.search(f"/{file}"):
-        return SystemFacts(unit_lines=tuple(_assignments(lines, file, copied[0])))
+    if unit_path := _UNIT_FILE.search(f"/{file}"):
+        return SystemFacts(unit_lines=tuple(_assignments(lines, file, unit_path[0])))
     end = next((number for number, line in enumerate(lines) if line.startswith(_HEADING)), len(lines))
     compared: list[Setting] = []
     properties: list[Setting] = []
@@ -44,8 +44,8 @@ def read(lines: Sequence[str], file: str) -> SystemFacts:
         unit = values.get("Id", "")
         properties += [row._replace(name=f"{unit} {row.name}") for row in rows if unit and row.value]
         if unit.endswith(".service") and values.get("LoadState") == "loaded":
-            same = (row for row in rows if _COMPARED.fullmatch(row.name))
-            compared += [Setting(f"{unit} {row.name}", row.value or "-", row.source) for row in same]
+            comparable = (row for row in rows if _COMPARED_PROPERTY.fullmatch(row.name))
+            compared += [Setting(f"{unit} {row.name}", row.value or "-", row.source) for row in comparable]
     return SystemFacts(
         unit_settings=tuple(compared),
         unit_properties=tuple(properties),
@@ -61,9 +61,9 @@ def _lines_of_units(lines: Sequence[str], path: str) -> Iterator[tuple[str, int,
     has_headings, seen = not path, set[str]()
     for number, line in enumerate(lines, start=1):
         if has_headings and (line.startswith(_HEADING) or (line.startswith("# /") and _UNIT_FILE.match(line, 2))):
-            named = line.partition(" ")[2].strip()
-            path = "" if named in seen else named
-            seen.add(named)
+            heading_path = line.partition(" ")[2].strip()
+            path = "" if heading_path in seen else heading_path
+            seen.add(heading_path)
         elif line.startswith(_SECTION):
             path = ""
         elif path and not line.startswith(("#", ";")):

@@ -50,7 +50,7 @@ _DAY_FIRST = lazy_compile(
     r"(?<!\d)(\d{1,2})\.? ([^\W\d_]{3,10})\.?,? (?:((?:19|20)\d\d),? )?(\d\d):(\d\d):(\d\d)(?: ([AP])M)?,?"
     r"(?: ([A-Z]{3,5}|[+-]\d\d(?:\d\d)?))?(?: ((?:19|20)\d\d))?(?!\d)"
 )
-_JOURNAL = lazy_compile(
+_JOURNAL_HEADER = lazy_compile(
     r"-- (?:Logs begin|Journal begins) at .{20,50}, ends? at \S+ (\S+ \S+) ([A-Z]+|[+-]\d\d(?:\d\d)?)\. --"
 )
 _MINUTES_AND_SECONDS = lazy_compile(r":\d\d:\d\d")
@@ -80,38 +80,38 @@ def utc_offset(text: str) -> int | None:
 
 def end_of_journal(text: str) -> tuple[int | None, int | None]:
     """Return the naive time and UTC offset of the journal's last entry, from journalctl's header line."""
-    found = _JOURNAL.search(text) if "-- " in text else None
-    if found is None:
+    match = _JOURNAL_HEADER.search(text) if "-- " in text else None
+    if match is None:
         return None, None
-    return latest_date(found[1]), _ZONES.get(found[2], offset_s(found[2]))
+    return latest_date(match[1]), _ZONES.get(match[2], offset_s(match[2]))
 
 
 def _dates(text: str) -> list[tuple[int, int | None]]:
     """Return all dates with a year, as naive microseconds and seconds east of UTC."""
-    found: list[tuple[int, int | None]] = []
+    dates: list[tuple[int, int | None]] = []
     if not _MINUTES_AND_SECONDS.search(text):
-        return found
-    for mon, day, hour, minute, second, half, zone, year in _CTIME.findall(text):
+        return dates
+    for mon, day, hour, minute, second, meridiem, zone, year in _CTIME.findall(text):
         if mon in MONTHS:
-            found.append((_naive(year, MONTHS[mon], day, _hour(hour, half), minute, second), _ZONES.get(zone)))
+            dates.append((_naive_us(year, MONTHS[mon], day, _hour(hour, meridiem), minute, second), _ZONES.get(zone)))
     for year, month, day, hour, minute, second, zone in _ISO.findall(text):
-        found.append((_naive(year, month, day, hour, minute, second), offset_s(zone)))
+        dates.append((_naive_us(year, month, day, hour, minute, second), offset_s(zone)))
     for year, month, day, hour, minute, second, zone in _JAPANESE.findall(text) if not text.isascii() else ():
-        found.append((_naive(year, month, day, hour, minute, second), _ZONES.get(zone)))
-    for day, name, early_year, hour, minute, second, half, zone, late_year in _DAY_FIRST.findall(text):
+        dates.append((_naive_us(year, month, day, hour, minute, second), _ZONES.get(zone)))
+    for day, name, early_year, hour, minute, second, meridiem, zone, late_year in _DAY_FIRST.findall(text):
         month, year = MONTHS.get(name) or MONTHS.get(name[:3]), early_year or late_year
         if month and year:
             offset = _ZONES.get(zone, offset_s(zone))
-            found.append((_naive(year, month, day, _hour(hour, half), minute, second), offset))
-    return found
+            dates.append((_naive_us(year, month, day, _hour(hour, meridiem), minute, second), offset))
+    return dates
 
 
-def _hour(hour: str, half: str) -> int:
-    """Return the hour of the day; `half` is the first letter of AM or PM, or empty."""
-    return int(hour) % _NOON + _NOON * (half == "P") if half else int(hour)
+def _hour(hour: str, meridiem: str) -> int:
+    """Return the hour of the day; `meridiem` is the first letter of AM or PM, or empty."""
+    return int(hour) % _NOON + _NOON * (meridiem == "P") if meridiem else int(hour)
 
 
-def _naive(*parts: str | int) -> int:
+def _naive_us(*parts: str | int) -> int:
     year, month, day, hour, minute, second = (int(part) for part in parts)
     month, day = min(max(month, 1), 12), min(max(day, 1), 28 if month == 2 else 30)  # noqa: PLR2004 - the exact day does not matter for finding the year
     return calendar.timegm((year, month, day, hour, minute, second)) * SECOND

@@ -9,11 +9,11 @@ from ha_report.files.safe_regex import lazy_compile
 from parsers.text.dates import MONTHS
 from parsers.text.forms.model import lines_in
 
-_MARKS = (
+_BYTE_ORDER_MARKS = (
     (codecs.BOM_UTF32_LE, "utf-32"), (codecs.BOM_UTF32_BE, "utf-32"), (codecs.BOM_UTF8, "utf-8-sig"),
     (codecs.BOM_UTF16_LE, "utf-16"), (codecs.BOM_UTF16_BE, "utf-16"),
 )  # fmt: skip
-_DECLARED = lazy_compile(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
+_XML_DECLARATION = lazy_compile(rb"\s*<\?xml[^>]{0,200}encoding=[\"']?([\w-]*)")
 # Encodings in which the letters of one script prove the encoding, and those letters.
 _KANA = lazy_compile("[\u3041-\u30ff]")
 _JAPANESE = lazy_compile("[\u3041-\u30ff\u4e00-\u9fff\u3000-\u3002\u2460-\u25ff\uff01-\uff5e]")
@@ -41,21 +41,21 @@ _MIN_SCRIPT_RATIO = 0.95  # share of the characters beyond ASCII that belong to 
 
 def encoding_of(head: bytes) -> str | None:
     """Return the encoding of a text that begins with `head`; None for UTF-8, and for bytes that no encoding explains."""
-    marked = next((name for mark, name in _MARKS if head.startswith(mark)), None)
-    if marked and marked != "utf-8-sig" and b"\0" not in head:
+    bom_encoding = next((name for mark, name in _BYTE_ORDER_MARKS if head.startswith(mark)), None)
+    if bom_encoding and bom_encoding != "utf-8-sig" and b"\0" not in head:
         return None  # damage that looks like a mark: text of a cluster always contains ASCII characters
-    if marked or (head.isascii() and b"\0" not in head) or _DECLARED.match(head):
-        return marked
+    if bom_encoding or (head.isascii() and b"\0" not in head) or _XML_DECLARATION.match(head):
+        return bom_encoding
     if b"\0" in head:
-        return _utf_16(head)
+        return _detect_utf_16(head)
     try:
         codecs.getincrementaldecoder("utf-8")().decode(head)
     except UnicodeDecodeError:
-        return _legacy(head)
+        return _legacy_encoding(head)
     return None
 
 
-def _utf_16(head: bytes) -> str | None:
+def _detect_utf_16(head: bytes) -> str | None:
     """Detect UTF-16 without a byte-order mark from the NUL high bytes of ASCII characters."""
     pairs = len(head) // 2
     even, odd = head[0 : pairs * 2 : 2].count(0), head[1 : pairs * 2 : 2].count(0)
@@ -64,31 +64,31 @@ def _utf_16(head: bytes) -> str | None:
     return "utf-16-le" if odd > even else "utf-16-be"
 
 
-def _legacy(head: bytes) -> str | None:
+def _legacy_encoding(head: bytes) -> str | None:
     """Return the encoding in which the text contains names of months, or the letters of one script."""
     lines = head[: head.rfind(b"\n") + 1] or head
     texts = {}
     for name in _LEGACY_ENCODINGS:
         with suppress(UnicodeDecodeError):
             texts[name] = lines.decode(name)
-    for name, script, proof in _SCRIPTS:
+    for name, script, unique_letters in _SCRIPTS:
         non_ascii = re.sub(r"[\x00-\x7f]", "", texts.get(name, ""))
-        if proof.search(non_ascii) and len(script.findall(non_ascii)) >= len(non_ascii) * _MIN_SCRIPT_RATIO:
+        if unique_letters.search(non_ascii) and len(script.findall(non_ascii)) >= len(non_ascii) * _MIN_SCRIPT_RATIO:
             return name
     months = [month for month in MONTHS if not month.isascii()]
-    found = {
+    month_counts = {
         name: sum(text.count(f"{month} ") + text.count(f"{month}. ") for month in months)
         for name, text in texts.items()
     }
-    best = max(_LEGACY_ENCODINGS, key=lambda name: found.get(name, 0))
-    if found.get(best):
+    best = max(_LEGACY_ENCODINGS, key=lambda name: month_counts.get(name, 0))
+    if month_counts.get(best):
         return best
     return next((name for name, word in _FALLBACK_PATTERNS if name in texts and word.search(lines)), None)
 
 
 def text_of_xml(data: bytes) -> str | None:
     """Decode XML with its declared encoding, or else a detected one; None if neither works."""
-    if declared := _DECLARED.match(data):
+    if declared := _XML_DECLARATION.match(data):
         name = declared[1].decode().lower()
         with suppress(LookupError, ValueError):
             return data.decode("cp932" if name in ("shift_jis", "windows-31j") else name)

@@ -23,39 +23,39 @@ def convert(path: Path, into: Path | None) -> tuple[Path | None, str | None]:
     if program is None or into is None:
         return None, f"{NOT_CONVERTED}: give the output of {_COMMAND}"
     into.mkdir(parents=True)
-    text, link = into / path.name, into / f"{path.name}.journal"
+    text_path, link = into / path.name, into / f"{path.name}.journal"
     try:
         link.symlink_to(path.resolve())  # --file takes a pattern, and a name can look like one
-        error = _run([program, f"--file={link.name}", *_OPTIONS], text)
+        error = _run_journalctl([program, f"--file={link.name}", *_OPTIONS], text_path)
     except OSError as problem:
         raise UserError(
             f"The text of {path} could not be written to {into.parent}: {problem.strerror}.\nSet TMPDIR to another folder."
         ) from problem
     error = error and error.replace(str(link), "it").replace(link.name, "it")
     if not error:
-        return text, None
-    if text.stat().st_size > len("-- No entries --\n"):
-        return text, f"{PARTLY_READ}: journalctl: {error}"
+        return text_path, None
+    if text_path.stat().st_size > len("-- No entries --\n"):
+        return text_path, f"{PARTLY_READ}: journalctl: {error}"
     return (
         None,
         f"{NOT_CONVERTED} that journalctl cannot read here ({error}): give the output of {_COMMAND} on its node",
     )
 
 
-def _run(command: list[str], text: Path) -> str | None:
-    """Write the output of journalctl to `text`; return its last error message."""
+def _run_journalctl(command: list[str], text_path: Path) -> str | None:
+    """Write the output of journalctl to `text_path`; return its last error message."""
     import subprocess  # noqa: PLC0415 - few inputs are binary journals
 
     environment = {**os.environ, "LC_ALL": "C.UTF-8", "SYSTEMD_COLORS": "0"}
-    with text.open("xb") as output:
+    with text_path.open("xb") as output:
         try:
-            done = subprocess.run(  # noqa: S603 - a fixed program and options
+            result = subprocess.run(  # noqa: S603 - a fixed program and options
                 command, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.PIPE,
-                cwd=text.parent, env=environment, timeout=_TIMEOUT_S, check=False,
+                cwd=text_path.parent, env=environment, timeout=_TIMEOUT_S, check=False,
             )  # fmt: skip
         except subprocess.TimeoutExpired:
             return f"no end after {_TIMEOUT_S} s"
-    lines = done.stderr.decode("utf-8", "replace").strip().splitlines()
+    lines = result.stderr.decode("utf-8", "replace").strip().splitlines()
     if lines:
         return lines[-1].rstrip(".")
-    return f"exit status {done.returncode}" if done.returncode else None
+    return f"exit status {result.returncode}" if result.returncode else None

@@ -23,10 +23,10 @@ from parsers.text.encodings import encoding_of, lines_of
 from parsers.text.forms.characters import (
     BULLETS,
     ESCAPED_LINES,
+    HTML_ENTITIES,
     LINE_SEPARATORS,
     MARKDOWN_ESCAPES,
-    MISREAD,
-    REFERENCES,
+    MOJIBAKE,
     TYPOGRAPHIC_QUOTES,
     UNUSUAL_SPACES,
 )
@@ -35,20 +35,20 @@ from parsers.text.forms.exported_table import KEYS_AND_VALUES, TABLE, XML_TABLE
 from parsers.text.forms.html_page import HTML_PAGE, XML_PAGE
 from parsers.text.forms.journal import JOURNAL_FORMS
 from parsers.text.forms.json_text import JSON_FORMS
-from parsers.text.forms.log_times import NEWEST_FIRST, OTHER_TIMES
+from parsers.text.forms.log_times import NEWEST_FIRST, NON_SYSLOG_TIMES
 from parsers.text.forms.mail import MAIL, QUOTED_PRINTABLE, UUENCODED
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined, numbered
 from parsers.text.forms.prefixes import INDENTED, PREFIXED
 from parsers.text.forms.rtf import RTF
-from parsers.text.forms.terminal import BARE_COLOURS, REDRAWN, RETURNS, SEQUENCES
+from parsers.text.forms.terminal import BARE_COLOURS, ESCAPE_SEQUENCES, MAC_LINE_ENDINGS, REDRAWN
 from parsers.text.forms.wrapped import FLOWED, WRAPPED
 from parsers.text.forms.xml_lines import ONE_LINE_XML, WRAPPED_XML, XML_IN_TEXT
 from parsers.text.forms.yaml_text import YAML
 
 # Tried in this order, again from the first one after each that was found: a mail may contain a page with a log.
 FORMS: tuple[Form | Export, ...] = (
-    MAIL, UUENCODED, QUOTED_PRINTABLE, RTF, *JOURNAL_FORMS, RETURNS, LINE_SEPARATORS, SEQUENCES, BARE_COLOURS, REDRAWN, XML_TABLE, HTML_PAGE, XML_PAGE, REFERENCES, MISREAD, UNUSUAL_SPACES,
-    YAML, TYPOGRAPHIC_QUOTES, MARKDOWN_ESCAPES, BULLETS, *JSON_FORMS, ESCAPED_LINES, TABLE, KEYS_AND_VALUES, OTHER_TIMES, PREFIXED, WRAPPED_XML, FLOWED, WRAPPED,
+    MAIL, UUENCODED, QUOTED_PRINTABLE, RTF, *JOURNAL_FORMS, MAC_LINE_ENDINGS, LINE_SEPARATORS, ESCAPE_SEQUENCES, BARE_COLOURS, REDRAWN, XML_TABLE, HTML_PAGE, XML_PAGE, HTML_ENTITIES, MOJIBAKE, UNUSUAL_SPACES,
+    YAML, TYPOGRAPHIC_QUOTES, MARKDOWN_ESCAPES, BULLETS, *JSON_FORMS, ESCAPED_LINES, TABLE, KEYS_AND_VALUES, NON_SYSLOG_TIMES, PREFIXED, WRAPPED_XML, FLOWED, WRAPPED,
     XML_IN_TEXT, ONE_LINE_XML, INDENTED, NEWEST_FIRST,
 )  # fmt: skip
 MAX_PASTE_BYTES = 16 << 20  # bytes; what people paste or print into a file is smaller
@@ -79,7 +79,7 @@ def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
     """Write the text of a file that begins with `head` into the directory `into`; None if the file is plain text already."""
     nuls = 0
     if head.startswith(_LEADING_NULS):
-        nuls, head = _after_nuls(path)
+        nuls, head = _skip_leading_nuls(path)
     encoding = encoding_of(head)
     if encoding is None and is_binary(head):
         return None
@@ -104,7 +104,7 @@ def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
     return text
 
 
-def _after_nuls(path: Path) -> tuple[int, bytes]:
+def _skip_leading_nuls(path: Path) -> tuple[int, bytes]:
     """Return the number of leading NULs, which a crash or logrotate's copytruncate leaves, and the text after them."""
     nuls = 0
     with open_decompressed(path) as file, suppress(*DECOMPRESSION_ERRORS):
@@ -121,8 +121,8 @@ def forms_of(head: bytes, encoding: str | None, size: int) -> Sequence[Form | Ex
     """Return the forms of a text that begins with `head`, in the order in which they are undone."""
     text = head.decode(encoding or "utf-8", "replace" if encoding else "surrogateescape")
     forms: list[Form | Export] = []
-    possible = [form for form in FORMS if form.any_size or size <= MAX_PASTE_BYTES]
-    while form := next((form for form in possible if form not in forms and form.detect(text)), None):
+    candidates = [form for form in FORMS if form.any_size or size <= MAX_PASTE_BYTES]
+    while form := next((form for form in candidates if form not in forms and form.detect(text)), None):
         forms.append(form)
         text = joined(_undo_form(form, numbered(text), ExportFacts()))
     return forms

@@ -52,8 +52,8 @@ def interpretations_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ..
         time_us = int(epoch[1]) * SECOND + microseconds(epoch[2] or epoch[3])
         return (WrittenTime(instant(time_us).isoformat(), LineTime(time_us, absolute=True, dated=True)),)
     for pattern in _FORMATS if text.count(":") > 1 else ():
-        if (found := pattern.fullmatch(text.rstrip())) and (
-            readings := _interpretations(found.groupdict(), zone_label)
+        if (match := pattern.fullmatch(text.rstrip())) and (
+            readings := _interpretations(match.groupdict(), zone_label)
         ):
             return readings
     return ()
@@ -62,8 +62,8 @@ def interpretations_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ..
 def split_time(text: str) -> tuple[str, str] | None:
     """Return the time with which a text begins, and the rest."""
     for pattern in _FORMATS:
-        if (found := pattern.match(text)) and _dates(found.groupdict()):
-            return found[0], text[found.end() :]
+        if (match := pattern.match(text)) and _dates(match.groupdict()):
+            return match[0], text[match.end() :]
     return None
 
 

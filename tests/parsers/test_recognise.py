@@ -8,10 +8,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from parsers import bundle_layouts
-from parsers.readers_by_format import READERS, SYSTEM_READERS, WITH_TIMES, reader_of
+from parsers.readers_by_format import FORMATS_WITH_TIMES, READERS, SYSTEM_READERS, reader_of
 from parsers.recognise import (
-    TEXTS,
-    XML,
+    TEXT_SIGNATURES,
+    XML_SIGNATURES,
     describe_unsupported,
     is_binary,
     is_cluster_stopped,
@@ -21,12 +21,12 @@ from parsers.recognise import (
 )
 
 
-@pytest.mark.parametrize("row", TEXTS, ids=lambda row: row.format)
+@pytest.mark.parametrize("row", TEXT_SIGNATURES, ids=lambda row: row.format)
 def test_a_text_is_known_by_its_example_and_no_earlier_row_claims_it(row):
     assert text_format(f"first line\n{row.example}\nlast line") == row.format
 
 
-@pytest.mark.parametrize("row", [*TEXTS, *XML], ids=lambda row: row.format)
+@pytest.mark.parametrize("row", [*TEXT_SIGNATURES, *XML_SIGNATURES], ids=lambda row: row.format)
 @given(st.data())
 @settings(max_examples=40, deadline=None)
 @pytest.mark.long
@@ -34,19 +34,19 @@ def test_every_text_of_a_format_has_one_of_its_words(row, data):
     assert row.is_in(data.draw(st.from_regex(re.compile(row.regex, re.MULTILINE))))
 
 
-@pytest.mark.parametrize("row", XML, ids=lambda row: row.format)
+@pytest.mark.parametrize("row", XML_SIGNATURES, ids=lambda row: row.format)
 def test_a_document_is_known_by_its_example(row):
     assert xml_format(f"\ufeff\n{row.example}") == row.format
 
 
 @pytest.mark.parametrize("name", [name for name, reader in (READERS | SYSTEM_READERS).items() if reader])
 def test_each_reader_exists_and_takes_what_it_is_given(name):
-    wanted = ["lines", "file", "time"] if name in WITH_TIMES else ["lines", "file"]
+    wanted = ["lines", "file", "time"] if name in FORMATS_WITH_TIMES else ["lines", "file"]
     assert [*inspect.signature(reader_of(name)).parameters] == wanted
 
 
 def test_every_text_has_a_reader():
-    assert all(row.reader and is_document("", row.format) for row in TEXTS)
+    assert all(row.reader and is_document("", row.format) for row in TEXT_SIGNATURES)
 
 
 @pytest.mark.parametrize("text", ["", "Dear colleague,\nall is well.\n", "a = 1\n"])
@@ -104,7 +104,7 @@ def test_documents_and_photos_are_named_for_what_they_are(head, kind):
 
 def test_every_format_that_a_layout_names_has_a_reader():
     named = {kind for layout in bundle_layouts.LAYOUTS for _, kind in layout.paths} - {
-        *bundle_layouts.NO_FORMATS,
+        *bundle_layouts.NON_FORMAT_KINDS,
         bundle_layouts.SECTIONS,
     }
     assert len(named) > 10

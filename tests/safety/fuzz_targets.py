@@ -37,7 +37,7 @@ from ha_report.reading import read_incident
 from parsers.configuration import cib_configuration, cib_snapshot
 from parsers.documents import read_document
 from parsers.logs.convert_to_utc import DatedLog, DatingParameters, clues_of
-from parsers.logs.guess_year import quoted_year, years_of
+from parsers.logs.guess_year import quoted_year, year_shift_of
 from parsers.logs.log_file import read_blocks
 from parsers.logs.message_matching import MAX_MESSAGE_LENGTH
 from parsers.logs.parsed_log import ParsedLog
@@ -119,7 +119,7 @@ def log(data):
     read_blocks(blocks_of(io.BytesIO(data).readinto), parsed)
     clues_of(parsed)
     dated_log = DatedLog(
-        parsed, "node01", DatingParameters(UTC, years_of(parsed, quoted_year(parsed), LOOKED_AT_US)), {}
+        parsed, "node01", DatingParameters(UTC, year_shift_of(parsed, quoted_year(parsed), LOOKED_AT_US)), {}
     )
     dated_log.gaps(dated_log.events())
     dated_log.records()

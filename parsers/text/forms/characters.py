@@ -7,51 +7,51 @@ from collections.abc import Iterator
 from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.model import Form, Lines, NumberedLine, per_line
 
-_SINGLE, _DOUBLE = "‘’‚‛´", "“”„‟"
+_SINGLE_QUOTES, _DOUBLE_QUOTES = "‘’‚‛´", "“”„‟"
 _SPACES = "\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000"
 _ZERO_WIDTH = "\u200b\u200c\u200d\u2060\ufeff\u00ad"
 _PLAIN_SPACES = str.maketrans(dict.fromkeys(_SPACES, " ") | dict.fromkeys(_ZERO_WIDTH, ""))
 _PLAIN_QUOTES = str.maketrans(
-    dict.fromkeys(_SINGLE, "'") | dict.fromkeys(_DOUBLE, '"') | {"–": "-", "—": "--", "…": "..."}
+    dict.fromkeys(_SINGLE_QUOTES, "'") | dict.fromkeys(_DOUBLE_QUOTES, '"') | {"–": "-", "—": "--", "…": "..."}
 )
 _UNUSUAL_SPACE = lazy_compile(f"[{_SPACES}{_ZERO_WIDTH}]")
-_TYPOGRAPHIC = ((lazy_compile(f"[{_SINGLE}]"), "'"), (lazy_compile(f"[{_DOUBLE}]"), '"'))
-_REFERENCE = lazy_compile(r"&(?:amp;){0,3}(?:lt|gt|quot|apos|nbsp|#39|#x27|#34|#x22|#60|#62);", re.IGNORECASE)
+_TYPOGRAPHIC = ((lazy_compile(f"[{_SINGLE_QUOTES}]"), "'"), (lazy_compile(f"[{_DOUBLE_QUOTES}]"), '"'))
+_HTML_ENTITY = lazy_compile(r"&(?:amp;){0,3}(?:lt|gt|quot|apos|nbsp|#39|#x27|#34|#x22|#60|#62);", re.IGNORECASE)
 # UTF-8 that was read as Windows-1252 and saved: "Â " for a non-breaking space, "â€™" for an apostrophe.
 _MOJIBAKE = lazy_compile("[Â-ô][\x80-\xbf€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{1,3}")
 _BULLET = lazy_compile(r"^([ \t]*)[o§▪◦‣\uf0b7\uf0a7][ \t]+(?=[\w])", re.MULTILINE)
-_SEARCHED, _MIN_BULLETS = 20_000, 3
+_MAX_SEARCHED_LENGTH, _MIN_BULLETS = 20_000, 3
 _ESCAPED_BULLET = lazy_compile(r"^ *\\\* ", re.MULTILINE)
 _MARKDOWN_ESCAPE = lazy_compile(r"\\([*_\[\]'\"<>~#|`()!.-])")
 _MAX_LINES, _MIN_ESCAPED = 2, 3
 _ESCAPED = (("\\t", "\t"), ('\\"', '"'), ("\\'", "'"), ("\\r", ""))
 
 
-def _has_references(head: str) -> bool:
+def _has_html_entities(head: str) -> bool:
     """Return whether some character occurs only as an HTML entity; XML, and logs that quote it, also have it literally."""
     if "&" not in head or head.lstrip().startswith("<"):
         return False
-    characters = {_unescaped(reference) for reference in _REFERENCE.findall(head)}
+    characters = {_unescaped(reference) for reference in _HTML_ENTITY.findall(head)}
     return any(character not in head for character in characters)
 
 
 def _unescaped(text: str) -> str:
     """Unescape HTML entities, including doubly escaped ones."""
-    while _REFERENCE.search(text):
+    while _HTML_ENTITY.search(text):
         text = html.unescape(text)
     return text
 
 
-def _repair_mojibake(found: re.Match[str]) -> str:
+def _repair_mojibake(match: re.Match[str]) -> str:
     """Repair UTF-8 that was decoded as Windows-1252; return the match unchanged if that fails."""
     try:
-        return found[0].encode("cp1252").decode("utf-8")
+        return match[0].encode("cp1252").decode("utf-8")
     except UnicodeError:
-        return found[0]
+        return match[0]
 
 
 def _has_mojibake(head: str) -> bool:
-    return not head.isascii() and any(_repair_mojibake(found) != found[0] for found in _MOJIBAKE.finditer(head))
+    return not head.isascii() and any(_repair_mojibake(match) != match[0] for match in _MOJIBAKE.finditer(head))
 
 
 def _has_typographic_quotes(head: str) -> bool:
@@ -63,16 +63,16 @@ def _has_unusual_spaces(head: str) -> bool:
     return not head.isascii() and _UNUSUAL_SPACE.search(head) is not None
 
 
-def _has_other_bullets(head: str) -> bool:
+def _has_office_bullets(head: str) -> bool:
     """Return whether a list has the bullets of an office program: "o" on its second level."""
     if head.isascii() and not any(bullet in head for bullet in (" o ", "\no ", "o\t")):
         return False
-    return len(_BULLET.findall(head, 0, _SEARCHED)) >= _MIN_BULLETS and "\n  * " not in head
+    return len(_BULLET.findall(head, 0, _MAX_SEARCHED_LENGTH)) >= _MIN_BULLETS and "\n  * " not in head
 
 
 def _has_markdown_escapes(head: str) -> bool:
     """Return whether a list has a backslash before its bullets, as converters to Markdown write it."""
-    return "\\*" in head and len(_ESCAPED_BULLET.findall(head, 0, _SEARCHED)) >= _MIN_BULLETS
+    return "\\*" in head and len(_ESCAPED_BULLET.findall(head, 0, _MAX_SEARCHED_LENGTH)) >= _MIN_BULLETS
 
 
 def _split_at_separators(lines: Lines) -> Iterator[NumberedLine]:
@@ -82,16 +82,16 @@ def _split_at_separators(lines: Lines) -> Iterator[NumberedLine]:
 LINE_SEPARATORS = Form(
     "text with Unicode's line separators", lambda head: "\u2028" in head or "\u2029" in head, _split_at_separators
 )
-BULLETS = Form("a list from a word processor", _has_other_bullets, per_line(lambda text: _BULLET.sub(r"\1* ", text)))
+BULLETS = Form("a list from a word processor", _has_office_bullets, per_line(lambda text: _BULLET.sub(r"\1* ", text)))
 MARKDOWN_ESCAPES = Form(
     "text with Markdown escapes", _has_markdown_escapes, per_line(lambda text: _MARKDOWN_ESCAPE.sub(r"\1", text))
 )
-REFERENCES = Form(
+HTML_ENTITIES = Form(
     "text with HTML escapes",
-    _has_references,
+    _has_html_entities,
     per_line(lambda text: html.unescape(_unescaped(text)) if "&" in text else text),
 )
-MISREAD = Form(
+MOJIBAKE = Form(
     "text in a misread encoding", _has_mojibake, per_line(lambda text: _MOJIBAKE.sub(_repair_mojibake, text))
 )
 TYPOGRAPHIC_QUOTES = Form(
@@ -102,12 +102,12 @@ UNUSUAL_SPACES = Form(
 )
 
 
-def _is_escaped(head: str) -> bool:
+def _has_escaped_newlines(head: str) -> bool:
     r"""Return whether a program made one line of a text, by printing "\n" for each newline."""
     return head.count("\\n") >= _MIN_ESCAPED and head.rstrip().count("\n") < _MAX_LINES
 
 
-def _with_newlines(lines: Lines) -> Iterator[NumberedLine]:
+def _unescape_newlines(lines: Lines) -> Iterator[NumberedLine]:
     for number, text in lines:
         for part in text.split("\\n"):
             plain = part
@@ -116,4 +116,4 @@ def _with_newlines(lines: Lines) -> Iterator[NumberedLine]:
             yield number, plain
 
 
-ESCAPED_LINES = Form("text with escaped newlines", _is_escaped, _with_newlines)
+ESCAPED_LINES = Form("text with escaped newlines", _has_escaped_newlines, _unescape_newlines)

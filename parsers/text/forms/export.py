@@ -16,7 +16,7 @@ from parsers.logs.timestamps_and_year_rollover import DAY, LineTime, in_nearest_
 from parsers.text.forms.model import Lines, NumberedLine
 from parsers.text.written_times import WrittenTime, interpretations_of
 
-_IN_MEMORY = 16 << 20  # bytes; more are spooled to a file
+_MAX_MEMORY_BYTES = 16 << 20  # bytes; more are spooled to a file
 _DOMINANCE = 4  # a direction dominates if it has this many times as many steps as the other
 
 
@@ -59,7 +59,7 @@ class ExportFacts:
 
 def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, from_viewer: bool = True) -> Iterator[NumberedLine]:
     """Yield the log lines of an export, oldest first, and record its date and zone clues in `facts`."""
-    with SpooledTemporaryFile(_IN_MEMORY) as file:
+    with SpooledTemporaryFile(_MAX_MEMORY_BYTES) as file:
         spool = _Spool(file)
         try:
             for entry in entries:
@@ -69,7 +69,7 @@ def log_lines(entries: Iterable[Entry], facts: ExportFacts, *, from_viewer: bool
         reading = spool.finish(facts)
         facts.has_viewer_times |= from_viewer and spool.has_headers
         times = spool.times[reading]
-        order = _order(times, spool.example) if from_viewer else range(len(times))
+        order = _chronological_order(times, spool.example) if from_viewer else range(len(times))
         for group in (0, *(number + 1 for number in order)):
             yield from ((line_number, texts[reading]) for line_number, *texts in spool.group(group))
 
@@ -85,7 +85,7 @@ class _Spool:
         self.example: WrittenTime | None = None
         self.has_headers = False
         self._file = file
-        self._ends = array("q", [0])
+        self._group_offsets = array("q", [0])
         self._group: list[tuple[int, str, str]] = []
         self._ambiguous: tuple[str, Sequence[WrittenTime]] | None = None  # a time that has two readings
         self._day_first_votes = {True: 0, False: 0}  # counts of unambiguous dates, by whether the day comes first
@@ -98,7 +98,7 @@ class _Spool:
             self._group.append((entry.line_number, entry.text, entry.text))
             return
         self._write_group()
-        self._note(entry, readings)
+        self._record_date_clues(entry, readings)
         both = readings[0], readings[-1]
         for times, time in zip(self.times, both, strict=True):
             times.append(time.moment.time_us)
@@ -107,7 +107,7 @@ class _Spool:
         )
         self._group.append((entry.line_number, first, first if len(readings) == 1 else second))
 
-    def _note(self, entry: Entry, readings: Sequence[WrittenTime]) -> None:
+    def _record_date_clues(self, entry: Entry, readings: Sequence[WrittenTime]) -> None:
         time = self.example = readings[0]
         self.has_headers |= entry.header is not None
         if len(readings) > 1:
@@ -119,7 +119,7 @@ class _Spool:
             self._latest = time, entry.text
 
     def _write_group(self) -> None:
-        self._ends.append(self._ends[-1] + self._file.write(marshal.dumps(self._group)))
+        self._group_offsets.append(self._group_offsets[-1] + self._file.write(marshal.dumps(self._group)))
         self._group = []
 
     def finish(self, facts: ExportFacts) -> int:
@@ -140,12 +140,14 @@ class _Spool:
 
     def group(self, number: int) -> list[tuple[int, str, str]]:
         """Return the line number and both readings of each line of a group."""
-        self._file.seek(self._ends[number])
-        lines: list[tuple[int, str, str]] = marshal.loads(self._file.read(self._ends[number + 1] - self._ends[number]))  # noqa: S302 - written above
+        self._file.seek(self._group_offsets[number])
+        lines: list[tuple[int, str, str]] = marshal.loads(
+            self._file.read(self._group_offsets[number + 1] - self._group_offsets[number])
+        )  # noqa: S302 - written above
         return lines
 
 
-def _order(times: Sequence[int], example: WrittenTime | None) -> Iterable[int]:
+def _chronological_order(times: Sequence[int], example: WrittenTime | None) -> Iterable[int]:
     """Return the indexes of the entries in chronological order; ties keep their logging order."""
     forward = sum(earlier < later for earlier, later in pairwise(times))
     back = sum(earlier > later for earlier, later in pairwise(times))
@@ -157,13 +159,13 @@ def _order(times: Sequence[int], example: WrittenTime | None) -> Iterable[int]:
     return numbers if is_ordered or not example.moment.dated else sorted(numbers, key=times.__getitem__)
 
 
-def _add_clues(viewed: LineTime, line: str, facts: ExportFacts) -> None:
+def _add_clues(viewer_time: LineTime, line: str, facts: ExportFacts) -> None:
     """Infer a line's year and zone by comparing its own timestamp with the viewer's."""
-    logged = next((moment for _, _, moment, _ in timed_lines([line])), None)
-    if logged is None or logged.absolute or not viewed.dated:
+    logged_time = next((moment for _, _, moment, _ in timed_lines([line])), None)
+    if logged_time is None or logged_time.absolute or not viewer_time.dated:
         return
-    naive_us = logged.time_us if logged.dated else in_nearest_year(logged.time_us, viewed.time_us)
-    if abs(naive_us - viewed.time_us) <= DAY:
+    naive_us = logged_time.time_us if logged_time.dated else in_nearest_year(logged_time.time_us, viewer_time.time_us)
+    if abs(naive_us - viewer_time.time_us) <= DAY:
         facts.dates.append(naive_us)
-        offset_s = zone_difference_s(naive_us - viewed.time_us, VIEWER_LAG_S)
-        facts.offsets += [offset_s] if viewed.absolute and offset_s is not None else []
+        offset_s = zone_difference_s(naive_us - viewer_time.time_us, VIEWER_LAG_S)
+        facts.offsets += [offset_s] if viewer_time.absolute and offset_s is not None else []

@@ -13,25 +13,25 @@ from parsers.text.forms.log_columns import Columns, columns_by_content, columns_
 from parsers.text.forms.model import Lines
 
 _DELIMITERS = ",;\t|"
-_LONGEST_HEADER = 4096  # characters; longer lines are data
+_MAX_HEADER_LENGTH = 4096  # characters; longer lines are data
 _SAMPLE_ROWS = 30  # examined to identify unnamed columns
-_HEADINGS = 4  # lines that may appear above the rows: Grafana lists labels and limits there
-_FRAME = frozenset("+-=| \t")  # characters of the lines that a database client draws
+_MAX_HEADING_LINES = 4  # lines that may appear above the rows: Grafana lists labels and limits there
+_BORDER_CHARACTERS = frozenset("+-=| \t")  # characters of the lines that a database client draws
 
 _PAIR = lazy_compile(r'(?<!\S)([\w.@-]{1,60})=(?:"((?:[^"\\]|\\.)*)"|(\S*))')
 # Splunk's XML, as the tests of its SDKs have it: <result><field k='host'><value><text>node02</text></value></field>...
-_RESULTS = lazy_compile(r"\s*(?:<\?xml[^<>]{0,80}>\s*)?<results preview=")
+_SPLUNK_XML = lazy_compile(r"\s*(?:<\?xml[^<>]{0,80}>\s*)?<results preview=")
 _XML_PART = lazy_compile(
     r"""<field k=['"](?P<name>[^'"<>]*)['"]>|(?P<end></(?:field|result)>)|<[^<>]*>|(?P<text>[^<]+)"""
 )
 
 
-def _by_names(lines: list[str]) -> tuple[str, Columns] | None:
+def _layout_from_header(lines: list[str]) -> tuple[str, Columns] | None:
     """Return the delimiter of a table and its columns, by its first line."""
     for delimiter in _DELIMITERS:
         if (
             delimiter in lines[0]
-            and len(lines[0]) < _LONGEST_HEADER
+            and len(lines[0]) < _MAX_HEADER_LENGTH
             and columns_by_name(_cells(lines[:1], delimiter)[0])
         ):
             names, *rows = _cells(lines, delimiter)
@@ -47,11 +47,11 @@ def _cells(lines: list[str], delimiter: str) -> list[list[str]]:
         return [[]]
 
 
-def _by_cells(lines: list[str], head: str) -> tuple[str, Columns] | None:
+def _layout_from_cells(lines: list[str], head: str) -> tuple[str, Columns] | None:
     """Return the delimiter of a table and its columns, by its first rows."""
     for delimiter in _DELIMITERS:
         rows = list(dropwhile(lambda line: delimiter not in line, lines[1:]))  # noqa: B023 - used at once
-        is_table = rows and len(lines) - len(rows) <= _HEADINGS and all(delimiter in line for line in rows)
+        is_table = rows and len(lines) - len(rows) <= _MAX_HEADING_LINES and all(delimiter in line for line in rows)
         if is_table and not has_known_format(head):
             columns = columns_by_content(_cells(rows, delimiter))
             if columns:
@@ -61,19 +61,19 @@ def _by_cells(lines: list[str], head: str) -> tuple[str, Columns] | None:
 
 @lru_cache(maxsize=4)
 def _layout(head: str) -> tuple[str, Columns] | None:
-    lines = [line for line in head[: 1 << 15].split("\n") if not _is_frame(line)][:_SAMPLE_ROWS]
+    lines = [line for line in head[: 1 << 15].split("\n") if not _is_border(line)][:_SAMPLE_ROWS]
     if not lines:
         return None
-    return _by_names(lines) or _by_cells(lines, head)
+    return _layout_from_header(lines) or _layout_from_cells(lines, head)
 
 
-def _is_frame(line: str) -> bool:
-    return _FRAME.issuperset(line.strip("\r\ufeff"))
+def _is_border(line: str) -> bool:
+    return _BORDER_CHARACTERS.issuperset(line.strip("\r\ufeff"))
 
 
-def _from_table(lines: Lines) -> Iterator[Entry]:
+def _table_entries(lines: Lines) -> Iterator[Entry]:
     """Yield the rows of a table; a quoted cell may have several lines."""
-    rest = (line for line in lines if not _is_frame(line[1]))
+    rest = (line for line in lines if not _is_border(line[1]))
     first = list(islice(rest, _SAMPLE_ROWS))
     layout = _layout("\n".join(text for _, text in first))
     if layout is None:
@@ -84,7 +84,7 @@ def _from_table(lines: Lines) -> Iterator[Entry]:
 
     def texts() -> Iterator[str]:
         nonlocal line_number
-        for number, text in chain(first[1:] if _by_names([first[0][1]]) else first, rest):
+        for number, text in chain(first[1:] if _layout_from_header([first[0][1]]) else first, rest):
             line_number = line_number or number
             yield text + "\n"
 
@@ -98,14 +98,14 @@ def _from_table(lines: Lines) -> Iterator[Entry]:
 
 def _pairs_entry(line_number: int, text: str) -> Entry | None:
     """Return the entry in a line such as `time=... host=node02 msg="..."`; None for any other line."""
-    pairs = {found[1]: found[2] if found[2] is not None else found[3] for found in _PAIR.finditer(text)}
+    pairs = {match[1]: match[2] if match[2] is not None else match[3] for match in _PAIR.finditer(text)}
     columns = columns_by_name(pairs) if text[:1].isalpha() and "=" in text[:40] else None
     if columns is None or columns.time is None:
         return None
     return row_entry(line_number, [value.replace('\\"', '"') for value in pairs.values()], columns)
 
 
-def _from_results(lines: Lines) -> Iterator[Entry]:
+def _splunk_xml_entries(lines: Lines) -> Iterator[Entry]:
     """Yield the rows of Splunk's XML; a value may contain markup and span lines."""
     fields: dict[str, list[str]] = {}
     value: list[str] = []
@@ -126,8 +126,8 @@ def _from_results(lines: Lines) -> Iterator[Entry]:
                 value = []
 
 
-XML_TABLE = Export("XML of a log viewer", lambda head: _RESULTS.match(head) is not None, _from_results)
-TABLE = Export("table of a log viewer", lambda head: _layout(head) is not None, _from_table)
+XML_TABLE = Export("XML of a log viewer", lambda head: _SPLUNK_XML.match(head) is not None, _splunk_xml_entries)
+TABLE = Export("table of a log viewer", lambda head: _layout(head) is not None, _table_entries)
 KEYS_AND_VALUES = Export(
     "keys and values of a log viewer",
     lambda head: "=" in head[:40] and _pairs_entry(1, head.partition("\n")[0]) is not None,

@@ -24,7 +24,7 @@ def _visible_lines(lines: list[NumberedLine], page: str) -> list[NumberedLine]:
     return [(lines[min(line_number, len(lines)) - 1][0], text) for line_number, text in shown_lines(page)]
 
 
-def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
+def _extract_html_text(lines: Lines) -> Iterator[NumberedLine]:
     raw = list(lines)
     return iter(_visible_lines(raw, joined(raw)))
 
@@ -35,12 +35,14 @@ def _is_xml_page(head: str) -> bool:
     return _XML.match(start) is not None and "</" in start and xml_format(start) is None
 
 
-def _texts_of_xml(lines: Lines) -> Iterator[NumberedLine]:
+def _extract_xml_text(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the text in an XML document of a ticket system; the description in it may be a page itself."""
     raw = list(lines)
-    texts = _visible_lines(raw, _CDATA.sub(lambda found: escape(found[1]), joined(raw)))
-    return _texts_of(texts) if any(_TAG.search(text) for _, text in texts) else iter(texts)
+    texts = _visible_lines(raw, _CDATA.sub(lambda match: escape(match[1]), joined(raw)))
+    return _extract_html_text(texts) if any(_TAG.search(text) for _, text in texts) else iter(texts)
 
 
-HTML_PAGE = Form("a saved web page", lambda head: "<" in head[:2000] and _PAGE.match(head) is not None, _texts_of)
-XML_PAGE = Form("a saved XML document", _is_xml_page, _texts_of_xml)
+HTML_PAGE = Form(
+    "a saved web page", lambda head: "<" in head[:2000] and _PAGE.match(head) is not None, _extract_html_text
+)
+XML_PAGE = Form("a saved XML document", _is_xml_page, _extract_xml_text)

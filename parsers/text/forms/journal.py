@@ -61,11 +61,11 @@ def _from_export(lines: Lines) -> Iterator[NumberedLine]:
     line_number, last, numbered = 0, 0, iter(lines)
     for number, raw in numbered:
         last, text = number, raw.removesuffix("\r")
-        found = _FIELD.fullmatch(text)
-        if found is not None:
-            value = found[2] if found[2] is not None else _binary_value(numbered)
-            line_number = number if found[1] == "MESSAGE" or not fields else line_number
-            fields[found[1]] = value
+        match = _FIELD.fullmatch(text)
+        if match is not None:
+            value = match[2] if match[2] is not None else _binary_value(numbered)
+            line_number = number if match[1] == "MESSAGE" or not fields else line_number
+            fields[match[1]] = value
         elif fields:
             yield line_number, journal_line(fields)
             fields = {}
@@ -90,16 +90,16 @@ def _from_verbose(lines: Lines) -> Iterator[NumberedLine]:
     line_number, name = 0, ""
     for number, text in lines:
         begin = _VERBOSE.match(text)
-        found = _FIELD.fullmatch(text[4:]) if text.startswith("    ") else None
+        match = _FIELD.fullmatch(text[4:]) if text.startswith("    ") else None
         if begin or not text.startswith("    "):
             if fields:
                 yield line_number, journal_line(fields)
             fields, line_number = ({"__REALTIME_TIMESTAMP": str(int(begin[1], 16))}, number) if begin else ({}, number)
             if not begin and text:
                 yield number, text
-        elif found and found[2] is not None:
-            name = found[1]
-            fields[name] = found[2]
+        elif match and match[2] is not None:
+            name = match[1]
+            fields[name] = match[2]
             line_number = number if name == "MESSAGE" else line_number
         elif name in fields:
             fields[name] += "\n" + text.strip()
@@ -108,8 +108,8 @@ def _from_verbose(lines: Lines) -> Iterator[NumberedLine]:
 
 
 def _with_iso_time(text: str) -> str:
-    found = _UNIX.match(text)
-    return f"{iso_time(found[1] + found[2])}{text[found.end() :]}" if found else text
+    match = _UNIX.match(text)
+    return f"{iso_time(match[1] + match[2])}{text[match.end() :]}" if match else text
 
 
 def _is_json(head: str) -> bool:

@@ -19,11 +19,15 @@ from parsers.text.forms.log_columns import columns_by_name, is_complete_log_line
 from parsers.text.forms.log_line import journal_line
 from parsers.text.forms.model import Form, Lines, NumberedLine, joined, lines_in
 
-_BEGIN = lazy_compile(r"\s*(?:[^\s{\[\"][^{\[\"\n]{0,200}(?:=>|:)\s*)?[{\[\"]")  # Ansible prints `ok: [node02] => {`
+_DOCUMENT_START = lazy_compile(
+    r"\s*(?:[^\s{\[\"][^{\[\"\n]{0,200}(?:=>|:)\s*)?[{\[\"]"
+)  # Ansible prints `ok: [node02] => {`
 _ANSIBLE = lazy_compile(r"(?:TASK .*\n+)?\s*\w+: \[[^\]\n]*\] => \{")
-_NEXT = lazy_compile(r'[{"]|\[(?=\s{0,200}(?:["\d]|null|\{\s{0,200}"(?:field|value)"))')  # an object, a string or a row
+_VALUE_START = lazy_compile(
+    r'[{"]|\[(?=\s{0,200}(?:["\d]|null|\{\s{0,200}"(?:field|value)"))'
+)  # an object, a string or a row
 _COLON = lazy_compile(r"\s{0,200}:\s{0,200}")
-_HEADINGS = ("columns", "fields", "stream")  # keys whose values describe the rows that follow
+_HEADING_KEYS = ("columns", "fields", "stream")  # keys whose values describe the rows that follow
 _ENTRY_LENGTHS = (1 << 12, 1 << 18)  # typical and maximum length of an entry; anything longer is a container
 _MAX_MISSES = 20_000  # consecutive values without log text, after which the search ends
 _MIN_OUTPUT_SHARE = 0.5  # of a document must be command output
@@ -41,11 +45,11 @@ def _decode_at(text: str, begin: int = 0) -> tuple[Any, int] | None:
         return None
 
 
-def _short_value(text: str, begin: int) -> tuple[Any, int]:
+def _decode_if_short(text: str, begin: int) -> tuple[Any, int]:
     """Decode the object or list at `begin` and return it with its end; the value is None if it is too long."""
     for size in _ENTRY_LENGTHS:
-        if found := _decode_at(text[begin : begin + size]):
-            return found[0], begin + found[1]
+        if decoded := _decode_at(text[begin : begin + size]):
+            return decoded[0], begin + decoded[1]
     return None, begin + 1
 
 
@@ -80,7 +84,7 @@ def _flatten(entry: Any, name: str = "") -> dict[str, Any]:
     }
 
 
-def _named(row: Any, heading: Any) -> Any:
+def _row_as_object(row: Any, heading: Any) -> Any:
     """Return a list as an object, if it or the latest `heading` names its items."""
     if not isinstance(row, list):
         return row
@@ -94,18 +98,18 @@ def _named(row: Any, heading: Any) -> Any:
 
 
 def _json_entry(line_number: int, text: str) -> Entry | None:
-    found = _decode_at(text.lstrip()) if text.lstrip().startswith("{") else None
-    return found and _entry(line_number, found[0])
+    decoded = _decode_at(text.lstrip()) if text.lstrip().startswith("{") else None
+    return decoded and _entry(line_number, decoded[0])
 
 
-def _texts_of(text: str) -> Iterator[tuple[Entry, bool]]:
+def _scan_entries(text: str) -> Iterator[tuple[Entry, bool]]:
     """Yield (entry, is_log_entry) for the texts in a possibly truncated document; `line_number` holds a character offset."""
-    offset, misses, heading, printed = 0, 0, None, set[str]()
-    while (found := _NEXT.search(text, offset)) and misses < _MAX_MISSES:
-        offset, misses = found.start(), misses + 1
-        if found[0] != '"':
-            value, end = _short_value(text, offset)
-            if entry := _entry(offset, _named(value, heading)):
+    offset, misses, heading, seen_lines = 0, 0, None, set[str]()
+    while (match := _VALUE_START.search(text, offset)) and misses < _MAX_MISSES:
+        offset, misses = match.start(), misses + 1
+        if match[0] != '"':
+            value, end = _decode_if_short(text, offset)
+            if entry := _entry(offset, _row_as_object(value, heading)):
                 yield entry, True
                 misses = 0
             offset = end if entry else offset + 1
@@ -115,17 +119,17 @@ def _texts_of(text: str) -> Iterator[tuple[Entry, bool]]:
             value, end = (_decode_at(text[offset:].rstrip("\\") + '"') or ("", 0))[0], len(text)
         lines = value.split("\n")
         if colon := _COLON.match(text, end):
-            if value in _HEADINGS:
-                heading, after = _short_value(text, colon.end())
+            if value in _HEADING_KEYS:
+                heading, after = _decode_if_short(text, colon.end())
                 end = after if isinstance(heading, list) else end
-        elif len(lines) > 1 or (_is_item(text, offset) and value not in printed and not value.isdigit()):
-            printed.update(lines)  # Ansible repeats them as stdout_lines
+        elif len(lines) > 1 or (_is_list_item(text, offset) and value not in seen_lines and not value.isdigit()):
+            seen_lines.update(lines)  # Ansible repeats them as stdout_lines
             yield from ((Entry(offset, line), False) for line in lines)
             misses = 0
         offset = end
 
 
-def _is_item(text: str, offset: int) -> bool:
+def _is_list_item(text: str, offset: int) -> bool:
     """Return whether a string is an item of a list, not the value of a key."""
     return (
         text[max(offset - 200, 0) : offset].rstrip()[-1:] in ("[", ",") and "{" not in text[max(offset - 2, 0) : offset]
@@ -133,17 +137,17 @@ def _is_item(text: str, offset: int) -> bool:
 
 
 def _is_document(head: str) -> bool:
-    if not (_BEGIN.match(head) or _ANSIBLE.match(head)) or has_known_format(head):
+    if not (_DOCUMENT_START.match(head) or _ANSIBLE.match(head)) or has_known_format(head):
         return False
-    texts = list(islice(_texts_of(head), _SAMPLE_LINES))
+    texts = list(islice(_scan_entries(head), _SAMPLE_LINES))
     entries = [entry for entry, is_entry in texts if is_entry]
-    shown = entries or [entry for entry, _ in texts]
-    if len(shown) < _MIN_LINES:
+    sample = entries or [entry for entry, _ in texts]
+    if len(sample) < _MIN_LINES:
         return False
-    lines = joined(log_lines(shown, ExportFacts()))
+    lines = joined(log_lines(sample, ExportFacts()))
     # A program may quote some lines of a log among values of its own.
     return (
-        bool(entries) or len(lines) > min(shown[-1].line_number + len(lines), len(head)) * _MIN_OUTPUT_SHARE
+        bool(entries) or len(lines) > min(sample[-1].line_number + len(lines), len(head)) * _MIN_OUTPUT_SHARE
     ) and has_known_format(lines)
 
 
@@ -151,7 +155,7 @@ def entries_of_document(lines: Lines, *, only_entries: bool = False) -> Iterator
     """Yield the entries in a JSON document, and unless `only_entries` the lines that a command printed."""
     raw = list(lines)
     begins = [0, *accumulate(len(text) + 1 for _, text in raw)]
-    for entry, is_entry in _texts_of(joined(raw)):
+    for entry, is_entry in _scan_entries(joined(raw)):
         if is_entry or not only_entries:
             yield entry._replace(line_number=raw[min(bisect_right(begins, entry.line_number), len(raw)) - 1][0])
 

@@ -12,22 +12,22 @@ from parsers.text.forms.log_line import syslog_header
 from parsers.text.written_times import interpretations_of
 
 # Column and key names in lower case.  Dotted names are matched in full first, then by their last part.
-_MESSAGES = (
+_MESSAGE_COLUMNS = (
     "message", "_raw", "msg", "log", "line", "event", "text", "content", "body", "log_message", "textpayload", "syslogmessage", "@message", "short_message",
 )  # fmt: skip
-_TIMES = (
+_TIME_COLUMNS = (
     "@timestamp", "timestamp", "_time", "time", "date", "datetime", "ts", "tsns", "generated_at", "received_at", "eventtime", "timegenerated",
     "timereported", "event_time", "date/time",
 )  # fmt: skip
-_HOSTS = (
+_HOST_COLUMNS = (
     "host.name", "hostname", "host", "source", "_hostname", "computer", "source_name", "node", "agent.hostname", "syslog_hostname",
     "host.hostname", "labels.compute.googleapis.com/resource_name",
 )  # fmt: skip
-_PROGRAMS = (
+_PROGRAM_COLUMNS = (
     "process.name", "program", "syslog_identifier", "application_name", "appname", "app_name", "ident", "tag", "process", "facility_label",
     "syslog.appname", "log.syslog.appname", "processname", "syslogtag", "programname", "app-name",
 )  # fmt: skip
-_PIDS = ("process.pid", "pid", "process_id", "procid", "syslog_pid", "processid")
+_PID_COLUMNS = ("process.pid", "pid", "process_id", "procid", "syslog_pid", "processid")
 _HEADER = lazy_compile(
     r"(?:<\d{1,3}>\d? ?)?(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\S*) \S"
 )
@@ -58,31 +58,31 @@ def columns_by_name(names: Iterable[str], rows: Sequence[Sequence[str]] = ()) ->
 
     If several columns could be the message, the one with the most text in `rows` is used.
     """
-    columns, texts = _named_columns(tuple(names))
-    if columns is None or not rows or len(texts) <= 1:
+    columns, message_columns = _named_columns(tuple(names))
+    if columns is None or not rows or len(message_columns) <= 1:
         return columns
     return columns._replace(
-        message=max(texts, key=lambda index: sum(len(row[index]) for row in rows if index < len(row)))
+        message=max(message_columns, key=lambda index: sum(len(row[index]) for row in rows if index < len(row)))
     )
 
 
 @lru_cache(maxsize=64)
 def _named_columns(names: tuple[str, ...]) -> tuple[Columns | None, list[int]]:
     """Identify the columns by name; also return the indexes of all possible message columns."""
-    bare = [
+    full_names = [
         re.sub(r"\s*[\[(].*", "", name.strip().strip(_BOM + '"`')).lower().removeprefix("fields.") for name in names
     ]
-    last = [name.rpartition(".")[2] for name in bare]
+    last_parts = [name.rpartition(".")[2] for name in full_names]
 
     def find(known: Iterable[str]) -> int | None:
-        return next((where.index(name) for where in (bare, last) for name in known if name in where), None)
+        return next((where.index(name) for where in (full_names, last_parts) for name in known if name in where), None)
 
-    message, time, host = find(_MESSAGES), find(_TIMES), find(_HOSTS)
+    message, time, host = find(_MESSAGE_COLUMNS), find(_TIME_COLUMNS), find(_HOST_COLUMNS)
     if message is None or (time is None and host is None):
         return None, []
     label = "" if time is None else names[time].partition("[")[2].partition("]")[0]
-    texts = [index for index, name in enumerate(bare) if name in _MESSAGES]
-    return Columns(message, time, host, find(_PROGRAMS), find(_PIDS), label), texts
+    message_columns = [index for index, name in enumerate(full_names) if name in _MESSAGE_COLUMNS]
+    return Columns(message, time, host, find(_PROGRAM_COLUMNS), find(_PID_COLUMNS), label), message_columns
 
 
 def columns_by_content(rows: Sequence[Sequence[str]]) -> Columns | None:
@@ -114,14 +114,14 @@ def _is_message(cell: str) -> bool:
 
 
 def _is_cluster_tag(cell: str) -> bool:
-    found = _TAG.match(cell)
-    return found is not None and (found["program"] in DAEMONS or "(" in found[0][:80].partition(" ")[0])
+    match = _TAG.match(cell)
+    return match is not None and (match["program"] in DAEMONS or "(" in match[0][:80].partition(" ")[0])
 
 
-def _tag(message: str) -> re.Match[str] | None:
+def _leading_tag(message: str) -> re.Match[str] | None:
     """Return the program with which a message begins."""
-    found = _TAG.match(message)
-    return found if found and found["more"] and message[: found.start("more")].endswith(":") else None
+    match = _TAG.match(message)
+    return match if match and match["more"] and message[: match.start("more")].endswith(":") else None
 
 
 def is_complete_log_line(message: str) -> bool:
@@ -139,6 +139,6 @@ def row_entry(line_number: int, row: Sequence[str], columns: Columns) -> Entry:
         return Entry(line_number, " ".join(filter(None, row)))
     if is_complete_log_line(message):
         return Entry(line_number, message, time, None, columns.zone)
-    if not program and (found := _tag(message)):
-        program, message = message[: found.start("more")], found["more"].strip()
+    if not program and (match := _leading_tag(message)):
+        program, message = message[: match.start("more")], match["more"].strip()
     return Entry(line_number, message, time, syslog_header(host, program.removesuffix(":") or "-", pid), columns.zone)

@@ -19,23 +19,23 @@ _MIN_STEPS = 2  # backward steps; a single one is a clock adjustment
 _DOMINANCE = 5  # times as many steps go back as forward
 
 
-def _with_other_times(lines: Lines) -> Iterator[Entry]:
+def _split_timestamps(lines: Lines) -> Iterator[Entry]:
     """Split each line into its leading timestamp and the rest, dropping the syslog facility."""
     for number, text in lines:
-        found = split_time(text)
-        if found is None:
+        time_and_rest = split_time(text)
+        if time_and_rest is None:
             yield Entry(number, text)
             continue
-        rest = _FACILITY.sub("", f" {found[1].lstrip(' :')}", count=1)
-        yield Entry(number, rest[1:], found[0], "- " if _TAG.match(rest) else "")
+        rest = _FACILITY.sub("", f" {time_and_rest[1].lstrip(' :')}", count=1)
+        yield Entry(number, rest[1:], time_and_rest[0], "- " if _TAG.match(rest) else "")
 
 
-def _is_other_time(head: str) -> bool:
+def _has_non_syslog_times(head: str) -> bool:
     """Return whether most lines begin with a timestamp in a non-syslog format."""
     lines = first_lines(head)
     if sum(_CLOCK.search(line, 0, _TIMESTAMP_WIDTH) is not None for line in lines) * 2 <= len(lines) or is_log(head):
         return False
-    return is_log(joined(log_lines(_with_other_times(enumerate(lines)), ExportFacts(), from_viewer=False)))
+    return is_log(joined(log_lines(_split_timestamps(enumerate(lines)), ExportFacts(), from_viewer=False)))
 
 
 def _is_newest_first(head: str) -> bool:
@@ -43,7 +43,7 @@ def _is_newest_first(head: str) -> bool:
     if not is_log(head):
         return False
     forward, back = 0, list[int]()
-    for step_us in _steps(head):
+    for step_us in _time_steps(head):
         forward += step_us > 0
         back += [-step_us] if step_us < 0 else []
         if forward > len(back) + _MIN_STEPS:
@@ -51,7 +51,7 @@ def _is_newest_first(head: str) -> bool:
     return len(back) >= max(_MIN_STEPS, forward * _DOMINANCE) and min(back) <= LOG_LINES_APART
 
 
-def _steps(head: str) -> Iterator[int]:
+def _time_steps(head: str) -> Iterator[int]:
     """Yield the time from each line to the next one of its host: the clocks of hosts differ."""
     latest: dict[str | None, int] = {}
     for _, header, moment, _ in timed_lines(head.split("\n")):
@@ -66,5 +66,7 @@ def _timed_entries(lines: Lines) -> Iterator[Entry]:
         yield Entry(number, text, f"{second}.{fraction or 0}" if second else "")
 
 
-OTHER_TIMES = Export("lines with times in another form", _is_other_time, _with_other_times, from_viewer=False)
+NON_SYSLOG_TIMES = Export(
+    "lines with times in another form", _has_non_syslog_times, _split_timestamps, from_viewer=False
+)
 NEWEST_FIRST = Export("a log with the newest line first", _is_newest_first, _timed_entries)

@@ -26,8 +26,8 @@ _ENCODED = lazy_compile(
 )
 
 _UU_BEGIN = lazy_compile(r"^begin [0-7]{3,4} \S.*$", re.MULTILINE)
-_QUOTED = lazy_compile(r"=3D|^.{70,76}=\r?$", re.MULTILINE)  # an equals sign, or a line that continues
-_NOT_QUOTED = lazy_compile(r"=(?![0-9A-F]{2}|\r?$)", re.MULTILINE)
+_QUOTED_PRINTABLE_SIGN = lazy_compile(r"=3D|^.{70,76}=\r?$", re.MULTILINE)  # an equals sign, or a line that continues
+_UNESCAPED_EQUALS = lazy_compile(r"=(?![0-9A-F]{2}|\r?$)", re.MULTILINE)
 _MAX_ATTACHMENT_BYTES = 64 << 20  # bytes of an attached file that are read
 
 
@@ -36,25 +36,25 @@ def _is_mail(head: str) -> bool:
     return headers is not None and _ENCODED.search(headers[0]) is not None
 
 
-def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
+def _extract_text(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines of all texts in a mail."""
     from email.parser import Parser  # noqa: PLC0415 - few inputs are mails
 
     raw = list(lines)
-    whole = joined(raw).replace("\r\n", "\n")
+    mail_text = joined(raw).replace("\r\n", "\n")
     begin = 0
-    for part in _text_parts(Parser().parsestr(whole)):
+    for part in _text_parts(Parser().parsestr(mail_text)):
         payload = part.get_payload()
         if not isinstance(payload, str):
             continue
-        begin = max(whole.find(payload, begin), begin)
-        first = whole.count("\n", 0, begin)
+        begin = max(mail_text.find(payload, begin), begin)
+        first = mail_text.count("\n", 0, begin)
         begin += len(payload)
         if part.get_content_maintype() != "text":
             yield from ((raw[min(first, len(raw) - 1)][0], text) for text in _attached_text(part))
             continue
         numbers = (raw[min(first + index, len(raw) - 1)][0] for index in range(len(raw) + 1))
-        yield from _decoded(part, list(zip(numbers, payload.removesuffix("\n").split("\n"), strict=False)))
+        yield from _decode_part(part, list(zip(numbers, payload.removesuffix("\n").split("\n"), strict=False)))
 
 
 def _text_parts(mail: Message) -> list[Message]:
@@ -79,7 +79,7 @@ def _attached_text(part: Message) -> list[str]:
     return data.decode(encoding or "utf-8", "replace").replace("\r\n", "\n").split("\n")
 
 
-def _decoded(part: Message, lines: Lines) -> Iterable[NumberedLine]:
+def _decode_part(part: Message, lines: Lines) -> Iterable[NumberedLine]:
     encoding = str(part.get("Content-Transfer-Encoding", "")).strip().lower()
     charset = part.get_content_charset() or "utf-8"
     if encoding == "base64":
@@ -87,13 +87,13 @@ def _decoded(part: Message, lines: Lines) -> Iterable[NumberedLine]:
     if encoding == "quoted-printable":
         lines = _from_quoted_printable(lines, charset)
     elif charset not in ("utf-8", "us-ascii"):
-        lines = [(number, _text(text.encode("utf-8", "surrogateescape"), charset)) for number, text in lines]
+        lines = [(number, _decode(text.encode("utf-8", "surrogateescape"), charset)) for number, text in lines]
     if str(part.get_param("format", "")).lower() == "flowed":
         return _from_flowed(lines, deletes_space=str(part.get_param("delsp", "")).lower() == "yes")
     return lines
 
 
-def _text(data: bytes, charset: str) -> str:
+def _decode(data: bytes, charset: str) -> str:
     try:
         return data.decode(charset, "replace")
     except LookupError:
@@ -102,22 +102,22 @@ def _text(data: bytes, charset: str) -> str:
 
 def _lines_of(pieces: Iterable[tuple[int, bytes]], charset: str) -> Iterator[NumberedLine]:
     """Yield the lines in decoded pieces, each with the encoded line on which it begins."""
-    return ((line_number, _text(line.rstrip(b"\r"), charset)) for line_number, line in lines_in(pieces, b"\n"))
+    return ((line_number, _decode(line.rstrip(b"\r"), charset)) for line_number, line in lines_in(pieces, b"\n"))
 
 
 def _from_base64(lines: Lines, charset: str) -> Iterator[NumberedLine]:
     """Yield the decoded lines, and then other text that appears among the encoded ones."""
-    pieces, others, characters = [], [], ""
+    pieces, plain_lines, characters = [], [], ""
     for number, text in lines:
         characters += text.strip()
-        whole = len(characters) // 4 * 4
+        decodable_length = len(characters) // 4 * 4
         try:
-            pieces.append((number, a2b_base64(characters[:whole])))
-            characters = characters[whole:]
+            pieces.append((number, a2b_base64(characters[:decodable_length])))
+            characters = characters[decodable_length:]
         except (Error, ValueError):
-            others.append((number, text))
+            plain_lines.append((number, text))
             characters = ""
-    return chain(_lines_of(pieces, charset), others)
+    return chain(_lines_of(pieces, charset), plain_lines)
 
 
 def _from_quoted_printable(lines: Lines, charset: str) -> Iterator[NumberedLine]:
@@ -160,11 +160,11 @@ def _uudecoded(lines: Lines) -> Iterator[tuple[int, bytes]]:
 
 def _is_quoted_printable(head: str) -> bool:
     """Return whether a text is the source of a mail without its header: each "=" stands for a character, or ends a line."""
-    may_be = "=\n" in head or "=\r\n" in head or "=3D" in head  # a quick test first
-    return may_be and _QUOTED.search(head) is not None and _NOT_QUOTED.search(head) is None
+    has_hint = "=\n" in head or "=\r\n" in head or "=3D" in head  # a quick test first
+    return has_hint and _QUOTED_PRINTABLE_SIGN.search(head) is not None and _UNESCAPED_EQUALS.search(head) is None
 
 
-MAIL = Form("a saved mail", _is_mail, _texts_of)
+MAIL = Form("a saved mail", _is_mail, _extract_text)
 UUENCODED = Form("a uuencoded file", _is_uuencoded, _from_uuencoded)
 QUOTED_PRINTABLE = Form(
     "a raw email", _is_quoted_printable, lambda lines: _from_quoted_printable(lines, charset="utf-8")

@@ -12,7 +12,7 @@ from parsers.text.forms.model import Form, Lines, NumberedLine, joined
 
 _SAMPLE_LINES = 200  # examined to detect a prefix
 _MIN_SHARE = 0.9  # of them must have it, which allows for a heading
-_HEADINGS = 4  # lines that may appear above a text whose prefix is not known
+_MAX_HEADING_LINES = 4  # lines that may appear above a text whose prefix is not known
 _CLOCK = r"\d{1,2}:\d\d:\d\d(?:[.,:]\d{1,9})?"
 _PREFIXES = tuple(
     lazy_compile(prefix)
@@ -59,7 +59,7 @@ def _candidate_strippers(lines: Sequence[str]) -> Iterator[_Stripper]:
         if lines and sum(prefix.match(line) is not None for line in lines) >= len(lines) * _MIN_SHARE:
             yield _regex_stripper(prefix)
     yield from (_timestamp_stripper(0), _timestamp_stripper(1))
-    for headings in range(min(_HEADINGS, len(lines) - 1)):
+    for headings in range(min(_MAX_HEADING_LINES, len(lines) - 1)):
         common = _common_prefix(lines[headings:])
         if common:
             yield _regex_stripper(common)
@@ -73,8 +73,8 @@ def _timestamp_stripper(number: int) -> _Stripper:
     """Return a function that strips everything before a line's timestamp with index `number`."""
 
     def strip_prefix(line: str) -> str:
-        found = next(islice(_TIME.finditer(line, 0, _MAX_PREFIX_LENGTH), number, None), None)
-        return line[found.start() :] if found else line
+        match = next(islice(_TIME.finditer(line, 0, _MAX_PREFIX_LENGTH), number, None), None)
+        return line[match.start() :] if match else line
 
     return strip_prefix
 
@@ -84,13 +84,13 @@ def _common_prefix(lines: Sequence[str]) -> re.Pattern[str] | None:
     common = _TOKEN.findall(lines[0][:_MAX_PREFIX_LENGTH])
     for line in lines[1:]:
         pairs = zip(common, (token[0] for token in _TOKEN.finditer(line, 0, _MAX_PREFIX_LENGTH)), strict=False)
-        common = [token for token, _ in takewhile(lambda pair: _are_alike(*pair), pairs)]
+        common = [token for token, _ in takewhile(lambda pair: _equal_or_both_numbers(*pair), pairs)]
     if not "".join(common).strip():
         return None
     return lazy_compile("".join(r"[ \t]*\d+" if token.strip().isdigit() else re.escape(token) for token in common))
 
 
-def _are_alike(first: str, second: str) -> bool:
+def _equal_or_both_numbers(first: str, second: str) -> bool:
     return first == second or (first.strip().isdigit() and second.strip().isdigit())
 
 
@@ -98,8 +98,8 @@ def _without_prefix(lines: Lines) -> Iterator[NumberedLine]:
     rest = iter(lines)
     first = list(islice(rest, _SAMPLE_LINES))
     strip_prefix = _prefix_stripper("\n".join(text for _, text in first))
-    whole = chain(first, rest)
-    return ((number, strip_prefix(text)) for number, text in whole) if strip_prefix else whole
+    all_lines = chain(first, rest)
+    return ((number, strip_prefix(text)) for number, text in all_lines) if strip_prefix else all_lines
 
 
 PREFIXED = Form("lines with a prefix", lambda head: _prefix_stripper(head) is not None, _without_prefix, any_size=True)

@@ -17,7 +17,7 @@ _TOKEN = lazy_compile(
     re.IGNORECASE | re.DOTALL,
 )
 # Groups without text of the document.
-_HIDDEN = {
+_HIDDEN_GROUPS = {
     "fonttbl",
     "colortbl",
     "stylesheet",
@@ -43,20 +43,20 @@ class _Reader:
     def __init__(self, codec: str) -> None:
         self._codec = codec
         self._groups: list[tuple[bool, int]] = []  # whether the text is hidden, and characters after each \\u to skip
-        self._hidden, self._after_unicode, self._to_skip = False, 1, 0
-        self._codes = b""  # of characters that are written as bytes
+        self._hidden, self._fallback_length, self._to_skip = False, 1, 0
+        self._pending_bytes = b""  # of characters that are written as bytes
         self.text = ""
 
-    def take(self, token: re.Match[str]) -> bool:
+    def read_token(self, token: re.Match[str]) -> bool:
         """Read a token; return whether it ends a line."""
         if token["byte"]:
             self._add_byte(bytes.fromhex(token["byte"]))
             return False
         self._flush()
         if token["brace"] == "{":
-            self._groups.append((self._hidden, self._after_unicode))
+            self._groups.append((self._hidden, self._fallback_length))
         elif token["brace"] and self._groups:
-            self._hidden, self._after_unicode = self._groups.pop()
+            self._hidden, self._fallback_length = self._groups.pop()
         elif token["word"]:
             return self._read_word(token["word"].lower(), int(token["number"] or 0))
         elif token["symbol"]:
@@ -69,11 +69,11 @@ class _Reader:
 
     def _read_word(self, word: str, number: int) -> bool:
         if word == "uc":
-            self._after_unicode = number
+            self._fallback_length = number
         elif word == "u":
             self._add(chr(number % 0x10000))
-            self._to_skip = self._after_unicode
-        elif word in _HIDDEN:
+            self._to_skip = self._fallback_length
+        elif word in _HIDDEN_GROUPS:
             self._hidden = True
         else:
             self._add(_CHARACTERS.get(word, ""))
@@ -88,12 +88,12 @@ class _Reader:
         if self._to_skip:
             self._to_skip -= 1
         elif not self._hidden:
-            self._codes += code
+            self._pending_bytes += code
 
     def _flush(self) -> None:
-        if self._codes:
-            self.text += self._codes.decode(self._codec, "replace")
-            self._codes = b""
+        if self._pending_bytes:
+            self.text += self._pending_bytes.decode(self._codec, "replace")
+            self._pending_bytes = b""
 
     def end_line(self) -> str:
         """Return the current line, and begin the next one."""
@@ -111,13 +111,13 @@ def _codec_of(document: str) -> str:
     return "cp1252"
 
 
-def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
+def _extract_text(lines: Lines) -> Iterator[NumberedLine]:
     raw = list(lines)
-    whole = "\n".join(text for _, text in raw)
-    reader = _Reader(_codec_of(whole))
+    document = "\n".join(text for _, text in raw)
+    reader = _Reader(_codec_of(document))
     row, line_number = 0, raw[0][0] if raw else 1
-    for token in _TOKEN.finditer(whole):
-        if reader.take(token):
+    for token in _TOKEN.finditer(document):
+        if reader.read_token(token):
             yield line_number, reader.end_line()
             line_number = 0
         row += token[0].count("\n")
@@ -126,4 +126,4 @@ def _texts_of(lines: Lines) -> Iterator[NumberedLine]:
         yield line_number, last
 
 
-RTF = Form("a rich text document (RTF)", lambda head: head.lstrip().startswith("{\\rtf"), _texts_of)
+RTF = Form("a rich text document (RTF)", lambda head: head.lstrip().startswith("{\\rtf"), _extract_text)

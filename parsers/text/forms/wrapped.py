@@ -10,7 +10,7 @@ from ha_report.files.safe_regex import lazy_compile
 from parsers.text.forms.model import Form, Lines, NumberedLine
 
 _SAMPLE_LINES = 400  # examined to detect wrapping
-_NARROWEST, _WIDEST = 60, 320
+_MIN_WIDTH, _MAX_WIDTH = 60, 320
 _USUAL_WIDTHS = (*range(66, 81), 100, 120, 132)  # of mails and terminals
 _BROKEN_WORD = lazy_compile(r"\w- ?$")  # programs break after a hyphen, too
 _QUOTE = lazy_compile(r"^(?:> ?)+")  # the quote marks of a mail reply
@@ -18,7 +18,7 @@ _MIN_SHARE = 0.8  # of the broken lines must fit a width
 _LENGTH_SPREAD, _MIN_BREAKS = 25, 4  # allowed spread in line length; broken lines needed as evidence
 _MIN_EQUAL_LENGTHS = 4  # this many broken lines of equal length suggest that width
 _MAX_PARTS = 40  # of one line
-_BEGINNING = lazy_compile(
+_LOG_LINE_START = lazy_compile(
     r"(?:[>\s]*)(?:<\d{1,3}>1? ?)?(?:\[?\d{1,2}:\d\d:\d\d|[^\W\d_]{3,6}\.? {1,2}\d{1,2} \d\d:\d\d:\d\d|\d{4}[-/]\d\d[-/]\d\d[T_ ]\d\d:\d\d"
     r"|[A-Z][a-z]{2} \d{4}-\d\d-\d\d \d\d:\d\d|\d{1,2}月 *\d{1,2}|[\w/.-]{1,60}(?:\([^()\s]+\))?\[\d+\](?::\s|:?$)|-- |==> "
     r"|\S{1,200}(?::\d+:|-\d+-(?=[A-Z][a-z]{2} |\d{4}[-/]\d\d[-/]\d\d[T_ ])))"  # grep's file and line
@@ -37,13 +37,13 @@ class _Break(NamedTuple):
 def _breaks(head: str) -> tuple[list[str], list[_Break]]:
     """Return the first lines of a log, and where they may have been broken."""
     lines = [line.strip("\r\0") for line in head.split("\n")[:_SAMPLE_LINES]]
-    begins = [_BEGINNING.match(line) is not None for line in lines]
+    begins = [_LOG_LINE_START.match(line) is not None for line in lines]
     if not any(begins):
         return lines, []
     return lines, [
         _Break(len(line), len(following.partition(" ")[0]), line.endswith(" "))
         for (line, following), (begins_line, begins_following) in zip(pairwise(lines), pairwise(begins), strict=False)
-        if following.strip() and not begins_following and (begins_line or len(line) >= _NARROWEST) and line.strip()
+        if following.strip() and not begins_following and (begins_line or len(line) >= _MIN_WIDTH) and line.strip()
     ]
 
 
@@ -51,16 +51,16 @@ def looks_wrapped(head: str) -> bool:
     """Return whether a log looks wrapped, but has no consistent width at which to rejoin its lines."""
     lines, broken = _breaks(head)
     widest = max(map(len, lines))
-    near = sum(widest - _LENGTH_SPREAD <= line.length for line in broken)
+    near_widest_count = sum(widest - _LENGTH_SPREAD <= line.length for line in broken)
     return (
-        _NARROWEST <= widest <= _WIDEST
+        _MIN_WIDTH <= widest <= _MAX_WIDTH
         and len(broken) >= _MIN_BREAKS
-        and near >= len(broken) * _MIN_SHARE
-        and _width(head) is None
+        and near_widest_count >= len(broken) * _MIN_SHARE
+        and _wrap_width(head) is None
     )
 
 
-def _width(head: str) -> int | None:
+def _wrap_width(head: str) -> int | None:
     """Return the width at which the lines of a log were broken; None if they were not."""
     lines, broken = _breaks(head)
     if not broken:
@@ -68,41 +68,52 @@ def _width(head: str) -> int | None:
     # Mail programs do not break long paths, so a few lines may exceed the width.
     lengths = sorted((len(line) for line in lines if " " in line.strip()), reverse=True) or [0]
     widest = lengths[0]
-    usual = [length for length in dict.fromkeys(lengths[1 : 1 + len(lengths) // 20]) if length in _USUAL_WIDTHS]
+    usual_widths = [length for length in dict.fromkeys(lengths[1 : 1 + len(lengths) // 20]) if length in _USUAL_WIDTHS]
     # A terminal breaks at exactly its width, whatever that is.
-    equal = [length for length, count in Counter(line.length for line in broken).items() if count >= _MIN_EQUAL_LENGTHS]
+    frequent_widths = [
+        length for length, count in Counter(line.length for line in broken).items() if count >= _MIN_EQUAL_LENGTHS
+    ]
     return next(
-        (width for width in (widest, *usual, *equal) if _is_width(width, broken, is_usual=width in _USUAL_WIDTHS)), None
+        (
+            width
+            for width in (widest, *usual_widths, *frequent_widths)
+            if _explains_breaks(width, broken, is_usual=width in _USUAL_WIDTHS)
+        ),
+        None,
     )
 
 
-def _is_width(width: int, broken: list[_Break], *, is_usual: bool) -> bool:
+def _explains_breaks(width: int, broken: list[_Break], *, is_usual: bool) -> bool:
     """Return whether lines were broken at a width, by the lengths of broken lines and of the words that follow them."""
     fits = sum(length <= width < length + 1 + word + 1 for length, word, _ in broken)
-    return _NARROWEST <= width <= _WIDEST and fits >= len(broken) * _MIN_SHARE and (len(broken) > 1 or is_usual)
+    return _MIN_WIDTH <= width <= _MAX_WIDTH and fits >= len(broken) * _MIN_SHARE and (len(broken) > 1 or is_usual)
 
 
-def _whole_lines(lines: Lines) -> Iterator[NumberedLine]:
+def _unwrap(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines as they were before they were broken."""
-    kept = list(lines)
-    width = _width("\n".join(text for _, text in kept[:_SAMPLE_LINES]))
-    line_number, whole, last, parts = 0, "", "", 0
-    for number, text in kept:
+    all_lines = list(lines)
+    width = _wrap_width("\n".join(text for _, text in all_lines[:_SAMPLE_LINES]))
+    line_number, joined_line, last, parts = 0, "", "", 0
+    for number, text in all_lines:
         if parts and width and parts < _MAX_PARTS and _continues(last, text, width):
-            whole = whole.rstrip() if _BROKEN_WORD.search(whole) else whole + _separator(last, text, width)
-            whole += (_QUOTE.sub("", text) if whole.startswith(">") else text).lstrip(" ")
+            joined_line = (
+                joined_line.rstrip()
+                if _BROKEN_WORD.search(joined_line)
+                else joined_line + _separator(last, text, width)
+            )
+            joined_line += (_QUOTE.sub("", text) if joined_line.startswith(">") else text).lstrip(" ")
             parts += 1
         else:
             if parts:
-                yield line_number, whole
-            line_number, whole, parts = number, text, 1
+                yield line_number, joined_line
+            line_number, joined_line, parts = number, text, 1
         last = text
     if parts:
-        yield line_number, whole
+        yield line_number, joined_line
 
 
 def _continues(before: str, text: str, width: int) -> bool:
-    if not text.strip(" \r\0") or _BEGINNING.match(text) or not before.strip():
+    if not text.strip(" \r\0") or _LOG_LINE_START.match(text) or not before.strip():
         return False
     return len(before) <= width < len(before) + len(text.partition(" ")[0]) + 2
 
@@ -120,17 +131,17 @@ def _is_flowed(head: str) -> bool:
     return sum(line.is_soft for line in broken) >= max(len(broken) * _MIN_SHARE, _MIN_BREAKS)
 
 
-def _unflowed(lines: Lines) -> Iterator[NumberedLine]:
+def _join_flowed(lines: Lines) -> Iterator[NumberedLine]:
     """Yield the lines of a log, joining each line that ends with a blank to the next."""
     line_number, parts = 0, list[str]()
     for number, text in lines:
-        is_open = 0 < len(parts) < _MAX_PARTS and parts[-1].endswith(" ") and _BEGINNING.match(parts[0])
-        if not (is_open and text.strip() and not _BEGINNING.match(text)):
+        may_continue = 0 < len(parts) < _MAX_PARTS and parts[-1].endswith(" ") and _LOG_LINE_START.match(parts[0])
+        if not (may_continue and text.strip() and not _LOG_LINE_START.match(text)):
             yield from [(line_number, "".join(parts))] if parts else ()
             line_number, parts = number, []
         parts.append(_QUOTE.sub("", text) if parts and parts[0].startswith(">") else text)
     yield from [(line_number, "".join(parts))] if parts else ()
 
 
-FLOWED = Form("lines wrapped by a mail client", _is_flowed, _unflowed)
-WRAPPED = Form("lines wrapped at a fixed width", lambda head: _width(head) is not None, _whole_lines)
+FLOWED = Form("lines wrapped by a mail client", _is_flowed, _join_flowed)
+WRAPPED = Form("lines wrapped at a fixed width", lambda head: _wrap_width(head) is not None, _unwrap)

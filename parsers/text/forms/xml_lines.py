@@ -8,15 +8,15 @@ from itertools import dropwhile
 from parsers.text.forms.known_text import XML_BEGIN, is_known_non_xml, xml_begin
 from parsers.text.forms.model import Form, Lines, NumberedLine, lines_in
 
-_LONG = 4096  # characters of a line; tags of Pacemaker's tools are shorter
-_NARROWEST, _WIDEST = 60, 400  # of terminals
+_LONG_LINE_LENGTH = 4096  # characters of a line; tags of Pacemaker's tools are shorter
+_MIN_WIDTH, _MAX_WIDTH = 60, 400  # of terminals
 _MIN_BROKEN = 2
-_FRAME = frozenset("`~ \t\r")  # of a block in Markdown
+_FENCE_CHARACTERS = frozenset("`~ \t\r")  # of a block in Markdown
 
 
-def _is_in_long_lines(head: str) -> bool:
+def _lacks_line_breaks(head: str) -> bool:
     start = head.lstrip()
-    return start.startswith("<") and "><" in head and max(map(len, head.split("\n"))) > _LONG
+    return start.startswith("<") and "><" in head and max(map(len, head.split("\n"))) > _LONG_LINE_LENGTH
 
 
 def _with_line_breaks(lines: Lines) -> Iterator[NumberedLine]:
@@ -25,14 +25,14 @@ def _with_line_breaks(lines: Lines) -> Iterator[NumberedLine]:
 
 
 @lru_cache(maxsize=4)
-def _width(head: str) -> int | None:
+def _wrap_width(head: str) -> int | None:
     """Return the width at which a terminal broke the tags of a document; None if it did not."""
     if not head.lstrip().startswith("<"):
         return None
     lines = head.split("\n")[:-1]
     width = max(map(len, lines), default=0)
     broken = sum(len(line) == width for line in _ending_in_a_tag(lines))
-    return width if _NARROWEST <= width <= _WIDEST and broken >= _MIN_BROKEN else None
+    return width if _MIN_WIDTH <= width <= _MAX_WIDTH and broken >= _MIN_BROKEN else None
 
 
 def _ending_in_a_tag(lines: list[str]) -> Iterator[str]:
@@ -45,35 +45,37 @@ def _ending_in_a_tag(lines: list[str]) -> Iterator[str]:
             yield line
 
 
-def _with_whole_tags(lines: Lines) -> Iterator[NumberedLine]:
+def _unwrap(lines: Lines) -> Iterator[NumberedLine]:
     kept = list(lines)
-    width = _width("\n".join(text for _, text in kept) + "\n")
+    width = _wrap_width("\n".join(text for _, text in kept) + "\n")
     pieces = ((number, text if len(text) == width and text[-1] != ">" else f"{text}\n") for number, text in kept)
     return lines_in(pieces, "\n")
 
 
-def _is_between_text(head: str) -> bool:
+def _is_embedded_xml(head: str) -> bool:
     """Return whether an XML document is surrounded by other text, such as the command that printed it."""
     begin = xml_begin(head)
     if begin is None or is_known_non_xml(head[: begin.start()]):
         return False
-    document, end, after = head[begin.start() :].partition(_end_of(begin[1], head))
+    document, end, after = head[begin.start() :].partition(_closing_tag(begin[1], head))
     is_main_content = len(document) * 2 > len(head)  # a script may contain one, too
-    return is_main_content and bool(head[: begin.start()].strip() or (end and not _FRAME.issuperset(after.strip())))
+    return is_main_content and bool(
+        head[: begin.start()].strip() or (end and not _FENCE_CHARACTERS.issuperset(after.strip()))
+    )
 
 
-def _end_of(root: str, text: str) -> str:
-    found = re.search(r"<(cib|crm_mon|pacemaker-result)\b", text) if root == "?xml" else None
-    return f"</{found[1] if found else root}>"
+def _closing_tag(root: str, text: str) -> str:
+    match = re.search(r"<(cib|crm_mon|pacemaker-result)\b", text) if root == "?xml" else None
+    return f"</{match[1] if match else root}>"
 
 
-def _document_alone(lines: Lines) -> Iterator[NumberedLine]:
+def _extract_document(lines: Lines) -> Iterator[NumberedLine]:
     for number, text in dropwhile(lambda line: not XML_BEGIN.match(line[1]), lines):
         yield number, text
         if any(f"</{root}>" in text for root in ("cib", "crm_mon", "pacemaker-result")):
             return
 
 
-ONE_LINE_XML = Form("XML without line breaks", _is_in_long_lines, _with_line_breaks, any_size=True)
-WRAPPED_XML = Form("XML wrapped at a fixed width", lambda head: _width(head) is not None, _with_whole_tags)
-XML_IN_TEXT = Form("XML embedded in other text", _is_between_text, _document_alone, any_size=True)
+ONE_LINE_XML = Form("XML without line breaks", _lacks_line_breaks, _with_line_breaks, any_size=True)
+WRAPPED_XML = Form("XML wrapped at a fixed width", lambda head: _wrap_width(head) is not None, _unwrap)
+XML_IN_TEXT = Form("XML embedded in other text", _is_embedded_xml, _extract_document, any_size=True)

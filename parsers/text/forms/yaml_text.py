@@ -24,20 +24,20 @@ def _as_json(lines: Lines) -> Iterator[NumberedLine]:
     import yaml  # noqa: PLC0415 - few reports need it
 
     raw = list(lines)
-    counts: list[list[int]] = []  # of each open collection: whether it is a mapping, and its items so far
+    open_collections: list[list[int]] = []  # of each open collection: whether it is a mapping, and its items so far
     line_number = raw[0][0] if raw else 0
     try:
         for event in yaml.parse(_UNPRINTABLE.sub(" ", joined(raw)), getattr(yaml, "CBaseLoader", yaml.BaseLoader)):
             line_number = raw[min(event.start_mark.line, len(raw) - 1)][0]
             if isinstance(event, yaml.CollectionEndEvent):
-                yield line_number, "}" if counts.pop()[0] else "]"
+                yield line_number, "}" if open_collections.pop()[0] else "]"
             elif isinstance(event, yaml.CollectionStartEvent):
                 is_mapping = isinstance(event, yaml.MappingStartEvent)
-                yield line_number, _separator(counts) + ("{" if is_mapping else "[")
-                counts.append([is_mapping, 0])
+                yield line_number, _separator(open_collections) + ("{" if is_mapping else "[")
+                open_collections.append([is_mapping, 0])
             elif isinstance(event, yaml.NodeEvent):
-                yield line_number, _separator(counts) + json.dumps(getattr(event, "value", ""))
-            if len(counts) > _MAX_DEPTH:
+                yield line_number, _separator(open_collections) + json.dumps(getattr(event, "value", ""))
+            if len(open_collections) > _MAX_DEPTH:
                 break
         else:
             return
@@ -46,12 +46,12 @@ def _as_json(lines: Lines) -> Iterator[NumberedLine]:
     raise DamagedExportError(f"the YAML is damaged after line {line_number}")
 
 
-def _separator(counts: list[list[int]]) -> str:
+def _separator(open_collections: list[list[int]]) -> str:
     """Return the JSON separator for the next item of the innermost collection, and count the item."""
-    if not counts:
+    if not open_collections:
         return ""
-    is_mapping, items = counts[-1]
-    counts[-1][1] += 1
+    is_mapping, items = open_collections[-1]
+    open_collections[-1][1] += 1
     if is_mapping and items % 2:
         return ":"
     return "," if items else ""

@@ -14,7 +14,7 @@ from ha_report.incident.model.configuration import ConfiguredResource
 from parsers.configuration import cib_configuration, crm
 from parsers.configuration import pcs as configure_pcs
 from parsers.configuration import text as configure
-from parsers.configuration.builder import full_score, milliseconds
+from parsers.configuration.builder import milliseconds, normalised_score
 from parsers.text import xml_tree
 from tests.parsers.configuration.comparable import constraints, resources, settings
 from tests.support.paths import ROOT, SHARED
@@ -196,7 +196,7 @@ def test_a_time_is_read_as_the_cluster_reads_it(text, ms):
     ("text", "score"), [("inf", "INFINITY"), ("-Inf", "-INFINITY"), ("+INFINITY", "INFINITY"), ("7", "7"), ("", None)]
 )
 def test_infinity_is_spelled_out(text, score):
-    assert full_score(text) == score
+    assert normalised_score(text) == score
 
 
 # Nothing is ever raised.

@@ -38,7 +38,7 @@ def test_events_and_the_lines_around_them_are_kept(tail, data):
     begins = [sum(len(line) + 1 for line in lines[:number]) for number in range(len(lines))]
     kept, size, line, cached_lines = KeptLines(), 0, 0, {}
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("parsers.logs.context_lines._TAIL", tail)
+        patch.setattr("parsers.logs.context_lines._TAIL_BYTES", tail)
         patch.setattr("ha_report.files.kept_lines._CHUNK_BYTES", 5)
         recorder = ContextRecorder(kept, 1 << 20)
         for block in recorder.watch(blocks):
@@ -64,7 +64,7 @@ def test_events_and_the_lines_around_them_are_kept(tail, data):
 def test_of_overlong_lines_the_beginning_is_kept_and_nothing_that_begins_in_their_middle(monkeypatch):
     for module in ("ha_report.files.kept_lines", "parsers.logs.context_lines"):
         monkeypatch.setattr(f"{module}.MAX_KEPT_LINE_BYTES", 4)
-    monkeypatch.setattr("parsers.logs.context_lines._TAIL", 8)
+    monkeypatch.setattr("parsers.logs.context_lines._TAIL_BYTES", 8)
     kept = KeptLines()
     recorder = ContextRecorder(kept, 1000)
     for line, _ in enumerate(recorder.watch([b"0123456789abcdef\n", b"event\n"]), 1):

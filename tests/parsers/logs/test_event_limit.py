@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.incident.model.core import InputFile
 from parsers.logs import event_limit
-from parsers.logs.event_limit import notes_of, trim_events
+from parsers.logs.event_limit import dropped_event_notes, trim_events
 from parsers.logs.log_file import read_log
 from parsers.logs.parsed_log import ParsedLog
 from parsers.read import ReadOptions, read
@@ -86,12 +86,12 @@ def test_room_that_a_rare_kind_at_the_end_does_not_need_goes_to_the_others(tmp_p
 
 
 def test_there_is_no_note_if_nothing_is_left_out():
-    assert notes_of([ParsedLog(InputFile("log"))], 200) == []
+    assert dropped_event_notes([ParsedLog(InputFile("log"))], 200) == []
 
 
 @pytest.mark.parametrize(("count", "rest"), [(5, ""), (7, " and 2 other kinds")])
 def test_the_note_names_five_kinds_and_counts_the_rest(count, rest):
     reading = ParsedLog(InputFile("log"))
     reading.left_out.update("abcdefg"[:count])
-    [note] = notes_of([reading], 200)
+    [note] = dropped_event_notes([reading], 200)
     assert f"are kept: a 1, b 1, c 1, d 1, e 1{rest}. Failures" in note

@@ -83,7 +83,7 @@ def test_the_lines_of_a_part_that_was_read_alone_are_those_of_the_whole(tmp_path
     third = (entry.last_time_us - entry.first_time_us) // 3
     begin, end = entry.first_time_us + third, entry.first_time_us + 2 * third
     monkeypatch.setattr(window, "MIN_SIZE", 0)
-    monkeypatch.setattr(window, "_NEAR", 1 << 10)
+    monkeypatch.setattr(window, "_PRECISION_BYTES", 1 << 10)
     counter, _ = counter_of(path, Window(begin, end))
     borders = [begin, (begin + end) // 2, end]
     truth = truly_before(path, borders)

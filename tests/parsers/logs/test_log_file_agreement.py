@@ -10,7 +10,7 @@ from ha_report.incident.model.core import InputFile
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.scan import blocks_of
-from parsers.logs.timestamps_and_year_rollover import LineTime, add_years, new_years_before
+from parsers.logs.timestamps_and_year_rollover import LineTime, add_years, rollovers_before
 from parsers.recognise import is_binary
 from tests.parsers.logs.slow_reader import ANCHORS, Slow, read_slowly
 from tests.support.paths import ROOT
@@ -66,7 +66,7 @@ def without_years(slow):
 
 def in_2000(time_us, dated):
     return (
-        time_us if dated or time_us is None else add_years(time_us, -new_years_before(LineTime(time_us, False, False)))
+        time_us if dated or time_us is None else add_years(time_us, -rollovers_before(LineTime(time_us, False, False)))
     )
 
 

@@ -95,7 +95,7 @@ def test_it_is_known_where_the_lines_of_events_begin(tmp_path, jobs, cut):
     begin = written.index(b"\n", cut) + 1 if cut else 0
     whole = Log(path, InputFile("log"), LogSection(begin, len(written), NOON, NOON, None) if cut else None)
     [reading] = read_logs([whole], jobs)
-    places, lines = reading.all_places(), written.split(b"\n")
+    places, lines = reading.all_line_offsets(), written.split(b"\n")
     assert len(places.begins) > 100
     assert [written[begin:].partition(b"\n")[0] for begin in places.begins] == [
         lines[line - 1] for line in places.lines

@@ -74,7 +74,7 @@ def test_a_small_file_is_sampled_but_a_part_is_not(tmp_path, part, times):
 
 def test_the_places_of_lines_count_from_the_beginning_of_the_file():
     log = log_of(lines_at(1)[1:] + lines_at(1) * 4100, probed=True)
-    assert log.places.checkpoints == [(0, 0), (4097 * WIDTH - 1, 4097)]
+    assert log.line_offsets.checkpoints == [(0, 0), (4097 * WIDTH - 1, 4097)]
 
 
 def test_only_daemons_of_the_cluster_count_as_the_programs_of_a_log():

@@ -21,7 +21,7 @@ NEVER = 1 << 60
 @pytest.fixture(autouse=True)
 def small_logs_count(monkeypatch):
     monkeypatch.setattr(window, "MIN_SIZE", 0)
-    monkeypatch.setattr(window, "_NEAR", 1 << 10)
+    monkeypatch.setattr(window, "_PRECISION_BYTES", 1 << 10)
 
 
 @pytest.fixture(scope="module", params=first_is_quick(["syslog", "syslog-iso", "detail"]))

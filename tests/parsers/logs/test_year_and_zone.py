@@ -8,7 +8,7 @@ import pytest
 from ha_report.incident.model.core import InputFile
 from ha_report.times import SECOND
 from parsers.logs.convert_to_utc import DatedLog, DatingParameters, clues_of
-from parsers.logs.guess_year import years_of
+from parsers.logs.guess_year import year_shift_of
 from parsers.logs.log_file import read_blocks
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.window import LogSection
@@ -34,7 +34,7 @@ def log_of(*lines):
 
 
 def dated(log, zone=UTC):
-    return DatedLog(log, "node09", DatingParameters(zone, years_of(log, None, us("2026-11-24"))), {})
+    return DatedLog(log, "node09", DatingParameters(zone, year_shift_of(log, None, us("2026-11-24"))), {})
 
 
 @pytest.mark.parametrize(
