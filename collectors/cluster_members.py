@@ -39,19 +39,19 @@ class ClusterNodes(NamedTuple):
 
         Any non-loopback IP address in the node list is assumed to be this machine's.
         """
-        if self.listed_in not in CONFIGURATION:
+        if self.listed_in not in CONFIGURATION_FILES:
             return bool(self.nodes)
         host = self.asked.partition(".")[0]
-        return any(node.partition(".")[0] == host or _is_address(node) for node in self.nodes)
+        return any(node.partition(".")[0] == host or _is_non_loopback_address(node) for node in self.nodes)
 
 
 def discover(access: ssh.Access, node: str | None, on_wait: Callable[[str], None] = lambda _: None) -> ClusterNodes:
     """Ask `node` (None for this machine) for the nodes of its cluster; raises UserError on failure."""
     texts = dict.fromkeys([*READERS, "booth.conf"], "")
 
-    def receive(arrival: stream.StreamMember) -> None:
-        if arrival.kind == "out" and arrival.name in texts:
-            texts[arrival.name] = arrival.read(MAX_FILE_BYTES).decode("utf-8", "replace")
+    def receive(member: stream.StreamMember) -> None:
+        if member.kind == "out" and member.name in texts:
+            texts[member.name] = member.read(MAX_FILE_BYTES).decode("utf-8", "replace")
 
     conversation = Conversation(access, node, receive, on_wait)
     problem = conversation.run(discovery_program())
@@ -59,14 +59,14 @@ def discover(access: ssh.Access, node: str | None, on_wait: Callable[[str], None
         raise UserError(
             f"{node or 'This machine'} could not list the cluster's nodes: {problem}.\nOr name them with -n."
         )
-    return _cluster(texts, conversation.greeting.node)
+    return _parse_cluster(texts, conversation.greeting.node)
 
 
-def _cluster(texts: dict[str, str], asked: str) -> ClusterNodes:
-    found = ((name, unique(reader(texts[name]))) for name, reader in READERS.items())
-    listed_in, nodes = next(((name, nodes) for name, nodes in found if nodes), (None, ()))
+def _parse_cluster(texts: dict[str, str], asked: str) -> ClusterNodes:
+    node_lists = ((name, unique(reader(texts[name]))) for name, reader in READERS.items())
+    listed_in, nodes = next(((name, nodes) for name, nodes in node_lists if nodes), (None, ()))
     cluster = ClusterNodes(
-        nodes, listed_in, asked, _name(texts), remote_guest_and_quorum_hosts.remote_nodes(texts["cib.xml"])
+        nodes, listed_in, asked, _cluster_name(texts), remote_guest_and_quorum_hosts.remote_nodes(texts["cib.xml"])
     )
     hints = remote_guest_and_quorum_hosts.hints(
         cluster.nodes, texts["corosync.conf"], texts["booth.conf"], texts["cib.xml"]
@@ -74,13 +74,13 @@ def _cluster(texts: dict[str, str], asked: str) -> ClusterNodes:
     return cluster._replace(hints=tuple(hints))
 
 
-def _name(texts: dict[str, str]) -> str | None:
-    found = (
+def _cluster_name(texts: dict[str, str]) -> str | None:
+    match = (
         re.search(r'name="cluster-name"[^>]*\bvalue="([^"]+)"', texts["cib.xml"])
         or re.search(r"^\s*cluster_name:\s*(\S+)", texts["corosync.conf"], re.MULTILINE)
         or re.search(r'<cluster\s[^>]*\bname="([^"]+)"', texts["cluster.conf"])
     )
-    return found[1] if found else None
+    return match[1] if match else None
 
 
 def unique(names: Iterable[str]) -> tuple[str, ...]:
@@ -98,23 +98,23 @@ def nodes_in_crm_node(text: str) -> list[str]:
 
 def nodes_in_cib(text: str) -> list[str]:
     """Return the cluster nodes of a CIB, without remote nodes."""
-    return _values(text, "node", "uname", r'(?!.*type="remote")')
+    return _attribute_values(text, "node", "uname", r'(?!.*type="remote")')
 
 
-def _values(text: str, element: str, attribute: str, condition: str) -> list[str]:
+def _attribute_values(text: str, element: str, attribute: str, condition: str) -> list[str]:
     """Return an attribute of those elements whose attributes match the expression `condition`."""
     tags = (tag for tag in re.findall(rf"<{element}\b([^>]*)>", text) if re.match(condition, tag, re.DOTALL))
-    return [found[1] for tag in tags if (found := re.search(rf'\b{attribute}="([^"]+)"', tag))]
+    return [match[1] for tag in tags if (match := re.search(rf'\b{attribute}="([^"]+)"', tag))]
 
 
 def nodes_in_corosync_conf(text: str) -> list[str]:
     """Return the nodes of corosync.conf: by name, or else by the address of their first ring."""
     nodes = re.findall(r"\bnode\s*\{([^}]*)\}", text)
-    found = (
+    matches = (
         re.search(r"^\s*name:\s*(\S+)", node, re.MULTILINE) or re.search(r"^\s*ring0_addr:\s*(\S+)", node, re.MULTILINE)
         for node in nodes
     )
-    return [match[1] for match in found if match]
+    return [match[1] for match in matches if match]
 
 
 def nodes_in_cluster_conf(text: str) -> list[str]:
@@ -132,14 +132,14 @@ def nodes_in_hostcache(text: str) -> list[str]:
     return re.findall(r"^(\S+)\s+[0-9a-f]{8}-", text, re.MULTILINE)
 
 
-def _is_address(node: str) -> bool:
+def _is_non_loopback_address(node: str) -> bool:
     try:
         return not ipaddress.ip_address(node).is_loopback
     except ValueError:
         return False
 
 
-CONFIGURATION = ("corosync.conf", "cluster.conf", "ha.cf")  # written by hand, or by a package
+CONFIGURATION_FILES = ("corosync.conf", "cluster.conf", "ha.cf")  # written by hand, or by a package
 READERS = {
     "crm_node.txt": nodes_in_crm_node,
     "cib.xml": nodes_in_cib,

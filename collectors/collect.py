@@ -19,7 +19,7 @@ from typing import NamedTuple, TypeVar
 from collectors.node import collected_items, need_questions, shared_paths, ssh, stream
 from collectors.node.conversation import Conversation
 from collectors.node.program import CollectionScope, follow_up_program, program
-from collectors.node.receive import LOST, SECRETS_SOURCE, NodeReceiver
+from collectors.node.receive import CONNECTION_LOST, SECRETS_SOURCE, NodeReceiver
 from collectors.redaction.hold_until_masked import BlockStore
 from collectors.redaction.mask_file import Redactor
 from ha_report.files import bundle_format
@@ -74,14 +74,16 @@ class CollectionRun:
         """
         with closing(BlockStore(folder)) as store:
             receivers = {node: self.new_receiver(node, folder / node, store) for node in wanted}
-            self.on_all(self.collect_node, [(receivers[node], only) for node, only in wanted.items()], meanwhile)
-            self.on_all(self.follow_up, list(_follow_ups(receivers)))
+            self.run_in_parallel(
+                self.collect_node, [(receivers[node], only) for node, only in wanted.items()], meanwhile
+            )
+            self.run_in_parallel(self.follow_up, list(_follow_ups(receivers)))
             for node, only in wanted.items():
                 receivers[node].write_files(only)
-                self.close(receivers[node], only, written=True)
+                self.update_record(receivers[node], only, written=True)
         return [receiver.record for receiver in receivers.values()]
 
-    def on_all(
+    def run_in_parallel(
         self,
         work: Callable[[NodeReceiver, _Request], None],
         nodes: Iterable[tuple[NodeReceiver, _Request]],
@@ -89,7 +91,7 @@ class CollectionRun:
     ) -> None:
         """Work on all nodes at the same time, and wait for them."""
         with ThreadPoolExecutor(MAX_PARALLEL_NODES) as pool:
-            futures = [pool.submit(work, receiver, asked) for receiver, asked in nodes]
+            futures = [pool.submit(work, receiver, request) for receiver, request in nodes]
             try:
                 meanwhile()
                 for future in futures:
@@ -117,14 +119,14 @@ class CollectionRun:
         self.report_progress(NodeProgress(record.name, "", 0, 0.0))
         if not self.stopped:
             items = only if only is None or not self.redactor else {*only, SECRETS_SOURCE}
-            self.ask(receiver, program(self.window, items, self.key), begin)
+            self.run_program(receiver, program(self.window, items, self.key), begin)
         else:
             record.problem = "stopped by Ctrl-C"
         record.seconds = round(time.monotonic() - begin, 3)
-        self.close(receiver, only, written=False)
+        self.update_record(receiver, only, written=False)
         self.report_progress(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
 
-    def ask(self, receiver: NodeReceiver, text: str, begin: float, *, reports_items: bool = True) -> None:
+    def run_program(self, receiver: NodeReceiver, text: str, begin: float, *, reports_items: bool = True) -> None:
         """Run the program `text` on a node, receive what it sends, and note in its record how that ended."""
         record = receiver.record
 
@@ -135,12 +137,12 @@ class CollectionRun:
                 )
             )
 
-        def receive(arrival: stream.StreamMember) -> None:
-            receiver.receive(arrival)
-            if (arrival.kind, arrival.name) == ("status", "status"):
+        def receive(member: stream.StreamMember) -> None:
+            receiver.receive(member)
+            if (member.kind, member.name) == ("status", "status"):
                 self.status_received_at = datetime.now(timezone.utc)
-            if reports_items and arrival.kind not in ("err", "status"):
-                report_progress(arrival.name)
+            if reports_items and member.kind not in ("err", "status"):
+                report_progress(member.name)
 
         node = None if record.name == self.here else record.name
         note_session = partial(self.note_session, record.name)
@@ -163,30 +165,30 @@ class CollectionRun:
             if self.stopped:
                 session.stop()
 
-    def follow_up(self, receiver: NodeReceiver, asked: _FollowUp) -> None:
+    def follow_up(self, receiver: NodeReceiver, request: _FollowUp) -> None:
         """Ask a node about the paths and needs of all nodes; append the answers, or a failure note, to its files."""
         record = receiver.record
-        again = NodeReceiver(NodeRecord(record.name), receiver.folder, self.redactor, receiver.store)
+        follow_up_receiver = NodeReceiver(NodeRecord(record.name), receiver.folder, self.redactor, receiver.store)
         if not self.stopped:
-            text = follow_up_program(self.window, asked.paths, self.key, asked.need_tests)
-            self.ask(again, text, time.monotonic() - record.seconds, reports_items=False)
+            text = follow_up_program(self.window, request.paths, self.key, request.need_tests)
+            self.run_program(follow_up_receiver, text, time.monotonic() - record.seconds, reports_items=False)
         for name, questions, failure in (
-            (collected_items.PATHS, asked.paths, b"# the paths that other nodes name could not be looked at\n"),
-            (collected_items.SERVICE_NEEDS, asked.need_tests, b"# the needs could not be tested\n"),
+            (collected_items.PATHS, request.paths, b"# the paths that other nodes name could not be looked at\n"),
+            (collected_items.SERVICE_NEEDS, request.need_tests, b"# the needs could not be tested\n"),
         ):
             if questions:
-                received = again.files.get(name)
+                received = follow_up_receiver.files.get(name)
                 receiver.files[name].plain.fill(received.plain.take() if received else iter([failure]))
-        record.received_bytes += again.record.received_bytes
+        record.received_bytes += follow_up_receiver.record.received_bytes
         self.report_progress(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
 
-    def close(self, receiver: NodeReceiver, only: Collection[str] | None, *, written: bool) -> None:
+    def update_record(self, receiver: NodeReceiver, only: Collection[str] | None, *, written: bool) -> None:
         """Create the records of a node's items; final sizes and hashes are known only once `written` is true."""
         record = receiver.record
         if record.state != bundle_format.UNREACHABLE:
-            record.items = receiver.records(_expected(self.window, only), written=written)
+            record.items = receiver.records(_expected_items(self.window, only), written=written)
             record.left_out = receiver.left_out()
-        if record.state == bundle_format.COMPLETE and any(item.problem == LOST for item in record.items):
+        if record.state == bundle_format.COMPLETE and any(item.problem == CONNECTION_LOST for item in record.items):
             record.state, record.problem = (
                 bundle_format.PARTIAL,
                 "the connection closed before the transfer was complete",
@@ -195,18 +197,18 @@ class CollectionRun:
 
 def _follow_ups(receivers: Mapping[str, NodeReceiver]) -> Iterator[tuple[NodeReceiver, _FollowUp]]:
     """Yield the nodes that need a second login, with their questions."""
-    known, needs = {}, {}
+    paths_by_node, needs = {}, {}
     for node, receiver in receivers.items():
         if paths := shared_paths.paths_in(_complete_file(receiver, collected_items.PATHS)):
-            known[node] = paths
+            paths_by_node[node] = paths
         if recorded := need_questions.recorded_needs(_complete_file(receiver, collected_items.SERVICE_NEEDS)):
             needs[node] = recorded
-    lacking = shared_paths.unexamined_paths(known)
+    unexamined = shared_paths.unexamined_paths(paths_by_node)
     for node, receiver in receivers.items():
         can_test = node in needs and receiver.record.user_id == 0
-        asked = _FollowUp(lacking.get(node, []), need_questions.calls_for(node, needs) if can_test else [])
-        if asked.paths or asked.need_tests:
-            yield receiver, asked
+        request = _FollowUp(unexamined.get(node, []), need_questions.calls_for(node, needs) if can_test else [])
+        if request.paths or request.need_tests:
+            yield receiver, request
 
 
 def _complete_file(receiver: NodeReceiver, name: str) -> Iterable[bytes]:
@@ -216,7 +218,7 @@ def _complete_file(receiver: NodeReceiver, name: str) -> Iterable[bytes]:
     return file.plain.peek() if file and is_complete else ()
 
 
-def _expected(window: CollectionScope, only: Collection[str] | None) -> dict[str, str]:
+def _expected_items(window: CollectionScope, only: Collection[str] | None) -> dict[str, str]:
     """Return what a node should send: name -> command."""
     names = {name: item.command for name, item in collected_items.ITEMS.items() if not (window.quick and item.slow)}
     names["logs"] = "the logs of the node"

@@ -6,7 +6,7 @@ import os
 from collectors.node.machine_items import SERVICE_CONFIG
 from ha_report.files.bundle_format import Manifest
 
-FORM = """\
+TEMPLATE = """\
 Please edit this template and describe the issue/problem you
 encountered. Then, post to your bug tracker, or send it to whoever
 is to help you, together with the archive of this folder.
@@ -32,7 +32,7 @@ What was gathered
 def description(manifest: Manifest) -> str:
     """Return the text of description.txt."""
     missing = manifest.missing()
-    return FORM.format(
+    return TEMPLATE.format(
         date=f"{manifest.created:%a %b %d %H:%M:%S %Z %Y}",
         version=manifest.version,
         user=_user(),
@@ -41,12 +41,12 @@ def description(manifest: Manifest) -> str:
         end=manifest.end.isoformat(sep=" ", timespec="seconds"),
         cluster=manifest.cluster or "unnamed",
         nodes="\n".join(f"  node:    {node.name}, {node.state}" for node in manifest.nodes),
-        service_config=_service_config(manifest),
+        service_config=_service_config_note(manifest),
         missing="".join(f"  missing: {line}\n" for line in missing),
     )
 
 
-def _service_config(manifest: Manifest) -> str:
+def _service_config_note(manifest: Manifest) -> str:
     choice = manifest.asked.get("service_config", "none")
     if choice == "none":
         return SERVICE_CONFIG[choice]

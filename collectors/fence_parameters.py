@@ -31,7 +31,7 @@ _SSH_OPTIONS = f"( *(-[1246]|-c [[:alnum:]][[:alnum:]@.,-]*|-o ?({_SSH_SETTING})
 # An agent ignores the names that it does not know, so one table serves for all.  Missing on purpose, besides those of
 # `runs_a_program`: use_cookies and cookie_file of fence_rhevm, which write a file, and baremetalsolution of fence_gce,
 # with which the agent answers "on" without asking.
-_WORDS = (
+_WORD_PARAMETERS = (
     # the libraries
     "ip ipaddr ipport port plug uuid nodename port_as_ip inet4_only inet6_only ssh secure identity_file sudo use_sudo ssl"
     " ssl_secure ssl_insecure notls tls1.0 method missing_as_off switch login_timeout shell_timeout power_timeout"
@@ -47,45 +47,45 @@ _WORDS = (
     # fence_sbd and fence_dummy
     " crashdump status_file random_sleep_range"
 )
-_TEXTS = (
+_TEXT_PARAMETERS = (
     "passwd password community snmp_priv_passwd access_key secret_key cmd_prompt command_prompt separator plug_separator"
     " drac_version filter resourceGroup"
 )
 _SHAPES = {
-    **dict.fromkeys(_WORDS.split(), _WORD),
-    **dict.fromkeys(_TEXTS.split(), _TEXT),
+    **dict.fromkeys(_WORD_PARAMETERS.split(), _WORD),
+    **dict.fromkeys(_TEXT_PARAMETERS.split(), _TEXT),
     **dict.fromkeys(("login", "username"), _ACCOUNT),
     "devices": _DISKS,
     "ssh_options": _SSH_OPTIONS,  # ProxyCommand and others run programs
     "type": "file|fail",  # as a "recorder", fence_dummy writes a log
 }
-_FREE_PLUGS = ("fence_vmware_rest", "fence_vmware_soap")  # the name of a virtual machine may have blanks
+_AGENTS_WITH_TEXT_PLUGS = ("fence_vmware_rest", "fence_vmware_soap")  # the name of a virtual machine may have blanks
 
 # Parameters that are not passed on: the fencer's own, the action, delays, and logging (which writes files and prints
 # passwords).
-_LEFT_OUT = re.compile(
+_OMITTED_PARAMETER = re.compile(
     r"pcmk_.*|CRM_meta_.*|crm_feature_set|provides|priority|stonith_timeout|action|option|delay"
     r"|quiet|verbose|verbose_level|debug|debug_file|boto3_debug|stackdriver_logging"
 )
-_PROGRAMS = re.compile(
+_PROGRAM_PARAMETER = re.compile(
     r"runon(fail|warn)|(passwd|password|snmp_priv_passwd)_script"
     r"|(sudo|ssh|telnet|gnutlscli|ipmitool|sbd|snmpget|snmpset|snmpwalk)_path"
 )
 
 
-def harmless_shape(agent: str, name: str) -> str | None:
+def safe_value_regex(agent: str, name: str) -> str | None:
     """Return the regex for the safe values of a parameter; None if it may not be passed on at all."""
-    return _TEXT if agent in _FREE_PLUGS and name in ("port", "plug") else _SHAPES.get(_canonical(name))
+    return _TEXT if agent in _AGENTS_WITH_TEXT_PLUGS and name in ("port", "plug") else _SHAPES.get(_canonical(name))
 
 
 def is_left_out(name: str) -> bool:
     """Return whether a parameter is omitted because it does not affect the device's answer."""
-    return _LEFT_OUT.fullmatch(_canonical(name)) is not None
+    return _OMITTED_PARAMETER.fullmatch(_canonical(name)) is not None
 
 
 def runs_a_program(name: str) -> bool:
     """Return whether a parameter is known to name a program that the agent runs."""
-    return _PROGRAMS.fullmatch(_canonical(name)) is not None
+    return _PROGRAM_PARAMETER.fullmatch(_canonical(name)) is not None
 
 
 def _canonical(name: str) -> str:

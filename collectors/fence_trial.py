@@ -8,7 +8,7 @@ import re
 import shlex
 from collections.abc import Iterable, Sequence
 
-from collectors.fence_parameters import HARMLESS_AGENTS, harmless_shape, is_left_out, runs_a_program
+from collectors.fence_parameters import HARMLESS_AGENTS, is_left_out, runs_a_program, safe_value_regex
 from collectors.node import ssh, stream
 from collectors.node.conversation import Conversation
 from collectors.node.item import Item
@@ -41,52 +41,52 @@ def ask(
     the cluster would wait for it.
     """
     names = list(parameters)
-    passed = [name for name in names if not is_left_out(name)]
-    if reason := _reason_against(agent, passed, target, plug):
+    passed_names = [name for name in names if not is_left_out(name)]
+    if reason := _reason_to_skip(agent, passed_names, target, plug):
         return None, reason
     values = {
         "device": device,
         "agent": agent,
         "target": target,
         "plug": plug,
-        "shapes": _shapes(agent, passed),
-        "plug_shapes": _shapes(agent, _HOST_ARGUMENTS),
+        "shapes": _value_regex_table(agent, passed_names),
+        "plug_shapes": _value_regex_table(agent, _HOST_ARGUMENTS),
         "has_host_argument": "yes" if "pcmk_host_argument" in names else "",
     }
     settings = " ".join(f"{name}={shlex.quote(value)}" for name, value in values.items())
-    return _answer(access, node, f"{settings}\ntry_fence_device", timeout_s)
+    return _run_on_node(access, node, f"{settings}\ntry_fence_device", timeout_s)
 
 
-def _reason_against(agent: str, names: Sequence[str], target: str, plug: str) -> str | None:
+def _reason_to_skip(agent: str, names: Sequence[str], target: str, plug: str) -> str | None:
     """Return why a device must not be tried, as far as that is clear without the values of its parameters."""
     if agent not in HARMLESS_AGENTS:
         return Phrase("ha-report does not know that the status action of {agent} only reads", agent=agent)
     if name := next(filter(runs_a_program, names), None):
         return Phrase("its parameter {name} names a program that the agent would run as root", name=name)
-    if name := next((name for name in names if harmless_shape(agent, name) is None), None):
+    if name := next((name for name in names if safe_value_regex(agent, name) is None), None):
         return Phrase("ha-report does not know that its parameter {name} is harmless", name=name)
-    return None if (plug + target).isprintable() else _refusal("value", "plug")
+    return None if (plug + target).isprintable() else _refusal_message("value", "plug")
 
 
-def _shapes(agent: str, names: Iterable[str]) -> str:
-    return "\n".join(f"{name} {harmless_shape(agent, name)}" for name in names)
+def _value_regex_table(agent: str, names: Iterable[str]) -> str:
+    return "\n".join(f"{name} {safe_value_regex(agent, name)}" for name in names)
 
 
-def _answer(access: ssh.Access, node: str | None, command: str, timeout_s: int) -> tuple[int | None, str]:
+def _run_on_node(access: ssh.Access, node: str | None, command: str, timeout_s: int) -> tuple[int | None, str]:
     texts, statuses = [""], [""]
 
-    def receive(arrival: stream.StreamMember) -> None:
-        if arrival.kind == "out":
-            texts.append(arrival.read(_MAX_BYTES).decode("utf-8", "replace"))
-        elif arrival.kind == "status":
-            statuses.append(arrival.text())
+    def receive(member: stream.StreamMember) -> None:
+        if member.kind == "out":
+            texts.append(member.read(_MAX_BYTES).decode("utf-8", "replace"))
+        elif member.kind == "status":
+            statuses.append(member.text())
 
     item = Item("answer.txt", command, limit_s=min(timeout_s, _LONGEST_WAIT_S))
     program = assemble_program(CollectionScope(0, 0, 0), {"trial": (item,)}, ["phase trial"])
     if problem := Conversation(access, node, receive, lambda _: None).run(program):
         return None, problem
     if "timed-out" not in "".join(statuses):
-        return _result(texts[-1])
+        return _parse_result(texts[-1])
     if timeout_s > item.limit_s:
         return None, Phrase(
             "ha-report gave up after {waited} s, but the cluster would wait {timeout} s",
@@ -96,10 +96,10 @@ def _answer(access: ssh.Access, node: str | None, command: str, timeout_s: int) 
     return 1, f"no answer within {timeout_s} s"
 
 
-def _result(output: str) -> tuple[int | None, str]:
+def _parse_result(output: str) -> tuple[int | None, str]:
     *lines, last = output.splitlines() or [Phrase("the reason is not known")]
     if refused := re.fullmatch(r"refused (\S+) (\S*)", last):
-        return None, _refusal(*refused.groups())
+        return None, _refusal_message(*refused.groups())
     if not re.fullmatch(r"exit \d{1,3}", last):
         return None, last
     messages = [_TIME_AND_LEVEL.sub("", line).strip() for line in lines if not _NOISE.search(line)]
@@ -107,7 +107,7 @@ def _result(output: str) -> tuple[int | None, str]:
     return status, messages[-1] if messages else f"exit status {status}, without a message"
 
 
-def _refusal(why: str, name: str) -> str:
+def _refusal_message(why: str, name: str) -> str:
     """Return in words why the node did not run the agent."""
     if why == "not-root":
         return Phrase("only root can run the agent as the cluster does")

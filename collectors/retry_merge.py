@@ -8,10 +8,10 @@ from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ItemRecord, NodeRecord
 
 
-def merged(before: list[NodeRecord], now: list[NodeRecord], incoming: Path, folder: Path) -> list[NodeRecord]:
+def merge_retry(before: list[NodeRecord], retried: list[NodeRecord], incoming: Path, folder: Path) -> list[NodeRecord]:
     """Move the retry's files from `incoming`/NODE to `folder`/NODE; return the merged records of all nodes."""
     records = {record.name: record for record in before}
-    for record in now:
+    for record in retried:
         _drop_shorter(record, incoming / record.name, folder / record.name)
         _move(incoming / record.name, folder / record.name)
         earlier = records.get(record.name)
@@ -28,20 +28,20 @@ def _drop_shorter(record: NodeRecord, incoming: Path, folder: Path) -> None:
             item.sha256 = None
 
 
-def _merge_node(before: NodeRecord, now: NodeRecord, folder: Path) -> NodeRecord:
+def _merge_node(before: NodeRecord, retried: NodeRecord, folder: Path) -> NodeRecord:
     """Return the record of a node after a second attempt."""
-    if now.state == bundle_format.UNREACHABLE:
-        return replace(before, problem=now.problem)
-    again = {item.name: item for item in now.items}
-    items = {item.name: item for item in before.items} | again
-    if any(item.name not in again for item in before.items if item.name == "logs"):
+    if retried.state == bundle_format.UNREACHABLE:
+        return replace(before, problem=retried.problem)
+    retried_items = {item.name: item for item in retried.items}
+    items = {item.name: item for item in before.items} | retried_items
+    if any(item.name not in retried_items for item in before.items if item.name == "logs"):
         del items["logs"]  # a placeholder for the logs, which now have their own records
-    kept = sorted((_with_earlier_size(item, folder) for item in items.values()), key=lambda item: item.name)
-    state = now.state if now.state == bundle_format.COMPLETE else before.state
-    settled = {item.command for item in now.items if item.bytes} | {file["path"] for file in now.left_out}
-    left_out = [*(file for file in before.left_out if file["path"] not in settled), *now.left_out]
-    received_bytes = before.received_bytes + now.received_bytes
-    return replace(now, state=state, items=kept, left_out=left_out, received_bytes=received_bytes)
+    merged_items = sorted((_with_earlier_size(item, folder) for item in items.values()), key=lambda item: item.name)
+    state = retried.state if retried.state == bundle_format.COMPLETE else before.state
+    retried_paths = {item.command for item in retried.items if item.bytes} | {file["path"] for file in retried.left_out}
+    left_out = [*(file for file in before.left_out if file["path"] not in retried_paths), *retried.left_out]
+    received_bytes = before.received_bytes + retried.received_bytes
+    return replace(retried, state=state, items=merged_items, left_out=left_out, received_bytes=received_bytes)
 
 
 def _with_earlier_size(item: ItemRecord, folder: Path) -> ItemRecord:
@@ -51,8 +51,8 @@ def _with_earlier_size(item: ItemRecord, folder: Path) -> ItemRecord:
 
 
 def _move(source: Path, folder: Path) -> None:
-    for here, _, files in os.walk(source):
-        inside = folder / Path(here).relative_to(source)
-        inside.mkdir(mode=0o700, parents=True, exist_ok=True)
+    for directory, _, files in os.walk(source):
+        target = folder / Path(directory).relative_to(source)
+        target.mkdir(mode=0o700, parents=True, exist_ok=True)
         for name in files:
-            Path(here, name).replace(inside / name)
+            Path(directory, name).replace(target / name)

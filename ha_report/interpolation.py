@@ -17,17 +17,17 @@ def interpolate(
     and the last value.
     """
     before, beyond = ends or (values[0], values[-1])
-    found = [before] * bisect_left(positions, known[0])
+    results = [before] * bisect_left(positions, known[0])
     last = bisect_left(positions, known[-1])
-    while (begin := len(found)) < last:  # one interval between two known positions per pass
+    while (begin := len(results)) < last:  # one interval between two known positions per pass
         after = bisect_right(known, positions[begin])
         position, value = known[after - 1], values[after - 1]
         slope = (values[after] - value) / (known[after] - position)
-        found += [
+        results += [
             slope * (x - position) + value for x in positions[begin : bisect_left(positions, known[after], begin)]
         ]
-    found += [values[-1]] * (bisect_right(positions, known[-1]) - last)
-    return found + [beyond] * (len(positions) - len(found))
+    results += [values[-1]] * (bisect_right(positions, known[-1]) - last)
+    return results + [beyond] * (len(positions) - len(results))
 
 
 def counts_before(positions: Sequence[float], known: Iterable[float]) -> list[int]:

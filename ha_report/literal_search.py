@@ -11,14 +11,14 @@ except ImportError:  # it is in the extra `fast`, as distributions do not packag
 
 Buffer = bytes | bytearray | memoryview
 Match = tuple[int, int, int]  # the literal's index, and the start and end offsets of the match
-MAX_IN_DFA = 640  # literals; the automaton for more would take too much memory
+MAX_DFA_LITERALS = 640  # literals; the automaton for more would take too much memory
 
 
 def literal_finder(literals: Sequence[bytes]) -> Callable[[Buffer], Iterable[Match]]:
     """Return a function that finds `literals` in bytes; among overlapping matches the leftmost, longest one wins."""
     if ahocorasick_rs is None:
         return _regex_finder(literals)
-    kind = ahocorasick_rs.Implementation.ContiguousNFA if len(literals) > MAX_IN_DFA else None
+    kind = ahocorasick_rs.Implementation.ContiguousNFA if len(literals) > MAX_DFA_LITERALS else None
     automaton = ahocorasick_rs.BytesAhoCorasick(literals, ahocorasick_rs.MatchKind.LeftmostLongest, kind)
     find: Callable[[Buffer], Iterable[Match]] = automaton.find_matches_as_indexes
     return find
@@ -28,10 +28,10 @@ def text_finder(literals: Sequence[str]) -> Callable[[str], Iterable[Match]]:
     """Return a function that finds `literals` in a text, also where they overlap, in any order."""
     if ahocorasick_rs is None:
         return lambda text: (
-            (number, found.start(), found.start() + len(literal))
+            (number, match.start(), match.start() + len(literal))
             for number, literal in enumerate(literals)
             if literal in text
-            for found in re.finditer(f"(?={re.escape(literal)})", text)  # looks ahead, so that hits may overlap
+            for match in re.finditer(f"(?={re.escape(literal)})", text)  # looks ahead, so that hits may overlap
         )
     automaton = ahocorasick_rs.AhoCorasick(literals)
     return lambda text: automaton.find_matches_as_indexes(text, overlapping=True)
@@ -42,7 +42,7 @@ def _regex_finder(literals: Sequence[bytes]) -> Callable[[Buffer], Iterable[Matc
         return lambda _block: ()
     numbers = {literal: number for number, literal in reversed([*enumerate(literals)])}
     expression = re.compile(_regex_for(literals))
-    return lambda block: ((numbers[found[0]], found.start(), found.end()) for found in expression.finditer(block))
+    return lambda block: ((numbers[match[0]], match.start(), match.end()) for match in expression.finditer(block))
 
 
 def _regex_for(literals: Iterable[bytes]) -> bytes:

@@ -81,8 +81,10 @@ class Loaded:
     @cached_property
     def history(self) -> pd.DataFrame:
         """One row for each period in which a resource had one state on a node; `to` is NaT if it has not ended."""
-        places = history_of(self.incident).periods.values()
-        rows = [_period_row(period) for by_node in places for periods in by_node.values() for period in periods]
+        resource_histories = history_of(self.incident).periods.values()
+        rows = [
+            _period_row(period) for by_node in resource_histories for periods in by_node.values() for period in periods
+        ]
         return _history_frame(
             rows, ["resource", "node", "state", "role", "from", "to", "exact", "why", "source", "confirmed_by"]
         )
@@ -198,9 +200,9 @@ def _masked_facts(incident: Incident) -> tuple[WordedFact, ...]:
 
 
 def _fact_row(fact: Fact, text: str) -> dict[str, object]:
-    limits = map(utc, (*fact.begin, *(fact.end or (None, None))))
+    bounds = map(utc, (*fact.begin, *(fact.end or (None, None))))
     words = {"kind": fact.kind.value, "detail": fact.detail and str(fact.detail), "text": str(text)}
-    return _as_dict(fact) | dict(zip(_TIME_BOUNDS, limits, strict=True)) | words | {"lasts": fact.lasts}
+    return _as_dict(fact) | dict(zip(_TIME_BOUNDS, bounds, strict=True)) | words | {"lasts": fact.lasts}
 
 
 def _period_row(period: ResourcePeriod) -> tuple[object, ...]:

@@ -41,7 +41,7 @@ _FIRST_PARTS = ("00", "01", "aa")  # name endings of the first part of a split a
 class OpenedSource:
     """A source or nested archive, available as a readable directory or file."""
 
-    given: str
+    display_name: str
     root: Path
     inside: str = ""  # the source that contains this archive
     refused: list[InputFile] = field(default_factory=list)  # members of an archive that were not unpacked
@@ -61,72 +61,72 @@ class SourceOpener(NamedTuple):
 
     def sources(self, sources: Sequence[str], problems: list[str]) -> Iterator[OpenedSource]:
         """Yield the sources that can be opened; add a message to `problems` for each that cannot."""
-        split = {source: parts for source in sources if (parts := _parts(Path(source)))}
-        later = {path for parts in split.values() for path in (*parts.paths[1:], *parts.after_gap)}
+        split = {source: parts for source in sources if (parts := _split_archive_parts(Path(source)))}
+        later_parts = {path for parts in split.values() for path in (*parts.paths[1:], *parts.after_gap)}
         for number, source in enumerate(sources):
             try:
-                if Path(source) not in later:
+                if Path(source) not in later_parts:
                     yield self._open(source, split.get(source), self.scratch / str(number))
             except OSError as problem:
                 problems.append(f"{source_display_name(source)}: {_error_message(problem)}")
 
     def _open(self, source: str, parts: ArchiveParts | None, into: Path) -> OpenedSource:
-        path, given = Path(source), source_display_name(source)
+        path, display_name = Path(source), source_display_name(source)
         if source == STDIN or path.is_fifo():
-            self.progress(f"Reading {given}")
+            self.progress(f"Reading {display_name}")
             path = _save_pipe(source, into.with_suffix(".piped"))
         if path.is_dir() or not (parts or is_archive_file(path)):
-            return OpenedSource(given, path)
-        self.progress(f"Unpacking {given}")
-        return self._archive(given, parts or path, into)
+            return OpenedSource(display_name, path)
+        self.progress(f"Unpacking {display_name}")
+        return self._open_archive(display_name, parts or path, into)
 
     def nested(self, sources: Sequence[OpenedSource]) -> list[OpenedSource]:
         """Unpack the archives inside the sources; an sos report, for example, contains a crm_report."""
-        waiting = [(source, source, Path(), 1) for source in sources if source.root.is_dir()]
-        found: list[OpenedSource] = []
-        while waiting:
-            source, container, parent_path, depth = waiting.pop(0)
-            beyond: dict[str, list[str]] = {}
+        queue = [(source, source, Path(), 1) for source in sources if source.root.is_dir()]
+        unpacked: list[OpenedSource] = []
+        while queue:
+            source, container, parent_path, depth = queue.pop(0)
+            over_limit: dict[str, list[str]] = {}
             for file, archive in _archives_in(container):
                 name = parent_path / file
-                if limit := _exceeded_limit(len(found), depth):
+                if limit := _exceeded_limit(len(unpacked), depth):
                     container.archives[file] = f"{BEYOND_LIMIT}: {limit}; give it by itself"
-                    beyond.setdefault(limit, []).append(str(name))
+                    over_limit.setdefault(limit, []).append(str(name))
                     continue
-                self.progress(f"Unpacking {Path(source.given, name)}")
-                found.append(self._archive(str(name), archive, self.scratch / "nested" / str(len(found))))
-                found[-1].inside = source.given
+                self.progress(f"Unpacking {Path(source.display_name, name)}")
+                unpacked.append(self._open_archive(str(name), archive, self.scratch / "nested" / str(len(unpacked))))
+                unpacked[-1].inside = source.display_name
                 container.archives[file] = f"{UNPACKED_AS} {name}/"
-                waiting.append((source, found[-1], name, depth + 1))
+                queue.append((source, unpacked[-1], name, depth + 1))
             source.problems += [
-                f"{source.given}: {limit}; give these by themselves: {first_names(names)}"
-                for limit, names in beyond.items()
+                f"{source.display_name}: {limit}; give these by themselves: {first_names(names)}"
+                for limit, names in over_limit.items()
             ]
-        return found
+        return unpacked
 
-    def _archive(self, given: str, files: Path | ArchiveParts, into: Path) -> OpenedSource:
+    def _open_archive(self, display_name: str, files: Path | ArchiveParts, into: Path) -> OpenedSource:
         """Unpack the relevant members of an archive."""
-        path = files if isinstance(files, Path) else _join_parts(given, files, into.with_suffix(".joined"))
+        path = files if isinstance(files, Path) else _join_parts(display_name, files, into.with_suffix(".joined"))
         archive, unopened = _unpack_relevant(path, into, self.limits, whole=self.whole)
         refused = [InputFile(member.name, skipped=f"left in the archive: {member.why}") for member in archive.refused]
-        problems = [f"{given}: {archive.damage}"] if archive.damage else []
-        beyond = [entry for entry, member in zip(refused, archive.refused, strict=True) if member.is_beyond_limit]
-        problems += refusals(given, beyond)
+        problems = [f"{display_name}: {archive.damage}"] if archive.damage else []
+        over_limit = [entry for entry, member in zip(refused, archive.refused, strict=True) if member.is_beyond_limit]
+        problems += refusal_messages(display_name, over_limit)
         if not isinstance(files, Path) and files.after_gap:
             problems.append(
-                f"{given}: the part after {files.paths[-1].name} is missing, so the later ones are not read"
+                f"{display_name}: the part after {files.paths[-1].name} is missing, so the later ones are not read"
             )
         cut = os.path.relpath(archive.cut, archive.root) if archive.cut else None
-        return OpenedSource(given, archive.root, refused=refused, problems=problems, unopened=unopened, cut=cut)
+        return OpenedSource(display_name, archive.root, refused=refused, problems=problems, unopened=unopened, cut=cut)
 
 
-def refusals(given: str, refused: Iterable[InputFile]) -> list[str]:
+def refusal_messages(display_name: str, refused: Iterable[InputFile]) -> list[str]:
     """Return a message for each reason why members were not unpacked, naming the first such member."""
     by_reason = grouped(refused, lambda entry: entry.skipped)
     lines = []
     for reason, (first, *others) in islice(by_reason.items(), _MAX_REASONS):
         more = f" (and {len(others):,} more)" if others else ""
-        lines.append(f"{given}: {first.path}{more} was {reason}")
+        lines.append(f"{display_name}: {first.path}{more} was {reason}")
     return lines
 
 
@@ -170,7 +170,7 @@ def _archives_in(container: OpenedSource) -> Iterator[tuple[str, Path | ArchiveP
     for file in files_of(container.root, "", container.unopened):
         if file.unreadable or file.same_as or file.name in container.archives:
             continue
-        if parts := _parts(file.path):
+        if parts := _split_archive_parts(file.path):
             for path in (*parts.paths[1:], *parts.after_gap):
                 container.archives[str(path.relative_to(container.root))] = f"a part of {file.path.name}"
             yield file.name, parts
@@ -180,7 +180,7 @@ def _archives_in(container: OpenedSource) -> Iterator[tuple[str, Path | ArchiveP
                 yield file.name, file.path
 
 
-def _parts(path: Path) -> ArchiveParts | None:
+def _split_archive_parts(path: Path) -> ArchiveParts | None:
     if path.name.endswith(_FIRST_PARTS):
         from collectors.archives.split_parts import parts_of  # noqa: PLC0415
 
@@ -189,14 +189,14 @@ def _parts(path: Path) -> ArchiveParts | None:
     return None
 
 
-def _join_parts(given: str, parts: ArchiveParts, into: Path) -> Path:
+def _join_parts(display_name: str, parts: ArchiveParts, into: Path) -> Path:
     from collectors.archives.split_parts import join  # noqa: PLC0415
 
     try:
         return join(parts, into)
     except OSError as problem:
         raise UserError(
-            f"The parts of {given} could not be joined in {into.parent}: {problem.strerror}.\nSet TMPDIR to another folder."
+            f"The parts of {display_name} could not be joined in {into.parent}: {problem.strerror}.\nSet TMPDIR to another folder."
         ) from problem
 
 

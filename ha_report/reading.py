@@ -22,7 +22,7 @@ from ha_report.open_sources import (
     OpenedSource,
     SourceOpener,
     needs_scratch,
-    refusals,
+    refusal_messages,
     source_display_name,
 )
 from ha_report.processes import cores
@@ -41,11 +41,11 @@ _SKIP_MESSAGES = {
     EMPTY_FILE: "the file is empty",
     "binary": "the file is binary, and not an archive that ha-report can open",
 }
-_UNKNOWN = "nothing in it that ha-report can read"
+_NOTHING_READABLE = "nothing in it that ha-report can read"
 _NO_CLUSTER_MESSAGES = "a log without any message of a cluster"
 # People remove these before they pass a bundle on: they describe the site and the hardware, and the logs have the kernel's lines.
 _OPTIONAL_FILES = ("/dmesg.txt", "/resolv.conf")
-_REMOVED = f"{NOT_IN_BUNDLE}; the report can do without it"
+_OPTIONAL_FILE_MISSING = f"{NOT_IN_BUNDLE}; the report can do without it"
 _NEEDS_MANUAL_STEP = (BEYOND_LIMIT, NOT_CONVERTED)  # valid input that needs a manual step; the result is incomplete
 _MAX_UNOPENED = 100  # files and directories that a note names; supportconfig has some 60
 # A manifest's file name, its content, and the bundle's files by relative path.
@@ -87,11 +87,11 @@ def read_incident(
         opened = list(opener.sources(sources, problems))
         opened += opener.nested(opened) if folder else ()
         is_only_folder = sum(not source.inside for source in opened) == 1 and opened[0].root.is_dir()
-        named = [(source.root, _name_prefix(source, is_only_folder)) for source in opened]
+        named_roots = [(source.root, _name_prefix(source, is_only_folder)) for source in opened]
         if on_open:
-            on_open(named)
+            on_open(named_roots)
         options = ReadOptions(ALL_TIMES, jobs or cores(), folder and folder / "texts", on_read, converts_journals)
-        readings, window = _read_window(named, zone, window, options)
+        readings, window = _read_window(named_roots, zone, window, options)
         drop_crm_report_events(readings)
         _annotate_archives(opened, is_only_folder, readings.inputs)
         for source in opened:
@@ -99,16 +99,19 @@ def read_incident(
             readings.notes += _unopened_notes(source)
             problems += source.problems
         manifests = list(_manifests(readings))
-        problems += _absent_files(manifests, readings)
+        problems += _record_absent_files(manifests, readings)
         readings.notes += _truncation_notes(readings)
-        problems += _changed_files(manifests, readings)
-        _mark_cut_statuses(readings)
-        problems += _unread_messages(readings.inputs, given={source.given for source in opened if not source.inside})
+        problems += _record_changed_files(manifests, readings)
+        _mark_truncated_statuses(readings)
+        problems += _unread_messages(
+            readings.inputs, source_names={source.display_name for source in opened if not source.inside}
+        )
         unrecognised = [
-            f"{name}: {_UNKNOWN}" for name in _unrecognised_sources(opened, is_only_folder, readings.inputs)
+            f"{name}: {_NOTHING_READABLE}" for name in _unrecognised_sources(opened, is_only_folder, readings.inputs)
         ]
         unrecognised += [
-            f"{name}: {_NO_CLUSTER_MESSAGES}" for name in sorted(readings.foreign & {source.given for source in opened})
+            f"{name}: {_NO_CLUSTER_MESSAGES}"
+            for name in sorted(readings.foreign & {source.display_name for source in opened})
         ]
         if any(_was_read(entry) or (entry.skipped or "").startswith(_NEEDS_MANUAL_STEP) for entry in readings.inputs):
             readings = select_cluster(readings, window, cluster)
@@ -116,7 +119,7 @@ def read_incident(
             return
         incident = build([source_display_name(source) for source in sources], readings, window)
         if problems or not has_error(incident):
-            refused = (line for source in opened for line in refusals(source.given, source.refused))
+            refused = (line for source in opened for line in refusal_messages(source.display_name, source.refused))
             raise NothingToRead(
                 _nothing_to_read_message(sources, [*dict.fromkeys((*problems, *unrecognised, *refused))])
             )
@@ -124,11 +127,11 @@ def read_incident(
 
 
 def _read_window(
-    named: Sequence[tuple[Path, str]], zone: tzinfo | None, asked: Window | AskedWindow, options: ReadOptions
+    named_roots: Sequence[tuple[Path, str]], zone: tzinfo | None, asked: Window | AskedWindow, options: ReadOptions
 ) -> tuple[Readings, Window]:
     """Read the files and resolve the time window; a time without a date depends on the period that the logs cover."""
     guess = asked if isinstance(asked, Window) else asked.today()
-    readings = read(named, zone, local_zone(), options._replace(window=guess))
+    readings = read(named_roots, zone, local_zone(), options._replace(window=guess))
     if isinstance(asked, Window) or not asked.depends_on_logs:
         return readings, guess
     window = asked.for_logs(covered_period(readings.inputs, []), zone_of(readings))
@@ -137,7 +140,7 @@ def _read_window(
     is_partial = any(entry.bytes >= MIN_SIZE or entry.skipped == OUTSIDE_WINDOW for entry in readings.inputs)
     if window != guess and is_partial:
         scratch = options.scratch and options.scratch.with_name("texts-of-window")
-        readings = read(named, zone, local_zone(), options._replace(window=window, scratch=scratch))
+        readings = read(named_roots, zone, local_zone(), options._replace(window=window, scratch=scratch))
     return readings, window
 
 
@@ -163,10 +166,12 @@ def source_base_name(source: str) -> str:
 def _name_prefix(source: OpenedSource, is_only_folder: bool) -> str:
     """Return the prefix that distinguishes a source's file names from those of other sources."""
     if source.inside:
-        return source.given if is_only_folder else str(Path(source_base_name(source.inside), source.given))
+        return (
+            source.display_name if is_only_folder else str(Path(source_base_name(source.inside), source.display_name))
+        )
     if is_only_folder:
         return ""
-    return source.given if not source.root.is_dir() else source_base_name(source.given)
+    return source.display_name if not source.root.is_dir() else source_base_name(source.display_name)
 
 
 def _refused_members(source: OpenedSource, is_only_folder: bool) -> list[InputFile]:
@@ -184,9 +189,9 @@ def _annotate_archives(opened: Sequence[OpenedSource], is_only_folder: bool, inp
         for source in opened
         for file, why in source.archives.items()
     }
-    cut = {str(Path(_name_prefix(source, is_only_folder), source.cut)) for source in opened if source.cut}
+    truncated = {str(Path(_name_prefix(source, is_only_folder), source.cut)) for source in opened if source.cut}
     for entry in inputs:
-        entry.is_cut_off |= entry.path in cut
+        entry.is_cut_off |= entry.path in truncated
         if entry.path in reasons:
             entry.skipped = reasons[entry.path]
         elif entry.skipped == NESTED_ARCHIVE:
@@ -201,7 +206,7 @@ def _unopened_notes(source: OpenedSource) -> Iterator[str]:
             "{source}: {count} file is not about the cluster and was not opened: {names}. To have it read, give it by itself.",
             "{source}: {count} files are not about the cluster and were not opened: {names}. To have one read, give it by itself.",
             source.unopened.total(),
-            source=source.given if source.inside else source_base_name(source.given),
+            source=source.display_name if source.inside else source_base_name(source.display_name),
             names=first_names(
                 [f"{name} ({count:,})" if name.endswith("/") else name for name, count in counts], _MAX_UNOPENED
             ),
@@ -210,18 +215,18 @@ def _unopened_notes(source: OpenedSource) -> Iterator[str]:
 
 def _truncation_notes(readings: Readings) -> Iterator[str]:
     documents = {file.file for file in readings.facts} | {snapshot.file for snapshot in readings.snapshots}
-    cut = {snapshot.file for snapshot in readings.snapshots if snapshot.is_cut_off}
+    truncated = {snapshot.file for snapshot in readings.snapshots if snapshot.is_cut_off}
     for entry in readings.inputs:
-        entry.is_cut_off |= entry.path in cut and entry.skipped is None
+        entry.is_cut_off |= entry.path in truncated and entry.skipped is None
         if entry.is_cut_off and entry.path in documents:
             yield Phrase("{file} is truncated, so something may have happened that it does not show.", file=entry.path)
 
 
-def _mark_cut_statuses(readings: Readings) -> None:
+def _mark_truncated_statuses(readings: Readings) -> None:
     """Mark the text statuses in truncated files; the XML parser detects truncation itself."""
-    cut = {entry.path for entry in readings.inputs if entry.is_cut_off}
+    truncated = {entry.path for entry in readings.inputs if entry.is_cut_off}
     for snapshot in readings.snapshots:
-        snapshot.is_cut_off |= snapshot.file in cut and snapshot.format == "crm_mon-text"
+        snapshot.is_cut_off |= snapshot.file in truncated and snapshot.format == "crm_mon-text"
 
 
 def _manifests(readings: Readings) -> Iterator[_BundleContents]:
@@ -232,14 +237,15 @@ def _manifests(readings: Readings) -> Iterator[_BundleContents]:
             yield file, bundle_format.load(readings.paths[file].parent), present
 
 
-def _absent_files(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
+def _record_absent_files(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
     """Add files that a manifest lists but its bundle lacks to the inputs; yield a message for each such bundle."""
     for file, manifest, present in manifests:
         absent = manifest.absent(present) if len(present) > 1 else []  # a manifest passed alone lacks nothing
         needed = dict.fromkeys(name for name in absent if not name.endswith(_OPTIONAL_FILES))
         readings.inputs += [
             InputFile(
-                file.removesuffix(bundle_format.MANIFEST) + name, skipped=NOT_IN_BUNDLE if name in needed else _REMOVED
+                file.removesuffix(bundle_format.MANIFEST) + name,
+                skipped=NOT_IN_BUNDLE if name in needed else _OPTIONAL_FILE_MISSING,
             )
             for name in absent
         ]
@@ -249,7 +255,7 @@ def _absent_files(manifests: list[_BundleContents], readings: Readings) -> Itera
             yield f"{file} lists files that are not in the bundle: {first_names([*needed])}"
 
 
-def _changed_files(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
+def _record_changed_files(manifests: list[_BundleContents], readings: Readings) -> Iterator[str]:
     """Note the files that differ from their manifest; yield a message about those that have become shorter."""
     for file, manifest, present in manifests:
         shorter, edited = manifest.changed(readings.paths[file].parent, present)
@@ -264,10 +270,10 @@ def _changed_files(manifests: list[_BundleContents], readings: Readings) -> Iter
             yield f"{file} lists files that are shorter than when they were collected: {first_names(shorter)}"
 
 
-def _unread_messages(inputs: list[InputFile], given: set[str]) -> Iterator[str]:
+def _unread_messages(inputs: list[InputFile], source_names: set[str]) -> Iterator[str]:
     """Yield a message for each skipped file that is damaged or was named explicitly."""
     for entry in inputs:
-        if entry.skipped not in (None, OUTSIDE_WINDOW) and (entry.path in given or _is_damage(entry.skipped)):
+        if entry.skipped not in (None, OUTSIDE_WINDOW) and (entry.path in source_names or _is_damage(entry.skipped)):
             yield f"{entry.path}: {_SKIP_MESSAGES.get(entry.skipped, entry.skipped)}"
 
 
@@ -278,9 +284,11 @@ def _unrecognised_sources(
     for source in opened:
         label = _name_prefix(source, is_only_folder)
         entries = [entry for entry in inputs if label in ("", entry.path) or entry.path.startswith(f"{label}/")]
-        named = any(entry.skipped and entry.path == source.given for entry in entries) or source.problems
-        if entries and not (source.inside or named or any(map(_was_read, entries))):
-            yield source.given
+        has_reported_problem = (
+            any(entry.skipped and entry.path == source.display_name for entry in entries) or source.problems
+        )
+        if entries and not (source.inside or has_reported_problem or any(map(_was_read, entries))):
+            yield source.display_name
 
 
 def _is_damage(reason: str) -> bool:
@@ -288,10 +296,10 @@ def _is_damage(reason: str) -> bool:
 
 
 def _was_read(entry: InputFile) -> bool:
-    is_made_by_daemon = entry.format not in (None, *NON_CLUSTER_FORMATS, *SYSTEM_READERS)
-    return entry.bytes > 0 and (is_made_by_daemon or entry.events > 0)
+    has_cluster_format = entry.format not in (None, *NON_CLUSTER_FORMATS, *SYSTEM_READERS)
+    return entry.bytes > 0 and (has_cluster_format or entry.events > 0)
 
 
 def _nothing_to_read_message(sources: Sequence[str], problems: list[str]) -> str:
-    reasons = "\n".join(problems) or f"{', '.join(sources)}: {_UNKNOWN}"
+    reasons = "\n".join(problems) or f"{', '.join(sources)}: {_NOTHING_READABLE}"
     return f"{reasons}\nGive a bundle of hb_report or crm report, a node's folder, a log, or an output of crm_mon."

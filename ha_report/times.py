@@ -46,8 +46,8 @@ def parse_time(text: str, now: datetime, zone: tzinfo) -> datetime:
     local = now.astimezone(zone)
     if text in ("now", "0"):
         return local
-    if found := re.fullmatch(_AGO, text):
-        return _ago(local, int(found["number"]), found["unit"], text)
+    if match := re.fullmatch(_AGO, text):
+        return _time_ago(local, int(match["number"]), match["unit"], text)
     if text.startswith("@") and text[1:].isdigit():
         return datetime.fromtimestamp(int(text[1:]), timezone.utc).astimezone(zone)
     if text.startswith("cts:"):
@@ -60,7 +60,7 @@ def is_time_of_day(text: str) -> bool:
     return re.fullmatch(_TIME_OF_DAY, text.strip()) is not None
 
 
-def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
+def _time_ago(now: datetime, number: int, unit: str, text: str) -> datetime:
     """Return the time `number` units before `now`; hours and smaller units count elapsed time, also across DST."""
     from dateutil.relativedelta import relativedelta  # noqa: PLC0415 - only for --from and --to
 
@@ -75,8 +75,8 @@ def _ago(now: datetime, number: int, unit: str, text: str) -> datetime:
 def _parse_absolute(text: str, now: datetime) -> datetime:
     from dateutil import parser  # noqa: PLC0415 - only for --from and --to
 
-    found = re.search(_AMBIGUOUS_DATE, text)
-    if found and int(found["one"]) <= MONTHS and int(found["other"]) <= MONTHS and found["one"] != found["other"]:
+    match = re.search(_AMBIGUOUS_DATE, text)
+    if match and int(match["one"]) <= MONTHS and int(match["other"]) <= MONTHS and match["one"] != match["other"]:
         raise ValueError(f"{text!r} is ambiguous; write the year first, as in 2007/9/5")
     if text.isdigit() and len(text) < len("20070905"):
         raise ValueError(f"{text!r} needs a unit, such as 2d (days ago) or 10M (minutes ago)")
@@ -150,10 +150,10 @@ def _unpickle_time_word(time_us: int, dated: bool) -> TimeWord:
 @lru_cache(maxsize=64)  # a log that jumps by an hour is tried in 15 zones, and dateutil keeps 8
 def named_zone(name: str) -> tzinfo | None:
     """Return the zone that `name` means: "Asia/Tokyo", "UTC", "+09:00"; None where there is none."""
-    found = re.match(r"([+-])(\d\d):?(\d\d)$", name)
-    if found:
-        offset = timedelta(hours=int(found[2]), minutes=int(found[3]))
-        return timezone(-offset if found[1] == "-" else offset) if offset < timedelta(days=1) else None
+    match = re.match(r"([+-])(\d\d):?(\d\d)$", name)
+    if match:
+        offset = timedelta(hours=int(match[2]), minutes=int(match[3]))
+        return timezone(-offset if match[1] == "-" else offset) if offset < timedelta(days=1) else None
     if not re.match(r"[A-Za-z]", name):
         return None
     from dateutil import tz  # noqa: PLC0415 - takes a hundredth of a small report

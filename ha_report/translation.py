@@ -51,8 +51,8 @@ class Phrase(str):
     @classmethod
     def joined(cls, parts: Iterable[str], gap: str = " ") -> Self:
         """Join the non-empty `parts` with `gap`."""
-        kept = tuple(part for part in parts if part)
-        return cls._create(gap.join(kept), parts=kept, gap=gap)
+        values = tuple(part for part in parts if part)
+        return cls._create(gap.join(values), parts=values, gap=gap)
 
     @classmethod
     def _create(
@@ -109,9 +109,9 @@ def words_in(texts: Iterable[object]) -> list[str]:
     return words
 
 
-def _unpickle_phrase(text: str, known: Mapping[str, Any]) -> Phrase:
+def _unpickle_phrase(text: str, attributes: Mapping[str, Any]) -> Phrase:
     """Rebuild a pickled phrase."""
-    return Phrase._create(text, **known)  # noqa: SLF001 -- pickle needs a module-level function
+    return Phrase._create(text, **attributes)  # noqa: SLF001 -- pickle needs a module-level function
 
 
 class Piece(NamedTuple):
@@ -142,10 +142,10 @@ def separator_before(before: str, piece: Piece) -> str:
 
 def translated(text: str, translate: Translate) -> str:
     """Translate a text; parts without a translation stay in English."""
-    whole = ""
+    result = ""
     for piece in pieces(text, translate):
-        whole += separator_before(whole, piece) + piece.text
-    return whole
+        result += separator_before(result, piece) + piece.text
+    return result
 
 
 def _fill_translation(template: str, words: Mapping[str, Any], translate: Translate) -> str:
@@ -163,17 +163,17 @@ def filled(template: str, words: Mapping[str, Any], fallback: str = MISSING_VALU
         pieces = [*_split_template(template)]
         pieces[1::2] = [_placeholder_value(name, None, words, fallback)[0] for name in pieces[1::2]]
         return "".join(pieces)
-    kept: list[tuple[str, bool]] = []  # each value, and whether it is a default that may contain placeholders
+    values: list[tuple[str, bool]] = []  # each value, and whether it is a default that may contain placeholders
 
-    def keep(found: re.Match[str]) -> str:
-        kept.append(_placeholder_value(found[1], found[2], words, fallback))
-        return f"\0{len(kept) - 1}\0"
+    def to_marker(match: re.Match[str]) -> str:
+        values.append(_placeholder_value(match[1], match[2], words, fallback))
+        return f"\0{len(values) - 1}\0"
 
     while _PLACEHOLDER.search(template):
-        template = _PLACEHOLDER.sub(keep, template)
-    text = _expand_markers(template, kept)
+        template = _PLACEHOLDER.sub(to_marker, template)
+    text = _expand_markers(template, values)
     # An empty default leaves two spaces in a row.
-    return re.sub(" +", " ", text).rstrip() if ("", True) in kept else text
+    return re.sub(" +", " ", text).rstrip() if ("", True) in values else text
 
 
 @lru_cache(maxsize=1024)
@@ -190,9 +190,9 @@ def _placeholder_value(name: str, default: str | None, words: Mapping[str, Any],
     return (default, True) if default is not None else (fallback.replace("{name}", name), False)
 
 
-def _expand_markers(text: str, kept: list[tuple[str, bool]]) -> str:
-    def put(found: re.Match[str]) -> str:
-        inner, is_template = kept[int(found[1])]
-        return _expand_markers(inner, kept) if is_template else inner
+def _expand_markers(text: str, values: list[tuple[str, bool]]) -> str:
+    def expand(match: re.Match[str]) -> str:
+        inner, is_template = values[int(match[1])]
+        return _expand_markers(inner, values) if is_template else inner
 
-    return _VALUE_MARKER.sub(put, text)
+    return _VALUE_MARKER.sub(expand, text)

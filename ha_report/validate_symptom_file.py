@@ -41,21 +41,21 @@ def check(file: SymptomFile, *, speed: bool = True) -> SymptomFileCheck:
     """Validate a file together with the symptoms in use; `speed` also times its regexes on long lines."""
     if mistakes := file.mistakes():
         return SymptomFileCheck(mistakes, [])
-    checked = SymptomFileCheck([], [], len(file.symptoms))
+    result = SymptomFileCheck([], [], len(file.symptoms))
     with using_files(() if file.is_built_in else (*active_site().files, (file.name, file.data))):
         for number, row in enumerate(file.symptoms):
-            found = [*_slow_regex_errors(row)] if speed else []
-            found = found or [
+            errors = [*_slow_regex_errors(row)] if speed else []
+            errors = errors or [
                 *_id_errors(row, built_in=file.is_built_in),
                 *_example_errors(row),
                 *_placeholder_errors(row),
             ]
             notes = () if file.is_built_in else _notes(row)
-            for remarks, messages in ((checked.mistakes, found), (checked.notes, notes)):
+            for remarks, messages in ((result.mistakes, errors), (result.notes, notes)):
                 remarks.extend(
-                    file.remark(("symptom", number, *place), f"{row.id}: {words}") for place, words in messages
+                    file.remark(("symptom", number, *key_path), f"{row.id}: {words}") for key_path, words in messages
                 )
-    return checked
+    return result
 
 
 def _slow_regex_errors(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
@@ -83,8 +83,8 @@ def _indexed_fields(row: Symptom) -> list[object]:
 
 def _example_errors(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
     for number, line in enumerate(row.examples):
-        if (found := _matching_symptom_id(row, line)) != row.id:
-            yield ("examples", number), _mismatch_reason(row, line, found)
+        if (matched_id := _matching_symptom_id(row, line)) != row.id:
+            yield ("examples", number), _mismatch_reason(row, line, matched_id)
     for number, line in enumerate(row.near_misses):
         if _matching_symptom_id(row, line) == row.id:
             yield ("near_misses", number), "the row matches this near miss"
@@ -103,49 +103,53 @@ def _matching_symptom_id(row: Symptom, line: str) -> str | None:
     if row.agents:
         operation, rc = next(iter(row.operations), None), next(iter(row.rcs), None)
         texts = [LineReader().read(line).message, line]
-        found = symptom_in_messages(row.agents[0].replace("*", "x"), texts, operation, rc)
-        return found.symptom.id if found else None
-    read = LineReader().read(line)
-    match = symptom_of(read.program, read.message)
+        agent_match = symptom_in_messages(row.agents[0].replace("*", "x"), texts, operation, rc)
+        return agent_match.symptom.id if agent_match else None
+    parsed = LineReader().read(line)
+    match = symptom_of(parsed.program, parsed.message)
     return match[0].id if match else None
 
 
-def _mismatch_reason(row: Symptom, line: str, found: str | None) -> str:
-    read = LineReader().read(line)
-    if not (row.search(read.message) or (row.agents and row.search(line))):
-        return f"regex does not match the message of this example, {read.message!r}"
-    if row.programs and read.program not in (None, *row.programs):
-        return f"this example is a line of {read.program}, which is not in programs"
-    return f"the row {found} comes first for this example" if found else "the row is not found in this example"
+def _mismatch_reason(row: Symptom, line: str, matched_id: str | None) -> str:
+    parsed = LineReader().read(line)
+    if not (row.search(parsed.message) or (row.agents and row.search(line))):
+        return f"regex does not match the message of this example, {parsed.message!r}"
+    if row.programs and parsed.program not in (None, *row.programs):
+        return f"this example is a line of {parsed.program}, which is not in programs"
+    return (
+        f"the row {matched_id} comes first for this example" if matched_id else "the row is not found in this example"
+    )
 
 
 def _placeholder_errors(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
-    for place, text in _texts(row):
-        known = dict.fromkeys(_known_placeholders(row, place), "x")
+    for key_path, text in _texts(row):
+        placeholders = dict.fromkeys(_known_placeholders(row, key_path), "x")
         names = _PLACEHOLDER.findall(text)
         if text in row.sentences and "{" in (fill_template(text, dict.fromkeys(names, "x")) or ""):
-            yield place, "a { does not begin a name such as {node} or {node|the node}"
-        elif not row.agents and fill_template(text, known) is None:  # an agent's row also has the resource's parameters
-            name = next(name for name in names if name not in known)
-            yield place, f"nothing fills {{{name}}}{did_you_mean(name, [*known])}"
+            yield key_path, "a { does not begin a name such as {node} or {node|the node}"
+        elif (
+            not row.agents and fill_template(text, placeholders) is None
+        ):  # an agent's row also has the resource's parameters
+            name = next(name for name in names if name not in placeholders)
+            yield key_path, f"nothing fills {{{name}}}{did_you_mean(name, [*placeholders])}"
 
 
 def _notes(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
     if any(other.id == row.id for other in built_in_symptoms()):
         yield ("id",), "replaces the built-in row with this id"
     noted: set[str] = set()
-    for place, text in _texts(row) if row.agents else ():
-        known = _known_placeholders(row, place)
-        for name in (name for name in _PLACEHOLDER.findall(text) if name not in known | noted):
-            yield place, f"{{{name}}} is taken for a parameter of the resource{did_you_mean(name, [*known])}"
+    for key_path, text in _texts(row) if row.agents else ():
+        placeholders = _known_placeholders(row, key_path)
+        for name in (name for name in _PLACEHOLDER.findall(text) if name not in placeholders | noted):
+            yield key_path, f"{{{name}}} is taken for a parameter of the resource{did_you_mean(name, [*placeholders])}"
             noted.add(name)
 
 
-def _known_placeholders(row: Symptom, place: KeyPath) -> set[str]:
+def _known_placeholders(row: Symptom, key_path: KeyPath) -> set[str]:
     """Return the placeholders available to a text; a candidate's texts can also use the values that confirmed it."""
     groups = {*row.pattern.groupindex, *(["subject"] if row.subject else [])}
-    if len(place) > 2 and isinstance(place[1], int) and place[2] in ("title", "cause", "fix"):  # noqa: PLR2004
-        candidate = row.candidates[place[1]]
+    if len(key_path) > 2 and isinstance(key_path[1], int) and key_path[2] in ("title", "cause", "fix"):  # noqa: PLR2004
+        candidate = row.candidates[key_path[1]]
         groups |= {*candidate.pattern.groupindex, *(TESTS[candidate.test].names if candidate.test else ())}
     if row.agents:
         return {*AGENT_PLACEHOLDERS, *(_GROUP_NUMBER.sub("", group) for group in groups)}
@@ -160,10 +164,10 @@ def _texts(row: Symptom) -> Iterator[tuple[KeyPath, str]]:
     yield from ((("title",), row.title), (("cause",), row.cause))
     for key, steps in (("remedy", row.remedy), ("verify", row.verify)):
         yield from (((key, number), _text_of(step)) for number, step in enumerate(steps))
-    for at, candidate in enumerate(row.candidates):
-        yield from ((("candidates", at, key), getattr(candidate, key)) for key in ("say", "title", "cause"))
+    for index, candidate in enumerate(row.candidates):
+        yield from ((("candidates", index, key), getattr(candidate, key)) for key in ("say", "title", "cause"))
         for key, steps in (("fix", candidate.fix), ("check", candidate.check)):
-            yield from ((("candidates", at, key, number), _text_of(step)) for number, step in enumerate(steps))
+            yield from ((("candidates", index, key, number), _text_of(step)) for number, step in enumerate(steps))
 
 
 def _text_of(step: Step) -> str:

@@ -41,7 +41,7 @@ class Layout:
     # For single-node collectors: regexes for the file with the host name, and for the name in that file.
     node: tuple[str, str] | None = None
     folder: str | None = None  # regex for the name of the bundle's directory
-    signs: tuple[str, ...] = ()  # top-level directories that may precede the marker in an archive
+    early_folders: tuple[str, ...] = ()  # top-level directories that may precede the marker in an archive
 
     def kind_of(self, path: str) -> str:
         """Return the kind of a path relative to the bundle's directory."""

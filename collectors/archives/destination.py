@@ -25,7 +25,7 @@ def archive_of(dest: Path, ending: str) -> Path:
 
 
 def check_name(dest: Path) -> None:
-    """Raise DestinationInTheWay unless a new directory can have the name of `dest`."""
+    """Raise DestinationExists unless a new directory can have the name of `dest`."""
     if dest.name in ("", ".", "..") or not dest.name.isprintable():
         raise DestinationExists(
             f"{str(dest)!r} cannot be the name of a bundle, which needs a new folder.\nGive a name, such as {dest / 'incident'}."
@@ -33,23 +33,23 @@ def check_name(dest: Path) -> None:
 
 
 def check(dest: Path, archive: Path | None, *, force: bool) -> None:
-    """Raise DestinationInTheWay unless a bundle may be written to `dest`, and its archive to `archive`."""
+    """Raise DestinationExists unless a bundle may be written to `dest`, and its archive to `archive`."""
     refuse_links(dest, archive)
     if dest.exists() and not dest.is_dir():
         raise DestinationExists(f"{dest} exists and is not a folder.\nChoose another name for the bundle.")
-    if found := foreign_file(dest):
+    if foreign_name := foreign_file(dest):
         raise DestinationExists(
-            f"{dest} contains files that ha-report did not create ({found}), so it is not replaced, not even by -Z/--force.\n"
+            f"{dest} contains files that ha-report did not create ({foreign_name}), so it is not replaced, not even by -Z/--force.\n"
             "Choose another name for the bundle."
         )
     if not force and (dest.exists() and any(dest.iterdir())):
         raise DestinationExists(
             f"{dest} already contains a bundle.\nChoose another name, or replace it with -Z/--force."
         )
-    if archive and archive.exists() and not (force and is_ours(archive, dest.name)):
+    if archive and archive.exists() and not (force and is_bundle_archive(archive, dest.name)):
         raise DestinationExists(
             f"{archive} already exists.\nRemove it, choose another name for the bundle"
-            + (", or replace it with -Z/--force." if is_ours(archive, dest.name) else ".")
+            + (", or replace it with -Z/--force." if is_bundle_archive(archive, dest.name) else ".")
         )
 
 
@@ -65,7 +65,7 @@ def foreign_file(dest: Path) -> str | None:
     )
 
 
-def is_ours(archive: Path, name: str) -> bool:
+def is_bundle_archive(archive: Path, name: str) -> bool:
     """Return whether `archive` is that of a bundle called `name`, by its first member."""
     with suppress(*DECOMPRESSION_ERRORS, tarfile.TarError):
         with open_decompressed(archive, whole=False) as plain, tarfile.open(fileobj=plain, mode="r|") as tar:
@@ -81,11 +81,11 @@ def staging(dest: Path) -> Iterator[Path]:
         dest.parent.mkdir(parents=True, exist_ok=True)
         folder = Path(tempfile.mkdtemp(prefix=f".{dest.name[:80]}-", dir=dest.parent))
     except OSError as error:
-        raise cannot_write(dest, error) from error
+        raise write_error(dest, error) from error
     try:
         yield folder
     except OSError as error:
-        raise cannot_write(dest, error) from error
+        raise write_error(dest, error) from error
     finally:
         shutil.rmtree(folder, ignore_errors=True)
 
@@ -98,19 +98,19 @@ def move_into_place(folder: Path, dest: Path) -> None:
         else:
             folder.rename(dest)
     except OSError as error:
-        raise cannot_write(dest, error) from error
+        raise write_error(dest, error) from error
 
 
 def copy_bundle(source: Path, folder: Path, leave: Collection[str]) -> None:
     """Copy the files of `source` to `folder`, except those named in `leave`."""
-    for here, _, files in os.walk(source):
-        inside = Path(here).relative_to(source)
-        (folder / inside).mkdir(mode=0o700, exist_ok=True)
+    for directory, _, files in os.walk(source):
+        relative_path = Path(directory).relative_to(source)
+        (folder / relative_path).mkdir(mode=0o700, exist_ok=True)
         for name in files:
-            if str(inside / name) not in leave:
-                shutil.copy2(Path(here, name), folder / inside / name)
+            if str(relative_path / name) not in leave:
+                shutil.copy2(Path(directory, name), folder / relative_path / name)
 
 
-def cannot_write(dest: Path, error: OSError) -> UserError:
+def write_error(dest: Path, error: OSError) -> UserError:
     """Return the error for the user when `dest` cannot be written."""
     return UserError(f"{dest} could not be written: {error.strerror or error}.\nChoose another place for the bundle.")

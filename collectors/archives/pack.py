@@ -16,14 +16,14 @@ from queue import SimpleQueue
 from threading import Event
 from typing import Any, BinaryIO, cast
 
-from collectors.archives.destination import REPORT_FILES, cannot_write
+from collectors.archives.destination import REPORT_FILES, write_error
 from ha_report.errors import UserError
 from ha_report.files import bundle_format
 from ha_report.files.destination import atomic_file, create_private_file
 from ha_report.files.zstandard import zstd
 
 XZ_PRESET = 2  # of logs, 9 saves a tenth and takes five times as long
-_BY_SUFFIX = {".gz": "gzip", ".bz2": "bzip2", ".xz": "xz", ".zst": "zstd"}
+_COMPRESSION_BY_SUFFIX = {".gz": "gzip", ".bz2": "bzip2", ".xz": "xz", ".zst": "zstd"}
 _WRITERS: dict[str | None, Callable[[BinaryIO], Any]] = {
     "gzip": lambda file: gzip.GzipFile("", "wb", 6, file, mtime=0),  # reproducible output
     "bzip2": partial(bz2.BZ2File, mode="wb"),
@@ -41,16 +41,16 @@ def compressing(file: BinaryIO, compression: str | None) -> AbstractContextManag
 def pack(dest: Path, archive: Path) -> None:
     """Write the archive of the bundle `dest`, the manifest first; an incomplete one is removed."""
     try:
-        with _writing(atomic_file(archive), _BY_SUFFIX.get(archive.suffix)) as tar:
-            _add(tar, dest.iterdir(), f"{dest.name}/")
+        with _open_tar(atomic_file(archive), _COMPRESSION_BY_SUFFIX.get(archive.suffix)) as tar:
+            _add_paths(tar, dest.iterdir(), f"{dest.name}/")
     except OSError as error:
-        raise cannot_write(archive, error) from error
+        raise write_error(archive, error) from error
 
 
 def pack_folder(folder: Path, archive: Path, compression: str | None) -> None:
     """Write a new archive of the files in `folder`."""
-    with _writing(create_private_file(archive), compression) as tar:
-        _add(tar, folder.iterdir(), "")
+    with _open_tar(create_private_file(archive), compression) as tar:
+        _add_paths(tar, folder.iterdir(), "")
 
 
 class BackgroundPacker:
@@ -59,25 +59,27 @@ class BackgroundPacker:
     def __init__(self, folder: Path, dest: Path, archive: Path) -> None:
         """Begin to pack what is in `folder`, which will be the bundle `dest`."""
         self._dest, self._archive = dest, archive
-        self._was_read, self._dropped = Event(), Event()
+        self._folder_was_read, self._dropped = Event(), Event()
         self._should_finish: SimpleQueue[bool] = SimpleQueue()
         self._pool = ThreadPoolExecutor(1)
-        self._packed = self._pool.submit(self._pack, folder)
+        self._future = self._pool.submit(self._pack, folder)
 
     def wait(self) -> None:
         """Wait until the directory has been read, so that it may be moved."""
-        self._was_read.wait()
+        self._folder_was_read.wait()
 
     def finish(self) -> None:
         """Add the report, which is in the bundle now, and give the archive its name."""
         self._should_finish.put(True)
         try:
-            self._packed.result()
+            self._future.result()
         except OSError as error:
-            earlier = f"; {self._archive} still holds the previous bundle" if self._archive.exists() else ""
+            previous_bundle_note = (
+                f"; {self._archive} still holds the previous bundle" if self._archive.exists() else ""
+            )
             raise UserError(
                 f"{self._archive} could not be written: {error.strerror or error}.\n"
-                f"{self._dest} is complete{earlier}. Free some space, and archive that folder yourself."
+                f"{self._dest} is complete{previous_bundle_note}. Free some space, and archive that folder yourself."
             ) from error
 
     def drop(self) -> None:
@@ -89,21 +91,28 @@ class BackgroundPacker:
     def _pack(self, folder: Path) -> None:
         prefix = f"{self._dest.name}/"
         try:
-            with suppress(_Dropped), _writing(atomic_file(self._archive), _BY_SUFFIX[self._archive.suffix]) as tar:
-                _add(tar, [path for path in folder.iterdir() if path.name not in REPORT_FILES], prefix, self._dropped)
-                self._was_read.set()
+            with (
+                suppress(_Dropped),
+                _open_tar(atomic_file(self._archive), _COMPRESSION_BY_SUFFIX[self._archive.suffix]) as tar,
+            ):
+                _add_paths(
+                    tar, [path for path in folder.iterdir() if path.name not in REPORT_FILES], prefix, self._dropped
+                )
+                self._folder_was_read.set()
                 if not self._should_finish.get():
                     raise _Dropped
-                _add(tar, [path for path in self._dest.iterdir() if path.name in REPORT_FILES], prefix, self._dropped)
+                _add_paths(
+                    tar, [path for path in self._dest.iterdir() if path.name in REPORT_FILES], prefix, self._dropped
+                )
         finally:
-            self._was_read.set()
+            self._folder_was_read.set()
 
 
 class _Dropped(Exception):
     """`drop` was called."""
 
 
-def _add(tar: tarfile.TarFile, paths: Iterable[Path], prefix: str, dropped: Event | None = None) -> None:
+def _add_paths(tar: tarfile.TarFile, paths: Iterable[Path], prefix: str, dropped: Event | None = None) -> None:
     """Add files and directories under `prefix`, without their owners and with the manifest first."""
 
     def strip_owner(member: tarfile.TarInfo) -> tarfile.TarInfo:
@@ -118,6 +127,6 @@ def _add(tar: tarfile.TarFile, paths: Iterable[Path], prefix: str, dropped: Even
 
 
 @contextmanager
-def _writing(new: AbstractContextManager[BinaryIO], compression: str | None) -> Iterator[tarfile.TarFile]:
-    with new as file, compressing(file, compression) as packed, tarfile.open(fileobj=packed, mode="w") as tar:
+def _open_tar(new_file: AbstractContextManager[BinaryIO], compression: str | None) -> Iterator[tarfile.TarFile]:
+    with new_file as file, compressing(file, compression) as packed, tarfile.open(fileobj=packed, mode="w") as tar:
         yield tar

@@ -8,12 +8,12 @@ from ha_report.files.compression import DECOMPRESSION_ERRORS, compression_of, de
 
 BLOCK = 512  # tar's block size
 HEAD_BYTES = 1 << 20  # enough for is_archive: bzip2 yields nothing before its first block, up to 900 kB
-_OFFICE = (b"[Content_Types].xml", b"mimetype")  # first members of documents, which are zip archives, too
+_OFFICE_MEMBERS = (b"[Content_Types].xml", b"mimetype")  # first members of documents, which are zip archives, too
 
 
 def is_zip(head: bytes) -> bool:
     """Return whether a file that begins with `head` is a zip archive, and not a document of an office program."""
-    return head.startswith(b"PK\x03\x04") and not head[30:].startswith(_OFFICE)
+    return head.startswith(b"PK\x03\x04") and not head[30:].startswith(_OFFICE_MEMBERS)
 
 
 def is_archive(head: bytes) -> bool:

@@ -20,7 +20,7 @@ from ha_report.files.safe_regex import lazy_compile
 
 MAX_LINKS = 40  # in a chain of symbolic links, as in Linux
 SHOWN_CHARACTERS = 200  # of a refused name, which can be as long as HEADER_BYTES
-_UNUSUAL = lazy_compile(r"/(?:\.{0,2}/|\.\.?$)")  # in a path with a slash before it
+_NON_CANONICAL_PATH = lazy_compile(r"/(?:\.{0,2}/|\.\.?$)")  # in a path with a slash before it
 # OS errors caused by invalid or conflicting member names.
 NAME_ERRORS = (errno.ENAMETOOLONG, errno.EEXIST, errno.ENOTDIR, errno.EISDIR, errno.ELOOP, errno.EINVAL, errno.EILSEQ,
             errno.ENOENT, errno.EPERM, errno.EMLINK)  # fmt: skip
@@ -70,7 +70,7 @@ class Unpacker(ABC):
     links: dict[Path, tuple[str, str]] = field(default_factory=dict)  # path -> name and target; created last
     refused: list[RefusedMember] = field(default_factory=list)
     unwanted: int = 0  # members
-    tops: set[str] = field(default_factory=set)  # first parts of the paths that were not wanted
+    skipped_top_entries: set[str] = field(default_factory=set)  # first parts of the paths that were not wanted
     cut: Path | None = None
     dangling: dict[str, str] = field(default_factory=dict)
     folders: dict[tuple[str, ...], Path] = field(default_factory=dict)  # those created so far; they are never replaced
@@ -81,7 +81,7 @@ class Unpacker(ABC):
         try:
             for archive, member in self.headers():
                 if self.is_wanted(member.name, is_folder=member.isdir()):
-                    self.take(archive, member)
+                    self.unpack_member(archive, member)
         except (tarfile.TarError, StopUnpacking) as error:
             damage = str(error)
         damage = self.source.defect or damage
@@ -89,21 +89,25 @@ class Unpacker(ABC):
             self.make_link(destination, name, target)
         for destination, (name, target) in self.links.items():
             self.check_link(destination, name, target)
-        inside = list(self.into.iterdir())
-        is_alone = len(inside) == 1 and self.tops <= {inside[0].name}
-        top = inside[0] if is_alone and inside[0].is_dir() and not inside[0].is_symlink() else self.into
+        top_entries = list(self.into.iterdir())
+        has_single_top = len(top_entries) == 1 and self.skipped_top_entries <= {top_entries[0].name}
+        top = (
+            top_entries[0]
+            if has_single_top and top_entries[0].is_dir() and not top_entries[0].is_symlink()
+            else self.into
+        )
         names = list(self.members.values())
         return UnpackResult(top, names, self.refused, damage and self.describe_damage(damage), self.cut, self.dangling)
 
     def is_wanted(self, name: str, *, is_folder: bool) -> bool:
         """Return whether to process a member; unusual names always pass, so that they are checked and reported."""
         path = name.removeprefix("./")
-        if self.wants is None or not path.isprintable() or _UNUSUAL.search(f"/{path}"):
+        if self.wants is None or not path.isprintable() or _NON_CANONICAL_PATH.search(f"/{path}"):
             return True
         if self.wants(path.removesuffix("/") + "/" if is_folder else path):
             return True
         self.unwanted += 1
-        self.tops.add(path.partition("/")[0])
+        self.skipped_top_entries.add(path.partition("/")[0])
         return False
 
     def describe_damage(self, damage: str) -> str:
@@ -122,19 +126,19 @@ class Unpacker(ABC):
     def contents(self, archive: Any, member: tarfile.TarInfo) -> Iterator[bytes]:
         """Yield the contents of `member`, which `headers` has just yielded."""
 
-    def take(self, archive: Any, member: tarfile.TarInfo) -> None:
+    def unpack_member(self, archive: Any, member: tarfile.TarInfo) -> None:
         """Unpack a member, or note why it is refused."""
         try:
             parts = self.parts_of(member.name)
             if member.isdir():
-                self.folder(parts)
+                self.ensure_folder(parts)
                 return
-            destination = self.folder(parts[:-1]).joinpath(*parts[-1:])
+            destination = self.ensure_folder(parts[:-1]).joinpath(*parts[-1:])
             self.remove_earlier(destination)
             if member.issym():
                 self.links[destination] = member.name, member.linkname
             elif member.islnk():
-                self.link_hard(destination, member.name, member.linkname)
+                self.make_hard_link(destination, member.name, member.linkname)
             else:
                 self.write(archive, member, destination)
         except Refused as why:
@@ -155,28 +159,28 @@ class Unpacker(ABC):
         if not name.isprintable() and any(unicodedata.category(character) == "Cc" for character in name):
             raise Refused("its name has control characters")
         # Escape bytes that are not UTF-8, so that outputs can encode the name.
-        spelled = name.encode("utf-8", "surrogateescape").decode("utf-8", "backslashreplace")
-        parts = PurePosixPath(spelled).parts
+        escaped = name.encode("utf-8", "surrogateescape").decode("utf-8", "backslashreplace")
+        parts = PurePosixPath(escaped).parts
         if ".." in parts:
             raise Refused("its path points outside the archive")
         if len(parts) > self.limits.depth:
             raise BeyondLimit(f"it is nested deeper than {self.limits.depth} folders")
         return parts
 
-    def folder(self, parts: tuple[str, ...]) -> Path:
+    def ensure_folder(self, parts: tuple[str, ...]) -> Path:
         """Return the directory `parts`, made if need be."""
         if parts in self.folders:
             return self.folders[parts]
-        here = self.into
+        current = self.into
         for part in parts:
-            here = here / part
+            current = current / part
             try:
-                here.mkdir(mode=0o700)
+                current.mkdir(mode=0o700)
             except FileExistsError:
-                if here.is_symlink() or not here.is_dir():
+                if current.is_symlink() or not current.is_dir():
                     raise Refused("a file is in the place of its parent folder") from None
-        self.folders[parts] = here
-        return here
+        self.folders[parts] = current
+        return current
 
     def remove_earlier(self, destination: Path) -> None:
         """Remove an earlier member at `destination`: in a tar the last one counts."""
@@ -187,7 +191,7 @@ class Unpacker(ABC):
         if earlier:
             self.refuse(earlier, "a later member of the same name replaces it")
 
-    def link_hard(self, destination: Path, name: str, target: str) -> None:
+    def make_hard_link(self, destination: Path, name: str, target: str) -> None:
         """Make a hard link to an earlier member."""
         original = self.into.joinpath(*self.parts_of(target))
         if original not in self.members:
@@ -201,7 +205,7 @@ class Unpacker(ABC):
         if not member.isfile():
             raise Refused(f"it is not a file, folder or link (type {member.type!r})")
         if member.issparse():
-            if why := self.source.excess(member.size):
+            if why := self.source.exceeded_limit(member.size):
                 raise BeyondLimit(f"it is sparse, and with it {why}")
             self.source.holes += member.size
         # Ignore the owner and mode, so that an untrusted archive cannot create a setuid program.
@@ -221,8 +225,8 @@ class Unpacker(ABC):
             os.utime(descriptor, (mtime, mtime))
         except (OverflowError, ValueError, OSError):
             # The time is invalid, such as NaN.  Fall back to the archive's modification time.
-            packed = os.fstat(self.source.file.fileno()).st_mtime
-            os.utime(descriptor, (packed, packed))
+            archive_mtime = os.fstat(self.source.file.fileno()).st_mtime
+            os.utime(descriptor, (archive_mtime, archive_mtime))
 
     def make_link(self, destination: Path, name: str, target: str) -> None:
         """Make a symbolic link."""
@@ -250,21 +254,21 @@ class Unpacker(ABC):
         The link is resolved step by step, without touching anything outside the directory.  os.path.realpath would
         follow a chain of any length.
         """
-        root, here = str(self.into), str(link.parent)
+        root, current = str(self.into), str(link.parent)
         steps, links = _target_parts(str(link)), 1
         while steps:
             step = steps.pop()
             if step == "/":
                 return "points outside the archive"
-            here = os.path.dirname(here) if step == ".." else f"{here}/{step}"  # noqa: PTH120 - many times as fast
-            if here != root and not here.startswith(f"{root}/"):
+            current = os.path.dirname(current) if step == ".." else f"{current}/{step}"  # noqa: PTH120 - many times as fast
+            if current != root and not current.startswith(f"{root}/"):
                 return "points outside the archive"
-            more = _target_parts(here)
-            if more and (links := links + 1) > MAX_LINKS:
+            target_parts = _target_parts(current)
+            if target_parts and (links := links + 1) > MAX_LINKS:
                 return "leads nowhere"
-            steps += more
-            here = os.path.dirname(here) if more else here  # noqa: PTH120
-        end = Path(here)
+            steps += target_parts
+            current = os.path.dirname(current) if target_parts else current  # noqa: PTH120
+        end = Path(current)
         if not end.exists():
             return "leads nowhere"
         return "points to one of its own parent folders" if link.is_relative_to(end) else None

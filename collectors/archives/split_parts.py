@@ -13,7 +13,7 @@ from collectors.archives.recognise import BLOCK, HEAD_BYTES, is_archive
 from ha_report.files.compression import compression_of
 from ha_report.files.safe_regex import lazy_compile
 
-_FIRST = lazy_compile(r"(?P<stem>.*\D)(?P<digits>0+[01])|(?P<stem_of_letters>.+)aa", re.DOTALL)
+_FIRST_PART_NAME = lazy_compile(r"(?P<stem>.*\D)(?P<digits>0+[01])|(?P<stem_of_letters>.+)aa", re.DOTALL)
 
 
 class ArchiveParts(NamedTuple):
@@ -25,7 +25,7 @@ class ArchiveParts(NamedTuple):
 
 def parts_of(first: Path) -> ArchiveParts | None:
     """Return the parts of the archive that begins in `first`; None if it is not the first of several."""
-    match = _FIRST.fullmatch(first.name)
+    match = _FIRST_PART_NAME.fullmatch(first.name)
     if match is None:
         return None
     stem = match["stem"] or match["stem_of_letters"]
@@ -35,17 +35,17 @@ def parts_of(first: Path) -> ArchiveParts | None:
     if len(paths) < 2 or paths[0] != first or not _continues(first, paths[1]) or not is_archive(_head(paths)):  # noqa: PLR2004
         return None
     numbers = [int(path.name[len(stem) :]) if match["digits"] else _letter_suffix_number(path.name) for path in paths]
-    whole = sum(number - numbers[0] == index for index, number in enumerate(numbers))
-    return ArchiveParts(paths[:whole], paths[whole:])
+    contiguous_count = sum(number - numbers[0] == index for index, number in enumerate(numbers))
+    return ArchiveParts(paths[:contiguous_count], paths[contiguous_count:])
 
 
 def join(parts: ArchiveParts, into: Path) -> Path:
     """Write the archive to the new file `into`, and return that."""
     into.parent.mkdir(parents=True, exist_ok=True)
-    with into.open("xb") as whole:
+    with into.open("xb") as output:
         for path in parts.paths:
             with path.open("rb") as part:
-                shutil.copyfileobj(part, whole)
+                shutil.copyfileobj(part, output)
     return into
 
 

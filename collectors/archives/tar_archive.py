@@ -26,10 +26,10 @@ SKIP_LIMIT_FACTOR = 10  # skipped members use no disk, so their limit is this ma
 CHUNK_BYTES = 1 << 20
 TRAILING_BYTES = 1 << 16  # checked after the end marker: tar pads to 10 KB, tapes to 64 KB
 # Errors that tarfile raises on a crafted header, besides its own.
-HEADER_DEFECTS = (ValueError, LookupError, OverflowError, RecursionError)
+HEADER_ERRORS = (ValueError, LookupError, OverflowError, RecursionError)
 _READ_BYTES = 1 << 16
-_LONGEST_EXTENSION = 1 << 13  # longer names and pax records are left to tarfile
-_WITHOUT_CONTENTS = (tarfile.DIRTYPE, tarfile.SYMTYPE, tarfile.LNKTYPE)
+_MAX_EXTENDED_HEADER_BYTES = 1 << 13  # longer names and pax records are left to tarfile
+_TYPES_WITHOUT_CONTENTS = (tarfile.DIRTYPE, tarfile.SYMTYPE, tarfile.LNKTYPE)
 _PAX_PATH = lazy_compile(rb"^(\d+) path=(.*)\n", re.MULTILINE)
 _OCTAL = lazy_compile(rb"([0-7]+)[ \0]*")
 
@@ -68,7 +68,7 @@ class TarUnpacker(Unpacker):
                     cast("Any", tar).members.clear()  # tarfile keeps all: much memory for a bomb of empty files
                     yield tar, member
                     self.skip_unwanted(tar, stream)
-        except HEADER_DEFECTS as error:
+        except HEADER_ERRORS as error:
             raise StopUnpacking("a header is damaged") from error
 
     def skip_unwanted(self, tar: tarfile.TarFile, stream: TarStream) -> None:
@@ -97,16 +97,16 @@ class TarUnpacker(Unpacker):
     def contents(self, archive: tarfile.TarFile, member: tarfile.TarInfo) -> Iterator[bytes]:
         """Yield the contents of `member`, the header of which was the last thing read from `archive`."""
         if member.issparse():
-            holes_filled = cast("BinaryIO", archive.extractfile(member))
-            while data := holes_filled.read(CHUNK_BYTES):
+            sparse_file = cast("BinaryIO", archive.extractfile(member))
+            while data := sparse_file.read(CHUNK_BYTES):
                 yield data
             return
         # extractfile would lose the data before the damage.
-        stream, left = cast("BinaryIO", archive.fileobj), member.size
-        while left > 0:
-            data = stream.read(min(left, CHUNK_BYTES))
+        stream, bytes_left = cast("BinaryIO", archive.fileobj), member.size
+        while bytes_left > 0:
+            data = stream.read(min(bytes_left, CHUNK_BYTES))
             yield data
-            left -= len(data)
+            bytes_left -= len(data)
             if not data:
                 raise StopUnpacking("unexpected end of data")
 
@@ -151,13 +151,17 @@ class TarStream:
         self.seek(max(position - 1, self._position))  # tarfile reads that byte, to see that the contents are whole
         header, name, length = self._peek(position, BLOCK), None, BLOCK
         kind, size = header[156:157], _size(header)
-        if kind in (tarfile.XHDTYPE, tarfile.GNUTYPE_LONGNAME) and size is not None and size <= _LONGEST_EXTENSION:
+        if (
+            kind in (tarfile.XHDTYPE, tarfile.GNUTYPE_LONGNAME)
+            and size is not None
+            and size <= _MAX_EXTENDED_HEADER_BYTES
+        ):
             length += _padded_size(size) + BLOCK
             headers = self._peek(position, length)
             name = _extended_name(kind, headers[BLOCK : BLOCK + size])
             header = headers[length - BLOCK :] if name is not None else b""
             kind, size = header[156:157], _size(header)
-        if size is None or not (kind == tarfile.REGTYPE or (kind in _WITHOUT_CONTENTS and not size)):
+        if size is None or not (kind == tarfile.REGTYPE or (kind in _TYPES_WITHOUT_CONTENTS and not size)):
             return None
         text = (name or _name(header)).decode("utf-8", "surrogateescape")
         return MemberSummary(text, kind == tarfile.DIRTYPE, length + _padded_size(size))

@@ -41,7 +41,7 @@ class TarSource:
         self.position += len(data)
         if self.position > self.header_limit:
             raise StopUnpacking(f"a header is longer than {HEADER_BYTES} bytes")
-        if why := self.excess(0):
+        if why := self.exceeded_limit(0):
             raise StopUnpacking(why)
         return data
 
@@ -57,7 +57,7 @@ class TarSource:
             else self.file.tell()
         )
 
-    def excess(self, more: int) -> str | None:
+    def exceeded_limit(self, more: int) -> str | None:
         """Return the limit that `more` additional bytes would exceed, as a message; None if they fit."""
         unpacked = self.position + self.holes + more
         if unpacked > self.limits.total_bytes:

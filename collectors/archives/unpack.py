@@ -15,7 +15,7 @@ from collectors.archives.zip_archive import ZipSource, ZipUnpacker
 from ha_report.errors import UserError
 from ha_report.files.read_ahead import read_ahead
 
-NO_ROOM = (errno.ENOSPC, errno.EDQUOT)
+DISK_FULL_ERRORS = (errno.ENOSPC, errno.EDQUOT)
 
 
 def unpack(
@@ -28,11 +28,11 @@ def unpack(
     """
     into.mkdir(parents=True, exist_ok=True)
     with path.open("rb") as file, contextlib.closing(_source(path, file, limits)) as source:
-        unpacking = ZipUnpacker if isinstance(source, ZipSource) else TarUnpacker
+        unpacker_class = ZipUnpacker if isinstance(source, ZipSource) else TarUnpacker
         try:
-            return unpacking(source, into.resolve(), limits, wants).run()
+            return unpacker_class(source, into.resolve(), limits, wants).run()
         except OSError as error:
-            if error.errno in NO_ROOM:
+            if error.errno in DISK_FULL_ERRORS:
                 raise UserError(
                     f"No room to unpack {path}: {source.position} bytes of it filled the file system of {into}.\n"
                     "Set TMPDIR to a folder with more room."

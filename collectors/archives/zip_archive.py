@@ -26,7 +26,7 @@ _CUT_OFF = "the zip archive is damaged or truncated"
 _ENCRYPTED = 0x1  # flag
 _MS_DOS = 0  # the system that made a member: its names may contain backslashes
 # What zipfile raises for damaged members, and for kinds of compression that it does not know.
-_DEFECTS = (zipfile.BadZipFile, zlib.error, EOFError, ValueError, NotImplementedError, RuntimeError, LookupError)
+_ZIP_ERRORS = (zipfile.BadZipFile, zlib.error, EOFError, ValueError, NotImplementedError, RuntimeError, LookupError)
 
 
 class ZipSource(TarSource):
@@ -35,7 +35,7 @@ class ZipSource(TarSource):
     def count(self, data: bytes) -> None:
         """Count unpacked bytes; raise StopUnpacking at a limit."""
         self.position += len(data)
-        if why := self.excess(0):
+        if why := self.exceeded_limit(0):
             raise StopUnpacking(why)
 
     def compressed_bytes(self) -> int:
@@ -50,10 +50,12 @@ class ZipUnpacker(Unpacker):
 
     def headers(self) -> Iterator[tuple[Any, tarfile.TarInfo]]:
         """Yield each member with a tar-style header."""
-        self.check_count(_stated_members(self.source.file))
-        archive = _directory(self.source.file)
+        self.check_count(_declared_member_count(self.source.file))
+        archive = _open_by_central_directory(self.source.file)
         if archive is None:
-            yield from (((entry, entry.info), _as_tar_header(None, entry.info)) for entry in self.without_directory())
+            yield from (
+                ((entry, entry.info), _as_tar_header(None, entry.info)) for entry in self.entries_from_local_headers()
+            )
             return
         with archive:
             self.check_count(len(archive.infolist()))
@@ -65,9 +67,9 @@ class ZipUnpacker(Unpacker):
         if members > self.limits.members:
             raise StopUnpacking(f"the archive has more than {self.limits.members} members")
 
-    def without_directory(self) -> Iterator[LocalEntry]:
+    def entries_from_local_headers(self) -> Iterator[LocalEntry]:
         """Yield the members of a truncated archive from their local headers, then raise StopUnpacking."""
-        with contextlib.suppress(*_DEFECTS):
+        with contextlib.suppress(*_ZIP_ERRORS):
             for count, entry in enumerate(local_entries(self.source.file, self.source.count), start=1):
                 self.check_count(count)
                 yield entry
@@ -85,7 +87,7 @@ class ZipUnpacker(Unpacker):
         if isinstance(file, LocalEntry):
             try:
                 yield from file.contents
-            except _DEFECTS as error:
+            except _ZIP_ERRORS as error:
                 self.source.defect = _CUT_OFF
                 raise StopUnpacking(_CUT_OFF) from error
             return
@@ -94,14 +96,14 @@ class ZipUnpacker(Unpacker):
                 while data := stream.read1(_CHUNK_BYTES):
                     self.source.count(data)
                     yield data
-        except _DEFECTS as error:
+        except _ZIP_ERRORS as error:
             self.source.defect = f"{member.name} is damaged ({error})"
 
 
-def _stated_members(file: BinaryIO) -> int:
+def _declared_member_count(file: BinaryIO) -> int:
     """Return how many members the record at the end of the directory states; 0 if there is none.
 
-    This is checked first, since zipfile would create an object forevery member.
+    This is checked first, since zipfile would create an object for every member.
     """
     file.seek(max(file.seek(0, 2) - _END_BYTES, 0))
     tail = file.read()
@@ -112,11 +114,11 @@ def _stated_members(file: BinaryIO) -> int:
     return int.from_bytes(zip64[32:40] if zip64.startswith(b"PK\x06\x06") else tail[end + 10 : end + 12], "little")
 
 
-def _directory(file: BinaryIO) -> zipfile.ZipFile | None:
+def _open_by_central_directory(file: BinaryIO) -> zipfile.ZipFile | None:
     """Return the archive as its directory describes it; None if that is missing."""
     try:
         archive = zipfile.ZipFile(file)
-    except _DEFECTS:
+    except _ZIP_ERRORS:
         return None
     # A directory that lacks the first member belongs to a nested zip archive just before the truncation.
     return archive if any(member.header_offset == 0 for member in archive.infolist()) else None
@@ -126,7 +128,7 @@ def _as_tar_header(archive: zipfile.ZipFile | None, member: zipfile.ZipInfo) -> 
     """Convert a member's header to a TarInfo."""
     name = member.filename.replace("\\", "/") if member.create_system == _MS_DOS else member.filename
     header = tarfile.TarInfo(name)
-    header.size, header.mtime = member.file_size, _modified(member)
+    header.size, header.mtime = member.file_size, _mtime(member)
     if name.endswith("/"):
         header.type = tarfile.DIRTYPE
     elif archive and stat.S_ISLNK(member.external_attr >> 16) and member.file_size <= _LONGEST_LINK:
@@ -138,11 +140,11 @@ def _link_target(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> str:
     try:
         with archive.open(member) as stream:
             return stream.read(_LONGEST_LINK).decode("utf-8", "surrogateescape")
-    except _DEFECTS:
+    except _ZIP_ERRORS:
         return ""
 
 
-def _modified(member: zipfile.ZipInfo) -> float:
+def _mtime(member: zipfile.ZipInfo) -> float:
     """Return a member's modification time; zip stores no zone, so the local one is assumed."""
     try:
         return time.mktime((*member.date_time, 0, 0, -1))

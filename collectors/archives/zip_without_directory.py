@@ -14,7 +14,7 @@ _SIGNATURE = b"PK\x03\x04"
 _HEADER = struct.Struct("<4s2xHHHHIIIHH")
 _ENCRYPTED, _SIZES_FOLLOW, _UTF_8 = 0x1, 0x8, 0x800  # flags
 _DESCRIPTOR_BYTES = 24  # at most, of the sizes that follow a member
-_IN_ZIP64 = 0xFFFFFFFF  # in place of a size
+_ZIP64_MARKER = 0xFFFFFFFF  # in place of a size
 _CHUNK_BYTES = 1 << 16
 
 
@@ -28,7 +28,7 @@ class LocalEntry(NamedTuple):
 def local_entries(file: BinaryIO, count: Callable[[bytes], None]) -> Iterator[LocalEntry]:
     """Yield the members up to the first incomplete header; `count` is called with all unpacked data."""
     file.seek(0)
-    while info := _header(file):
+    while info := _read_header(file):
         contents = _contents(file, info, count)
         yield LocalEntry(info, contents)
         deque(contents, maxlen=0)  # skip the unread rest
@@ -39,7 +39,7 @@ def local_entries(file: BinaryIO, count: Callable[[bytes], None]) -> Iterator[Lo
             file.seek(following.rindex(_SIGNATURE) - len(following), 1)
 
 
-def _header(file: BinaryIO) -> zipfile.ZipInfo | None:
+def _read_header(file: BinaryIO) -> zipfile.ZipInfo | None:
     data = file.read(_HEADER.size)
     if len(data) < _HEADER.size or not data.startswith(_SIGNATURE):
         return None
@@ -50,7 +50,7 @@ def _header(file: BinaryIO) -> zipfile.ZipInfo | None:
     info = zipfile.ZipInfo(name.decode("utf-8" if flags & _UTF_8 else "cp437", "replace").replace("\\", "/"))
     info.date_time = ((date >> 9) + 1980, date >> 5 & 15, date & 31, time >> 11, time >> 5 & 63, (time & 31) * 2)
     info.flag_bits, info.compress_type, info.CRC = flags, method, crc
-    info.file_size, info.compress_size = _zip64_sizes(extra) if packed == _IN_ZIP64 else (size, packed)
+    info.file_size, info.compress_size = _zip64_sizes(extra) if packed == _ZIP64_MARKER else (size, packed)
     return info
 
 
@@ -64,7 +64,7 @@ def _contents(file: BinaryIO, info: zipfile.ZipInfo, count: Callable[[bytes], No
     if not is_encrypted and info.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
         raise zipfile.BadZipFile
     is_deflated = info.compress_type == zipfile.ZIP_DEFLATED and not is_encrypted
-    for data in _inflated(file) if is_deflated else _stored(file, info.compress_size):
+    for data in _inflate(file) if is_deflated else _read_stored(file, info.compress_size):
         count(data)
         crc = zlib.crc32(data, crc)
         yield data
@@ -72,7 +72,7 @@ def _contents(file: BinaryIO, info: zipfile.ZipInfo, count: Callable[[bytes], No
         raise zipfile.BadZipFile
 
 
-def _stored(file: BinaryIO, size: int) -> Iterator[bytes]:
+def _read_stored(file: BinaryIO, size: int) -> Iterator[bytes]:
     while size:
         data = file.read(min(size, _CHUNK_BYTES))
         if not data:
@@ -81,7 +81,7 @@ def _stored(file: BinaryIO, size: int) -> Iterator[bytes]:
         yield data
 
 
-def _inflated(file: BinaryIO) -> Iterator[bytes]:
+def _inflate(file: BinaryIO) -> Iterator[bytes]:
     """Decompress a deflate stream up to its end marker, since the header may lack the size."""
     inflater = zlib.decompressobj(-zlib.MAX_WBITS)
     while not inflater.eof:

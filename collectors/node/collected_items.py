@@ -28,13 +28,13 @@ from collectors.node.machine_items import LOADS_UNITS, MACHINE
 ASKS_COROSYNC = "nothing; users whom corosync would refuse do not ask it, as it logs that"
 # crm_log_args in lib/common/logging.c; later versions do so for commands that change something.
 LOGS_CALL = "before Pacemaker 1.1.10, a line in the cluster's log that the command was called"
-PCS = "a shared lock on corosync.conf, while pcs reads it"
-PACKAGES = "rpm as root: locks and caches next to its database"
+PCS_SIDE_EFFECTS = "a shared lock on corosync.conf, while pcs reads it"
+RPM_SIDE_EFFECTS = "rpm as root: locks and caches next to its database"
 
 
-def _copied(file: str, paths: str, how: str = "copy") -> Item:
+def _copy_item(file: str, paths: str, copy_function: str = "copy") -> Item:
     """Return the item that keeps the contents of the files `paths`."""
-    return Item(file, f"{how} {paths}", NOTHING, needs=paths)
+    return Item(file, f"{copy_function} {paths}", NOTHING, needs=paths)
 
 
 class Folder(NamedTuple):
@@ -42,12 +42,12 @@ class Folder(NamedTuple):
 
     name: str  # inside the node's directory of the bundle
     path: str
-    most: int  # files
+    max_files: int
 
 
 TRACES = "trace_ra"  # what agents did, step by step, if tracing was switched on
 CIB_ON_DISK = "/var/lib/pacemaker/cib/cib.xml /var/lib/heartbeat/crm/cib.xml"
-_SETTINGS = "'^[[:space:]]*[^#[:space:]]'"  # lines that are not comments
+_NON_COMMENT_LINE = "'^[[:space:]]*[^#[:space:]]'"  # lines that are not comments
 DAEMONS = "pacemakerd pacemaker-contro crmd heartbeat"  # the kernel keeps 15 characters of a name
 
 # The state of the cluster comes first, so that all nodes record it at about the same time.
@@ -62,7 +62,7 @@ STATUS = (
     Item("quorum.txt", "corosync_answers && corosync-quorumtool -s", ASKS_COROSYNC, needs="corosync-quorumtool"),
     Item("RUNNING", f"runs {DAEMONS} && date || exit 127", NOTHING),
     Item("STOPPED", f"runs {DAEMONS} && exit 127 || date", NOTHING),
-    _copied("corosync.conf", "/etc/corosync/corosync.conf"),
+    _copy_item("corosync.conf", "/etc/corosync/corosync.conf"),
 )  # fmt: skip
 
 # What else the daemons know.  crm_mon has named the DC by now.
@@ -102,14 +102,14 @@ EXTRAS = (
     # crm_configure.txt is not here: ha_report.commands.collect_differences_and_description makes it from the CIB.  pcs is slow, and its
     # output is the same on all nodes, so only the DC runs it.  For users other than root, pcs asks pcsd.  `pcs status
     # --full` connects to pcsd on all nodes, and waits for those that are down.
-    Item("pcs_config.txt", "as_root && on_dc && unless_slow && pcs config", PCS, 30, needs="pcs"),
-    Item("pcs_status.txt", "as_root && on_dc && unless_slow && pcs status", PCS, 30, needs="pcs"),
+    Item("pcs_config.txt", "as_root && on_dc && unless_slow && pcs config", PCS_SIDE_EFFECTS, 30, needs="pcs"),
+    Item("pcs_status.txt", "as_root && on_dc && unless_slow && pcs status", PCS_SIDE_EFFECTS, 30, needs="pcs"),
     # --noscripts, as a package may have its own script for `rpm -V`.
     Item("verify.txt", """unless_slow
 set -- 'pacemaker*' 'corosync*' 'heartbeat*' 'cluster-glue*' 'resource-agents*' 'fence-agents*' 'libqb*' 'sbd*' 'booth*'
 if have dpkg; then dpkg-query -W -f '${db:Status-Abbrev}${Package}\\n' "$@" 2>/dev/null | sed -n 's/^ii *//p' | xargs dpkg --verify
 else rpm -qa "$@" | xargs rpm -V --noscripts
-fi""", PACKAGES, 60, slow=True),
+fi""", RPM_SIDE_EFFECTS, 60, slow=True),
     # The core names the program that wrote it.
     Item("backtraces.txt", """for core in /var/lib/pacemaker/cores/* /var/lib/heartbeat/cores/* /var/lib/heartbeat/cores/*/* /var/lib/corosync/core*; do
     [ -f "$core" ] || continue
@@ -139,8 +139,8 @@ NETWORK = (
     Item("ifconfig.txt", "ifconfig -a", NOTHING, needs="ifconfig"),
     Item("sockets.txt", "sockets", "nothing; without its kernel modules, ss reads /proc"),
     Item("firewall.txt", "firewall", NOTHING),
-    _copied("hosts", "/etc/hosts"),
-    _copied("resolv.conf", "/etc/resolv.conf"),
+    _copy_item("hosts", "/etc/hosts"),
+    _copy_item("resolv.conf", "/etc/resolv.conf"),
 )
 
 SYSTEM = (
@@ -149,7 +149,7 @@ SYSTEM = (
          " lsscsi lspci", NOTHING),
     Item("sysinfo.txt", "run_installed hostname 'uname -a' 'cat /etc/os-release' 'pacemakerd --features' 'corosync -v'"
          " 'heartbeat -V' 'grep \"Build version\" /usr/lib/ocf/lib/heartbeat/ocf-shellfuncs' uptime", LOGS_CALL),
-    Item("versions.txt", "if have dpkg-query; then debian_packages; elif have rpm; then rpm -qa; else apk info -v; fi", PACKAGES, 20),
+    Item("versions.txt", "if have dpkg-query; then debian_packages; elif have rpm; then rpm -qa; else apk info -v; fi", RPM_SIDE_EFFECTS, 20),
     Item("disks.txt", """free_space
 run_installed 'cat /proc/mounts' lsblk 'cat /proc/swaps' 'cat /proc/mdstat'
 loaded dm_multipath && run_installed 'multipath -ll'
@@ -178,41 +178,41 @@ done
 )  # fmt: skip
 
 CONFIGURATION = (
-    _copied("openais.conf", "/etc/ais/openais.conf"),
-    _copied("cluster.conf", "/etc/cluster/cluster.conf"),
-    _copied("ha.cf", "/etc/ha.d/ha.cf /etc/ha.cf"),
-    _copied("haresources", "/etc/ha.d/haresources"),
-    _copied("logd.cf", "/etc/logd.cf /etc/ha.d/logd.cf"),
-    _copied("hostcache", "/var/lib/heartbeat/hostcache"),
-    _copied("pacemaker.env", "/etc/sysconfig/pacemaker /etc/default/pacemaker", "copy_all"),
-    _copied("corosync.env", "/etc/sysconfig/corosync /etc/default/corosync", "copy_all"),
-    _copied("sbd.env", "/etc/sysconfig/sbd /etc/default/sbd", "copy_all"),
+    _copy_item("openais.conf", "/etc/ais/openais.conf"),
+    _copy_item("cluster.conf", "/etc/cluster/cluster.conf"),
+    _copy_item("ha.cf", "/etc/ha.d/ha.cf /etc/ha.cf"),
+    _copy_item("haresources", "/etc/ha.d/haresources"),
+    _copy_item("logd.cf", "/etc/logd.cf /etc/ha.d/logd.cf"),
+    _copy_item("hostcache", "/var/lib/heartbeat/hostcache"),
+    _copy_item("pacemaker.env", "/etc/sysconfig/pacemaker /etc/default/pacemaker", "copy_all"),
+    _copy_item("corosync.env", "/etc/sysconfig/corosync /etc/default/corosync", "copy_all"),
+    _copy_item("sbd.env", "/etc/sysconfig/sbd /etc/default/sbd", "copy_all"),
     # As an ordinary user, sbd logs that it cannot open the disk.
     Item("sbd.txt", """watchdogs
 as_root
 sbd_devices /etc/sysconfig/sbd /etc/default/sbd | while read -r device; do
     echo "==> $device"; step sbd -d "$device" dump; [ $? = 124 ] || step sbd -d "$device" list
 done""", "sbd opens its disk for writing, and only reads (src/sbd-md.c); udev then probes the disk", 15, needs="sbd"),
-    _copied("booth.conf", "/etc/booth/*.conf", "copy_all"),
+    _copy_item("booth.conf", "/etc/booth/*.conf", "copy_all"),
     Item("booth.txt", """any_there /etc/booth/*.conf || exit 127
 for file in /etc/booth/*.conf; do step booth list -c "$file" && step booth peers -c "$file"; done""",
          "a connection to the booth daemon of this site", needs="booth"),
-    _copied("drbd.conf", "/etc/drbd.conf /etc/drbd.d/*.conf /etc/drbd.d/*.res", "copy_all"),
+    _copy_item("drbd.conf", "/etc/drbd.conf /etc/drbd.d/*.conf /etc/drbd.d/*.res", "copy_all"),
     # drbdsetup loads the kernel module, and `drbdadm status` may register the node at usage.drbd.org.
     Item("drbd_info.txt", "run_installed 'drbdsetup status --verbose --statistics'; copy /proc/drbd", NOTHING, needs="/proc/drbd"),
     Item("dlm_dump.txt", "run_installed 'dlm_tool ls' 'dlm_tool dump' 'dlm_tool status'", NOTHING, needs="dlm_tool"),
     Item("ocfs2.txt", "loaded ocfs2 || exit 127; run_installed 'mounted.ocfs2 -f'", "reads the first blocks of all disks", needs="mounted.ocfs2"),
-    Item("fstab", f"lines_with {_SETTINGS} /etc/fstab | titled fstab", NOTHING, needs="/etc/fstab"),
-    Item("lvm.conf", f"lines_with {_SETTINGS} /etc/lvm/lvm.conf /etc/lvm/lvmlocal.conf | titled lvm", NOTHING, needs="/etc/lvm/lvm.conf"),
+    Item("fstab", f"lines_with {_NON_COMMENT_LINE} /etc/fstab | titled fstab", NOTHING, needs="/etc/fstab"),
+    Item("lvm.conf", f"lines_with {_NON_COMMENT_LINE} /etc/lvm/lvm.conf /etc/lvm/lvmlocal.conf | titled lvm", NOTHING, needs="/etc/lvm/lvm.conf"),
     Item("sysctl.txt", "sysctls | titled sysctl", NOTHING),
-    _copied("crm.conf", '/etc/crm/crm.conf /etc/crm/profiles.yml "$home/.config/crm/crm.conf"', "copy_all"),
-    _copied("syslog.conf", "/etc/rsyslog.conf /etc/rsyslog.d/*.conf /etc/syslog.conf /etc/syslog-ng/syslog-ng.conf /etc/systemd/journald.conf /etc/logrotate.d/*pacemaker* /etc/logrotate.d/*corosync*", "copy_all"),
+    _copy_item("crm.conf", '/etc/crm/crm.conf /etc/crm/profiles.yml "$home/.config/crm/crm.conf"', "copy_all"),
+    _copy_item("syslog.conf", "/etc/rsyslog.conf /etc/rsyslog.d/*.conf /etc/syslog.conf /etc/syslog-ng/syslog-ng.conf /etc/systemd/journald.conf /etc/logrotate.d/*pacemaker* /etc/logrotate.d/*corosync*", "copy_all"),
 )  # fmt: skip
 
 # What the resources need.  These read what cib.xml, agents.txt and boots.txt had, so they come in a later phase.
 SERVICE_NEEDS = "needs.txt"
 NEEDS = (
-    Item(SERVICE_NEEDS, "needs", f"asks the resolver for the services' hosts; {LOADS_UNITS}; {PACKAGES}", 20),
+    Item(SERVICE_NEEDS, "needs", f"asks the resolver for the services' hosts; {LOADS_UNITS}; {RPM_SIDE_EFFECTS}", 20),
     Item("service_config.txt", "service_configurations | titled service-config", LOADS_UNITS, 15),
     Item("accounts.txt", "accounts | titled accounts", NOTHING),
     Item("package_log.txt", "package_changes | titled package-log", NOTHING),
@@ -246,11 +246,11 @@ FOLDERS = (
 DISCOVERY = (
     Item("crm_node.txt", "crm_node -l", NOTHING),
     Item("cib.xml", f"step cibadmin -Q -l || copy {CIB_ON_DISK}", LOGS_CALL),
-    _copied("corosync.conf", "/etc/corosync/corosync.conf"),
-    _copied("cluster.conf", "/etc/cluster/cluster.conf"),
-    _copied("ha.cf", "/etc/ha.d/ha.cf"),
-    _copied("hostcache", "/var/lib/heartbeat/hostcache"),
-    _copied("booth.conf", "/etc/booth/*.conf", "copy_all"),
+    _copy_item("corosync.conf", "/etc/corosync/corosync.conf"),
+    _copy_item("cluster.conf", "/etc/cluster/cluster.conf"),
+    _copy_item("ha.cf", "/etc/ha.d/ha.cf"),
+    _copy_item("hostcache", "/var/lib/heartbeat/hostcache"),
+    _copy_item("booth.conf", "/etc/booth/*.conf", "copy_all"),
 )
 
 # In the order in which they are sent: what shows a failure comes first, as a node may fail at any time.

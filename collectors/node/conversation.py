@@ -16,8 +16,8 @@ from collectors.node.receive import escape_controls
 LOGIN = "the login"
 # What ssh says when the node has accepted the connection, and sshd was too slow for ConnectTimeout.
 _SLOW_SSHD = re.compile(r"timed out during banner exchange|Connection to \S+ port \d+ timed out")
-_QUIET_S = 3  # shorter waits are not reported
-_SILENT_S = 20  # after this long, the node's last progress message is stale
+_REPORT_WAIT_AFTER_S = 3  # shorter waits are not reported
+_STALE_AFTER_S = 20  # after this long, the node's last progress message is stale
 
 
 @dataclass
@@ -31,14 +31,14 @@ class Conversation:
     note_session: Callable[[ssh.Session], None] = lambda _: None  # lets the caller stop the session
     limits: stream.StreamLimits = stream.LIMITS
     greeting: stream.Greeting | None = None  # None: the node has not answered
-    _wire: stream.PipeReader | None = field(default=None, repr=False)
+    _pipe: stream.PipeReader | None = field(default=None, repr=False)
     _waits_for: str = LOGIN
     _last_progress_at: float = 0.0  # when the node last said what it works on
 
     @property
     def received_bytes(self) -> int:
         """How much has come over the wire."""
-        return self._wire.received_bytes if self._wire else 0
+        return self._pipe.received_bytes if self._pipe else 0
 
     def run(self, program: str) -> str | None:
         """Return what went wrong and what to do about it, None if nothing did; raises UserError if there is no ssh."""
@@ -62,28 +62,28 @@ class Conversation:
         session = ssh.start(self.access, self.node, is_slow=is_slow)
         self.note_session(session)
         session.feed(program)
-        problem = self._listen(session)
-        return problem, *session.end(grace_s=0.0 if problem else self.access.patience_s)
+        problem = self._receive_stream(session)
+        return problem, *session.end(grace_s=0.0 if problem else self.access.idle_timeout_s)
 
-    def _listen(self, session: ssh.Session) -> str | None:
+    def _receive_stream(self, session: ssh.Session) -> str | None:
         """Receive the stream; return an error message, "" if only the exit status can explain it, or None on success."""
-        self._wire = wire = stream.PipeReader(
+        self._pipe = pipe = stream.PipeReader(
             session.output, self.limits, lambda since: self._is_progressing(session, since)
         )
         try:
-            self.greeting, begun = stream.greeting(wire, self.access.patience_s)
-            for arrival in stream.stream_members(
-                stream.Frames(wire, self.greeting.compressor, begun, self.access.patience_s)
+            self.greeting, initial_bytes = stream.read_greeting(pipe, self.access.idle_timeout_s)
+            for member in stream.stream_members(
+                stream.Frames(pipe, self.greeting.compressor, initial_bytes, self.access.idle_timeout_s)
             ):
-                self.receive(arrival)
+                self.receive(member)
         except stream.TransferTooSlow:
-            return f"it had sent only {wire.received_bytes // 1000} kB after {self.limits.grace_s // 60:.0f} minutes"
+            return f"it had sent only {pipe.received_bytes // 1000} kB after {self.limits.grace_s // 60:.0f} minutes"
         except stream.Stalled:
             return self._timeout_message()
         except stream.TransferTooLarge as error:
             return str(error)
         except stream.Garbled as error:
-            if wire.ended and self.greeting:
+            if pipe.ended and self.greeting:
                 return ""  # the connection ended in mid-stream
             return f"what it sent cannot be read ({error})" if str(error) else ""
         except OSError as error:
@@ -95,16 +95,16 @@ class Conversation:
         activity = session.waits_for()
         if activity:
             self._waits_for, self._last_progress_at = escape_controls(activity), time.monotonic()
-        elif self.greeting and time.monotonic() - max(self._last_progress_at, last_data) >= _SILENT_S:
-            self._waits_for = f"a sign of life (at most {self.access.patience_s} s)"
-        if time.monotonic() - last_data >= _QUIET_S:
+        elif self.greeting and time.monotonic() - max(self._last_progress_at, last_data) >= _STALE_AFTER_S:
+            self._waits_for = f"a sign of life (at most {self.access.idle_timeout_s} s)"
+        if time.monotonic() - last_data >= _REPORT_WAIT_AFTER_S:
             self.on_wait(self._waits_for)
         return bool(activity)
 
     def _timeout_message(self) -> str:
         if self.greeting is None:
             return ssh.no_answer_message(self.access, self.node)
-        return f"it was given up at {_now()}, after {self.access.patience_s} s without progress (see --ssh-timeout)"
+        return f"it was given up at {_now()}, after {self.access.idle_timeout_s} s without progress (see --ssh-timeout)"
 
 
 def _now() -> str:

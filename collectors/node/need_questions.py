@@ -15,7 +15,7 @@ from ha_report.files.safe_regex import lazy_compile
 _ROW = lazy_compile(
     r"(?m)^([a-z]+)\t([^\t\n]+)\t(/[A-Za-z0-9._@+~/-]{1,300}|[A-Za-z0-9_][A-Za-z0-9._@-]{0,200})(?![^ :\n])"
 )
-_VERSIONED = lazy_compile(r"\d\.\d+\.(?:so|jar)$")
+_VERSIONED_LIBRARY = lazy_compile(r"\d\.\d+\.(?:so|jar)$")
 _MAX_BYTES = 4 << 20  # read from one node's needs.txt
 _MAX_PATHS, _MAX_NAMES = 5000, 60
 
@@ -39,12 +39,12 @@ def recorded_needs(blocks: Iterable[bytes]) -> RecordedNeeds:
 def calls_for(node: str, needs: Mapping[str, RecordedNeeds]) -> list[str]:
     """Return the commands with which a node tests the needs of all nodes."""
     services = [service for recorded in needs.values() for service in recorded.values()]
-    paths, code = _paths(services), _words(services, "code")
-    hosts = [host for host in _words(services, "host", "binds") if host[0].isalpha()]
+    paths, library_paths = _needed_paths(services), _needed_values(services, "code")
+    hosts = [host for host in _needed_values(services, "host", "binds") if host[0].isalpha()]
     arguments = {
         "test_paths": paths,
-        "test_libraries": [posixpath.basename(path) for path in code[:_MAX_PATHS]],
-        "test_releases": [path for path in paths if _VERSIONED.search(path)],
+        "test_libraries": [posixpath.basename(path) for path in library_paths[:_MAX_PATHS]],
+        "test_releases": [path for path in paths if _VERSIONED_LIBRARY.search(path)],
         "test_boot": [path for path in paths if path.startswith("/run/")],
         "test_hosts": hosts[:_MAX_NAMES],
     }
@@ -56,20 +56,20 @@ def _account_calls(node: str, needs: Mapping[str, RecordedNeeds]) -> Iterator[st
     resources: dict[str, set[str]] = defaultdict(set)
     for recorded in needs.values():
         for resource, service in recorded.items():
-            for account in _words([service], "user", "account"):
+            for account in _needed_values([service], "user", "account"):
                 resources[account].add(resource)
     resources.pop("root", None)
     for account, names in sorted(resources.items())[:_MAX_NAMES]:
-        groups = _words([needs[node].get(name, {}) for name in names], "group")
-        paths = _paths([recorded.get(name, {}) for recorded in needs.values() for name in names])
+        groups = _needed_values([needs[node].get(name, {}) for name in names], "group")
+        paths = _needed_paths([recorded.get(name, {}) for recorded in needs.values() for name in names])
         tested = (path for path in paths if not is_system_library(path))
         yield shlex.join(["test_account", account, " ".join(groups), *tested])
 
 
-def _words(services: Iterable[Mapping[str, set[str]]], *kinds: str) -> list[str]:
+def _needed_values(services: Iterable[Mapping[str, set[str]]], *kinds: str) -> list[str]:
     return sorted({word for service in services for kind in kinds for word in service.get(kind, ())})
 
 
-def _paths(services: Iterable[Mapping[str, set[str]]]) -> list[str]:
-    named = (word for word in _words(services, *PATH_KINDS) if word.startswith("/"))
-    return sorted({part for path in named for part in with_parents(path)})[:_MAX_PATHS]
+def _needed_paths(services: Iterable[Mapping[str, set[str]]]) -> list[str]:
+    absolute_paths = (word for word in _needed_values(services, *PATH_KINDS) if word.startswith("/"))
+    return sorted({part for path in absolute_paths for part in with_parents(path)})[:_MAX_PATHS]

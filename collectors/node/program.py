@@ -75,23 +75,23 @@ def program(window: CollectionScope, only: Collection[str] | None = None, key: s
         phases = {"wait": (wait_item(window.wait_s),), **phases}
     folders = [folder for folder in collected_items.FOLDERS if only is None or f"{folder.name}/" in only]
     logs = only is None or any(name not in (*collected_items.ITEMS, "wait.txt") and "/" not in name for name in only)
-    flow = _flow(phases, folders, logs=logs)
-    if window.is_open and "phase status" in flow:
-        flow.insert(flow.index("phase status") + 1, "end_window_now")
-    return assemble_program(window, phases, flow if only is None else ["patient=yes", *flow], key)
+    commands = _phase_commands(phases, folders, logs=logs)
+    if window.is_open and "phase status" in commands:
+        commands.insert(commands.index("phase status") + 1, "end_window_now")
+    return assemble_program(window, phases, commands if only is None else ["patient=yes", *commands], key)
 
 
 def follow_up_program(
     window: CollectionScope, paths: Collection[str], key: str, need_tests: Collection[str] = ()
 ) -> str:
     """Return the program that looks at paths which other nodes have named, and runs the commands `need_tests`."""
-    listed = shlex.quote("\n".join(paths))
+    quoted_paths = shlex.quote("\n".join(paths))
     rows = [collected_items.PATHS_OF_OTHERS] if paths else []
     if need_tests:
         calls = "\n".join(["note_mounts", *need_tests, "echo end - tests"])
         command = f"{{ {calls}; }} 2>/dev/null | as_need_lines"
         rows.append(collected_items.ITEMS[collected_items.SERVICE_NEEDS]._replace(command=command))
-    return assemble_program(window, {"paths": tuple(rows)}, [f"paths_of_others={listed}", "phase paths"], key)
+    return assemble_program(window, {"paths": tuple(rows)}, [f"paths_of_others={quoted_paths}", "phase paths"], key)
 
 
 def discovery_program() -> str:
@@ -114,32 +114,32 @@ def _selected_items(rows: tuple[Item, ...], quick: bool, only: Collection[str] |
     return tuple(row for row in rows if not (quick and row.slow) and (only is None or row.file in only))
 
 
-def _flow(phases: dict[str, tuple[Item, ...]], folders: list[Folder], *, logs: bool) -> list[str]:
+def _phase_commands(phases: dict[str, tuple[Item, ...]], folders: list[Folder], *, logs: bool) -> list[str]:
     """Return the lines that run the phases in order."""
     journal = bool(phases["journal"])
     special = {
         "journal": ["journal"] * journal,
         "logs": ["logs"] * logs,
-        "folders": [_folders(folders)] if folders else [],
+        "folders": [_folders_command(folders)] if folders else [],
         "older": ["older_journal"] * journal + ["older_logs"] * logs,
     }
     return [line for name, rows in phases.items() for line in special.get(name, [f"phase {name}"] if rows else [])]
 
 
-def _folders(folders: list[Folder]) -> str:
+def _folders_command(folders: list[Folder]) -> str:
     """Return the line that sends the directories."""
-    calls = [f"folder {folder.name} {shlex.quote(folder.path)} {folder.most};" for folder in folders]
+    calls = [f"folder {folder.name} {shlex.quote(folder.path)} {folder.max_files};" for folder in folders]
     if any(folder.name == collected_items.TRACES for folder in folders):
         calls.append(f"traces_elsewhere {collected_items.CIB_ON_DISK};")
     return "{ " + " ".join(calls) + " send_folder_status; } | compress"
 
 
 def assemble_program(
-    window: CollectionScope, phases: dict[str, tuple[Item, ...]], flow: list[str], key: str = ""
+    window: CollectionScope, phases: dict[str, tuple[Item, ...]], commands: list[str], key: str = ""
 ) -> str:
-    """Return the program that runs the lines of `flow`, in which `phase NAME` takes the items of that phase."""
+    """Return the program that runs the lines of `commands`, in which `phase NAME` takes the items of that phase."""
     files = shlex.quote(" ".join(row.file for rows in phases.values() for row in rows))
-    parts = ["#!/bin/sh", _settings(window, key), f"item_files={files}", usual_logs_function()]
+    parts = ["#!/bin/sh", _shell_variables(window, key), f"item_files={files}", usual_logs_function()]
     parts += map(_script_text, SCRIPTS)
     parts += [_script_text("fence_trial.sh")] if "trial" in phases else []
     number = 0
@@ -147,14 +147,14 @@ def assemble_program(
         if name == "journal":
             parts += [f"journal_entries() {{\n{row.command}\n}}" for row in rows]
             continue
-        listed = []
+        item_calls = []
         for row in rows:
             number += 1
             parts.append(f"take_{number}() {{\n{row.command}\n}}")
-            listed.append(f"    item {row.file} {row.limit_s} take_{number} {row.needs}".rstrip())
+            item_calls.append(f"    item {row.file} {row.limit_s} take_{number} {row.needs}".rstrip())
         if rows:
-            parts.append("\n".join([f"items_{name}() {{", *listed, "}"]))
-    parts.append("\n".join(["phases() {", *(f"    {line}" for line in flow or [":"]), "}", "main"]))
+            parts.append("\n".join([f"items_{name}() {{", *item_calls, "}"]))
+    parts.append("\n".join(["phases() {", *(f"    {line}" for line in commands or [":"]), "}", "main"]))
     return "\n\n".join(parts) + "\n"
 
 
@@ -164,7 +164,7 @@ def usual_logs_function() -> str:
     return "\n".join(["usual_logs() {", "    case $1 in", *cases, "    esac", "}"])
 
 
-def _settings(window: CollectionScope, key: str) -> str:
+def _shell_variables(window: CollectionScope, key: str) -> str:
     lines = (
         f"from={window.begin_s} to={window.end_s} asked={window.asked_s} cap={window.cap_bytes}",
         f"item_timeout={window.item_timeout_s} login_s={window.login_s}",

@@ -14,7 +14,7 @@ from ha_report.files import bundle_format
 from ha_report.files.bundle_format import ItemRecord, NodeRecord
 
 ERROR_CHARACTERS = 2000  # of standard error that the manifest keeps
-LOST = "the connection was lost before it was sent"
+CONNECTION_LOST = "the connection was lost before it was sent"
 STATUS_WORDS = (
     bundle_format.TIMED_OUT,
     bundle_format.TRUNCATED,
@@ -25,9 +25,9 @@ COMMANDS = {item.file: item.command for item in collected_items.ITEMS.values()}
 SECRETS_SOURCE = "cib.xml"
 LEFT_OUT = "left-out"  # safe_reading.sh sends it like the errors of an item
 # A program that gave up waiting by itself, as systemctl does after 25 s.
-_GAVE_UP = re.compile(r"Connection timed out|[Mm]ethod call timed out")
+_TIMEOUT_ERROR = re.compile(r"Connection timed out|[Mm]ethod call timed out")
 _BLOCK = 1 << 20
-_LONGEST_ENTRY = 4 << 20
+_MAX_ENTRY_BYTES = 4 << 20
 _ENTRY_BEGINS = re.compile(rb"(?<=\n)(?=[^ ])")  # journalctl indents the further lines of an entry
 
 
@@ -54,7 +54,7 @@ class LogPieces:
         for block in blocks:
             *entries, self.oldest_entry = _ENTRY_BEGINS.split(self.oldest_entry + block)
             self._hold(iter([b"".join(reversed(entries))]))
-            if len(self.oldest_entry) > _LONGEST_ENTRY:
+            if len(self.oldest_entry) > _MAX_ENTRY_BYTES:
                 self._hold(iter([self.oldest_entry]))
                 self.oldest_entry = b""
 
@@ -88,18 +88,18 @@ class NodeReceiver:
     pieces: dict[str, LogPieces] = field(default_factory=dict)  # of the logs that are not complete yet
     logs_received: bool = False
 
-    def receive(self, arrival: stream.StreamMember) -> None:
+    def receive(self, member: stream.StreamMember) -> None:
         """Keep a file, an error text or status lines; a second file of the same name is ignored."""
-        if arrival.kind == "out":
-            if not self.conflicts(arrival.name):
-                self.hold(arrival.name, arrival.read, arrival.mtime)
-        elif arrival.kind in (stream.OLDER, stream.REVERSED):
-            self.pieces.setdefault(arrival.name, LogPieces(self.store, arrival.kind, arrival.mtime)).add(arrival.read)
-        elif arrival.kind == "err":
-            self.errors[arrival.name] = arrival.text()
+        if member.kind == "out":
+            if not self.is_name_taken(member.name):
+                self.hold(member.name, member.read, member.mtime)
+        elif member.kind in (stream.OLDER, stream.REVERSED):
+            self.pieces.setdefault(member.name, LogPieces(self.store, member.kind, member.mtime)).add(member.read)
+        elif member.kind == "err":
+            self.errors[member.name] = member.text()
         else:
-            self.logs_received |= arrival.name == "logs"
-            for line in arrival.text().splitlines():
+            self.logs_received |= member.name == "logs"
+            for line in member.text().splitlines():
                 self.read_status(line)
             for name in self.pieces.keys() & self.status.keys():
                 self.join_pieces(name)
@@ -112,7 +112,7 @@ class NodeReceiver:
         """Make a file of the pieces of a log that have come."""
         pieces = self.pieces.pop(name)
         contents = pieces.contents(is_whole=self.status.get(name, ("",))[0] == "0")
-        if not self.conflicts(name):
+        if not self.is_name_taken(name):
             self.hold(name, reader(contents), pieces.mtime)
 
     def end(self) -> None:
@@ -120,7 +120,7 @@ class NodeReceiver:
         for name in list(self.pieces):
             self.join_pieces(name)
 
-    def conflicts(self, name: str) -> bool:
+    def is_name_taken(self, name: str) -> bool:
         """Return whether `name` is taken: by a file, or by a directory where a file is to be."""
         parents = name.split("/")[:-1]
         folders = {"/".join(parents[: depth + 1]) for depth in range(len(parents))}
@@ -144,8 +144,8 @@ class NodeReceiver:
         for name, file in self.files.items():
             compressed_files.write_masked(self.redactor, file, self.folder / name)
         if self.redactor:
-            self.errors = {name: self.redactor.text(text) for name, text in self.errors.items()}
-            self.record.problem = self.record.problem and self.redactor.text(self.record.problem)
+            self.errors = {name: self.redactor.mask_text(text) for name, text in self.errors.items()}
+            self.record.problem = self.record.problem and self.redactor.mask_text(self.record.problem)
 
     def left_out(self) -> list[dict[str, str]]:
         """Return the paths that the node did not read, each with the reason."""
@@ -161,43 +161,43 @@ class NodeReceiver:
             for name in self.files.keys() - self.status.keys()
             if not name.startswith(folders)
         ]
-        known = {record.name for record in records}
+        recorded_names = {record.name for record in records}
         records += [
-            ItemRecord(name, bundle_format.FAILED, command=command, problem=LOST)
+            ItemRecord(name, bundle_format.FAILED, command=command, problem=CONNECTION_LOST)
             for name, command in expected.items()
-            if name not in known and not (name == "logs" and self.logs_received)
+            if name not in recorded_names and not (name == "logs" and self.logs_received)
         ]
         return sorted(records, key=lambda record: record.name)
 
     def cut_off_record(self, name: str, *, written: bool) -> ItemRecord:
         """Return the record of a file whose status was never received."""
         record = ItemRecord(name, bundle_format.FAILED, command=COMMANDS.get(name), problem=bundle_format.CUT_OFF)
-        self.measure(record, [name], written=written)
+        self.record_size(record, [name], written=written)
         return record
 
     def item_record(self, name: str, *, written: bool) -> ItemRecord:
         """Return the record of an item whose status was received."""
         status, seconds, path = self.status[name]
-        inside = sorted(
+        file_names = sorted(
             file_name
             for file_name in self.files
             if file_name == name or (name.endswith("/") and file_name.startswith(name))
         )
         record = ItemRecord(name, "", int(status) if status.isdigit() else None, seconds=seconds)
         record.command = path or COMMANDS.get(name)
-        self.measure(record, inside, written=written)
+        self.record_size(record, file_names, written=written)
         record.status = _status_word(status, record.bytes)
-        problems = [self.files[file_name].problem for file_name in inside]
+        problems = [self.files[file_name].problem for file_name in file_names]
         errors = escape_controls(self.errors.get(name, "").strip())
-        if not record.bytes and _GAVE_UP.search(errors):
+        if not record.bytes and _TIMEOUT_ERROR.search(errors):
             record.status = bundle_format.TIMED_OUT
         record.problem = "; ".join(filter(None, [*problems, errors]))[:ERROR_CHARACTERS] or None
         if written and not record.bytes:
-            for file_name in inside:
+            for file_name in file_names:
                 (self.folder / file_name).unlink(missing_ok=True)
         return record
 
-    def measure(self, record: ItemRecord, names: Sequence[str], *, written: bool) -> None:
+    def record_size(self, record: ItemRecord, names: Sequence[str], *, written: bool) -> None:
         """Note the size of the files `names`; once they are written, also their hash and what was masked."""
         paths = [self.folder / name for name in names]
         if not written:

@@ -24,9 +24,11 @@ def paths_in(blocks: Iterable[bytes]) -> list[str]:
     return [path.decode(errors="surrogateescape") for path in _LINE.findall(text) if b"******" not in path]
 
 
-def unexamined_paths(known: Mapping[str, list[str]]) -> dict[str, list[str]]:
+def unexamined_paths(paths_by_node: Mapping[str, list[str]]) -> dict[str, list[str]]:
     """Return the paths that each node has yet to look at, for the nodes that have any."""
-    all_paths = dict.fromkeys(path for paths in known.values() for path in paths)
-    examined = {node: set(paths) for node, paths in known.items()}
-    others = {node: [path for path in all_paths if path not in examined[node]][:_MAX_PATHS] for node in known}
-    return {node: paths for node, paths in others.items() if paths}
+    all_paths = dict.fromkeys(path for paths in paths_by_node.values() for path in paths)
+    examined = {node: set(paths) for node, paths in paths_by_node.items()}
+    unexamined = {
+        node: [path for path in all_paths if path not in examined[node]][:_MAX_PATHS] for node in paths_by_node
+    }
+    return {node: paths for node, paths in unexamined.items() if paths}

@@ -24,8 +24,8 @@ NODE_NAME = lazy_compile(r"[A-Za-z0-9_][A-Za-z0-9_.:%-]{0,252}")
 # Answers password prompts only; the user must accept host keys personally.
 ASKPASS = '#!/bin/sh\ncase $1 in *[Pp]assword*) printf "%s\\n" "$HA_REPORT_PASSWORD" ;; *) exit 1 ;; esac\n'
 SHELL = "/bin/sh -s"
-PATIENCE = 15  # the idle timeout, in multiples of the connect timeout
-WAITS = lazy_compile(r"^ha-report-waits: (.{1,200})\n", re.MULTILINE)  # on standard error; see node.sh
+IDLE_TIMEOUT_FACTOR = 15  # the idle timeout, in multiples of the connect timeout
+PROGRESS_LINE = lazy_compile(r"^ha-report-waits: (.{1,200})\n", re.MULTILINE)  # on standard error; see node.sh
 
 
 @dataclass(frozen=True)
@@ -42,9 +42,9 @@ class Access:
     addresses: Mapping[str, str] = field(default_factory=dict)  # of remote nodes, for names that do not resolve
 
     @property
-    def patience_s(self) -> int:
+    def idle_timeout_s(self) -> int:
         """How long a node that has accepted the connection may show no progress, at the login or later."""
-        return self.timeout_s * PATIENCE
+        return self.timeout_s * IDLE_TIMEOUT_FACTOR
 
     @property
     def chosen_options(self) -> list[str]:
@@ -64,7 +64,7 @@ class Session:
 
     def __init__(self, argv: list[str], environment: Mapping[str, str], error_output: IO[bytes]) -> None:
         self.error_output = error_output  # standard error, which is read at the end
-        self.errors_seen = 0  # bytes of it that `waits_for` has read
+        self.stderr_offset = 0  # bytes of it that `waits_for` has read
         self.process = subprocess.Popen(  # noqa: S603 - argv is built below from validated names
             argv,
             stdin=subprocess.PIPE,
@@ -89,8 +89,8 @@ class Session:
     def waits_for(self) -> str | None:
         """Return what the node is working on, if it has said so since the last call."""
         size = os.fstat(self.error_output.fileno()).st_size
-        begin, self.errors_seen = max(self.errors_seen, size - 4096), size
-        activities: list[str] = WAITS.findall(
+        begin, self.stderr_offset = max(self.stderr_offset, size - 4096), size
+        activities: list[str] = PROGRESS_LINE.findall(
             os.pread(self.error_output.fileno(), size - begin, begin).decode(errors="replace")
         )
         return activities[-1] if activities else None
@@ -123,7 +123,7 @@ class Session:
         self._output.close()
         self.error_output.seek(0)
         with self.error_output as file:
-            return status, WAITS.sub("", file.read(1_000_000).decode("utf-8", "replace"))
+            return status, PROGRESS_LINE.sub("", file.read(1_000_000).decode("utf-8", "replace"))
 
 
 def _write(pipe: int, text: bytes) -> None:
@@ -166,8 +166,8 @@ def ssh_argv(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
     argv = [*shlex.split(access.command), *access.chosen_options]
     argv += ["-T", "-a", "-x", "-o", f"BatchMode={'no' if access.asks_password else 'yes'}"]
     # It covers the exchange of keys, too.  sshd answers no keepalive while PAM opens the session.
-    argv += ["-o", f"ConnectTimeout={access.patience_s if is_slow else access.timeout_s}"]
-    argv += ["-o", f"ServerAliveInterval={access.timeout_s}", "-o", f"ServerAliveCountMax={PATIENCE}"]
+    argv += ["-o", f"ConnectTimeout={access.idle_timeout_s if is_slow else access.timeout_s}"]
+    argv += ["-o", f"ServerAliveInterval={access.timeout_s}", "-o", f"ServerAliveCountMax={IDLE_TIMEOUT_FACTOR}"]
     if access.asks_password:
         argv += ["-o", "NumberOfPasswordPrompts=1"]
     return [*argv, "--", node, f"exec sudo -n -- {SHELL}" if access.sudo else f"exec {SHELL}"]
@@ -213,7 +213,7 @@ def login_command(access: Access, node: str) -> str:
 
 def no_answer_message(access: Access, node: str | None) -> str:
     """Return the message for a node, or this machine, on which the program did not start in time."""
-    message = f"it did not answer within {access.patience_s} s; if it is only slow, raise --ssh-timeout"
+    message = f"it did not answer within {access.idle_timeout_s} s; if it is only slow, raise --ssh-timeout"
     return f"{message}; is it up? try: {login_command(access, node)}" if node else message
 
 
@@ -226,7 +226,7 @@ def explain_failure(errors: str, status: int, node: str, access: Access | None =
     keygen = re.search(r"ssh-keygen -f .* -R .*", errors)
     commands = {
         "ssh": login_command(login, node),
-        "options": _copy_options(login, node),
+        "options": _ssh_copy_id_arguments(login, node),
         "keygen": keygen[0].strip() if keygen else f"ssh-keygen -R {node}",
         "root": "log in as root with -u root" if access else "run ha-report as root",
     }
@@ -237,7 +237,7 @@ def explain_failure(errors: str, status: int, node: str, access: Access | None =
     return last or f"the session ended with exit status {status}"
 
 
-def _copy_options(access: Access, node: str) -> str:
+def _ssh_copy_id_arguments(access: Access, node: str) -> str:
     """Return the arguments for ssh-copy-id, which has no -l."""
     options = Access(config=access.config, options=access.options).chosen_options
     return shlex.join([*options, f"{access.user}@{node}" if access.user else node])

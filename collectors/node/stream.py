@@ -24,7 +24,7 @@ FIRST_LINE = re.compile(
 )
 GREETING_BYTES = 1 << 20  # allowed for a login banner
 CHUNK_BYTES = 1 << 17
-PLAIN_BYTES = 1 << 20  # output per read; a small piece of a bomb could expand to gigabytes
+MAX_OUTPUT_BYTES = 1 << 20  # output per read; a small piece of a bomb could expand to gigabytes
 HEADER_BYTES = 1 << 20  # a member's headers, long names and attributes included; tarfile keeps them in memory
 OLDER, REVERSED = "old", "rev"  # pieces of a log; see node.sh
 KINDS = ("out", "err", "status", OLDER, REVERSED)
@@ -106,7 +106,7 @@ class StreamMember(NamedTuple):
 
     kind: str  # one of KINDS
     name: str
-    read: Callable[[int], bytes]  # reads the contents, until the next arrival is asked for
+    read: Callable[[int], bytes]  # reads the contents, until the next member is asked for
     mtime: float
 
     def text(self) -> str:
@@ -131,11 +131,11 @@ class PipeReader:
         self.ended = False
         self.begin = time.monotonic()
 
-    def read(self, patience_s: float) -> bytes:
-        """Return the bytes that have arrived, b"" at the end; raises Stalled after `patience_s` without progress."""
+    def read(self, idle_timeout_s: float) -> bytes:
+        """Return the bytes that have arrived, b"" at the end; raises Stalled after `idle_timeout_s` without progress."""
         last_data = last_progress = time.monotonic()
         while True:
-            ready, _, _ = select.select([self.descriptor], [], [], min(1.0, patience_s))
+            ready, _, _ = select.select([self.descriptor], [], [], min(1.0, idle_timeout_s))
             now = time.monotonic()
             if (now - self.begin - self.limits.grace_s) * self.limits.slowest_bytes_s > self.received_bytes:
                 raise TransferTooSlow
@@ -143,7 +143,7 @@ class PipeReader:
                 break
             if self.is_progressing(last_data):
                 last_progress = now
-            elif now - last_progress >= patience_s:
+            elif now - last_progress >= idle_timeout_s:
                 raise Stalled
         data = os.read(self.descriptor, CHUNK_BYTES)
         self.received_bytes += len(data)
@@ -154,12 +154,12 @@ class PipeReader:
 class Frames:
     """The tar inside the compressed frames."""
 
-    def __init__(self, wire: PipeReader, compressor: str, begun: bytes, patience_s: float) -> None:
-        self.wire = wire
-        self.patience_s = patience_s
+    def __init__(self, pipe: PipeReader, compressor: str, initial_bytes: bytes, idle_timeout_s: float) -> None:
+        self.pipe = pipe
+        self.idle_timeout_s = idle_timeout_s
         self.new_decoder = DECODERS.get(compressor)
         self.decoder = self.new_decoder() if self.new_decoder else None
-        self.pending = begun  # received, not yet decompressed
+        self.pending = initial_bytes  # received, not yet decompressed
         self.plain = io.BytesIO()  # decompressed, not yet read
         self.position = 0  # in the tar
         self.header_limit = HEADER_BYTES  # a header must end before this position
@@ -169,13 +169,13 @@ class Frames:
         while not (chunk := self.plain.read(size)) and size:
             data, self.pending = self.pending, b""
             if not data and (self.decoder is None or self.decoder.needs_input):
-                data = self.wire.read(self.patience_s)
+                data = self.pipe.read(self.idle_timeout_s)
                 if not data:
                     break
             self.plain = io.BytesIO(self._decompressed(data))
         self.position += len(chunk)
-        if self.position > self.wire.limits.plain_bytes:
-            raise TransferTooLarge(f"it sent more than {self.wire.limits.plain_bytes >> 20} MB, see --node-limit")
+        if self.position > self.pipe.limits.plain_bytes:
+            raise TransferTooLarge(f"it sent more than {self.pipe.limits.plain_bytes >> 20} MB, see --node-limit")
         if self.position > self.header_limit:
             raise Garbled(f"a header is longer than {HEADER_BYTES} bytes")
         return chunk
@@ -183,28 +183,28 @@ class Frames:
     def _decompressed(self, data: bytes) -> bytes:
         if self.new_decoder is None or self.decoder is None:
             return data
-        plain = self.decoder.decompress(data, PLAIN_BYTES)
+        plain = self.decoder.decompress(data, MAX_OUTPUT_BYTES)
         if self.decoder.eof:
             self.pending = self.decoder.unused_data
             self.decoder = self.new_decoder()
         return plain
 
 
-def greeting(wire: PipeReader, patience_s: float) -> tuple[Greeting, bytes]:
+def read_greeting(pipe: PipeReader, idle_timeout_s: float) -> tuple[Greeting, bytes]:
     """Return the first line, and the bytes received after it; raises Garbled if there is no such line."""
     data = b""
-    while not (found := FIRST_LINE.search(data)):
-        more = wire.read(patience_s)
+    while not (match := FIRST_LINE.search(data)):
+        more = pipe.read(idle_timeout_s)
         if not more or len(data) > GREETING_BYTES:
             raise Garbled(data[:200].decode("utf-8", "replace").strip())
         data += more
-    node_time = float(found["time"] + (found["fraction"] or b""))
+    node_time = float(match["time"] + (match["fraction"] or b""))
     return Greeting(
-        found["compressor"].decode(),
-        found["node"].decode("utf-8", "replace"),
+        match["compressor"].decode(),
+        match["node"].decode("utf-8", "replace"),
         node_time - time.time(),
-        int(found["user_id"]) if found["user_id"] else None,
-    ), data[found.end() :]
+        int(match["user_id"]) if match["user_id"] else None,
+    ), data[match.end() :]
 
 
 def stream_members(frames: Frames) -> Iterator[StreamMember]:
@@ -213,8 +213,8 @@ def stream_members(frames: Frames) -> Iterator[StreamMember]:
         for count, member in enumerate(iter(tar.next, None), start=1):
             cast("Any", tar).members.clear()  # tarfile keeps all: much memory for many small ones
             frames.header_limit = tar.offset + HEADER_BYTES
-            if count > frames.wire.limits.members:
-                raise TransferTooLarge(f"it sent more than {frames.wire.limits.members} files")
+            if count > frames.pipe.limits.members:
+                raise TransferTooLarge(f"it sent more than {frames.pipe.limits.members} files")
             kind, _, name = member.name.partition("/")
             content = tar.extractfile(member) if member.isreg() and not member.issparse() else None
             if content is not None and kind in KINDS and is_safe_path(name):

@@ -29,7 +29,7 @@ from ha_report.files.destination import write_private
 RECORD = "redaction.json"
 EARLIER_REPORT = "an earlier report: generate it again"  # why a file is left out
 SCHEMA = "ha-report-redaction/1"
-HEAD = 16  # bytes needed to detect compression and archives
+HEAD_BYTES = 16  # bytes needed to detect compression and archives
 UNREADABLE = "it could not be read"
 MAX_NESTING_DEPTH = 2  # archives inside one another
 UNSUPPORTED_ARCHIVES = (b"PK\x03\x04", b"7z\xbc\xaf", b"Rar!", b"\xed\xab\xee\xdb")  # zip, 7z, rar, rpm
@@ -63,16 +63,16 @@ class BundleCleaner:
         if self.ours:
             self.write_manifest(source, into)
         redacted = [
-            {"file": self.renamed(file), "name": name, "count": count}
+            {"file": self.pseudonymised(file), "name": name, "count": count}
             for file, counts in sorted(self.redacted.items())
             for name, count in sorted(counts.items())
         ]
-        left_out = {self.renamed(file): self.renamed(why) for file, why in sorted(self.left_out.items())}
+        left_out = {self.pseudonymised(file): self.pseudonymised(why) for file, why in sorted(self.left_out.items())}
         record = {"schema": SCHEMA, "redacted": redacted, "left_out": left_out}
         write_private(into / RECORD, json.dumps(record, indent=1) + "\n")
 
     @property
-    def not_copied(self) -> tuple[str, ...]:
+    def excluded_files(self) -> tuple[str, ...]:
         """The top-level files that are not copied: reports and generated records."""
         return (*destination.REPORT_FILES, RECORD, *((bundle_format.MANIFEST,) if self.ours else ()))
 
@@ -87,7 +87,7 @@ class BundleCleaner:
                     if file == name or (name.endswith("/") and file.startswith(name)):
                         counts.update(more)
                 item["redacted"] = dict(counts)
-                path = into / self.renamed(name)
+                path = into / self.pseudonymised(name)
                 if path.is_file():
                     item["bytes"], item["sha256"] = path.stat().st_size, bundle_format.sha256_of([path])
         write_private(into / bundle_format.MANIFEST, json.dumps(self.masked_json(manifest), indent=1) + "\n")
@@ -95,7 +95,7 @@ class BundleCleaner:
     def masked_json(self, value: Any) -> Any:
         """Return JSON data with its texts masked and pseudonyms put in."""
         if isinstance(value, str):
-            return self.renamed(self.redactor.text(value))
+            return self.pseudonymised(self.redactor.mask_text(value))
         if isinstance(value, list):
             return [self.masked_json(member) for member in value]
         return {key: self.masked_json(member) for key, member in value.items()} if isinstance(value, dict) else value
@@ -104,25 +104,25 @@ class BundleCleaner:
         """Search all files below `source` for secrets and names."""
         for path, name in files_of(source, lambda folder, why: self.left_out.update({f"{prefix}{folder}/": why})):
             file = prefix + name
-            if path.is_symlink() or (not prefix and name in self.not_copied):
+            if path.is_symlink() or (not prefix and name in self.excluded_files):
                 continue
-            archive = False
-            with self.reading(path, file):
-                archive = not _head(path).startswith(UNSUPPORTED_ARCHIVES) and is_archive_file(path)
-            if archive:
+            is_archive = False
+            with self.recording_read_errors(path, file):
+                is_archive = not _head(path).startswith(UNSUPPORTED_ARCHIVES) and is_archive_file(path)
+            if is_archive:
                 self.learn_archive(path, file, depth)
             elif path not in self._unreadable:
                 self.learn_names(path, file)
                 self.learn_secrets(path, file)
 
     @contextmanager
-    def reading(self, path: Path, file: str) -> Iterator[None]:
+    def recording_read_errors(self, path: Path, file: str) -> Iterator[None]:
         """Leave out a file that the disk fails to read, as its secrets are unknown; a damaged one is read up to the damage."""
         try:
             yield
         except DECOMPRESSION_ERRORS as error:
             if isinstance(error, OSError) and error.errno:
-                self.left_out[file] = unreadable(error)
+                self.left_out[file] = unreadable_reason(error)
                 self._unreadable.add(path)
 
     @property
@@ -133,15 +133,15 @@ class BundleCleaner:
     def learn_secrets(self, path: Path, file: str) -> None:
         """Scan an ordinary file for secrets."""
         counts: Counter[str] = Counter()
-        with self.reading(path, file), open_decompressed(path) as plain:
-            deque(self.redactor.mask_found(file, plain.read, counts), maxlen=0)
+        with self.recording_read_errors(path, file), open_decompressed(path) as plain:
+            deque(self.redactor.first_pass(file, plain.read, counts), maxlen=0)
             if not counts:
                 self._without_secrets.add(path)
 
     def learn_names(self, path: Path, file: str) -> None:
         """Read a file for hosts, users and networks, if they get pseudonyms."""
         if self.pseudonyms:
-            with self.reading(path, file), open_decompressed(path) as plain:
+            with self.recording_read_errors(path, file), open_decompressed(path) as plain:
                 text = plain.read(SCANNED_BYTES)
                 self.pseudonyms.learn(file, text)
                 sections = Sections(text, KnownNames()) if has_configuration(file, text) else None
@@ -159,45 +159,45 @@ class BundleCleaner:
             self._unreadable.add(path)
             return
         into = Path(tempfile.mkdtemp(dir=self.scratch))
-        with self.reading(path, file):
-            done = unpack(path, into, self.limits)
+        with self.recording_read_errors(path, file):
+            result = unpack(path, into, self.limits)
             self._nested[path] = into
         if path in self._nested:
-            self.note_losses(done, file, f"{file}/")
+            self.note_losses(result, file, f"{file}/")
             self.learn(into, f"{file}/", depth + 1)
 
-    def note_losses(self, done: UnpackResult, archive: str, prefix: str) -> None:
+    def note_losses(self, result: UnpackResult, archive: str, prefix: str) -> None:
         """Record the members of an archive that could not be unpacked, named with `prefix`."""
-        self.left_out |= {prefix + refusal.name: refusal.why for refusal in done.refused}
-        if done.damage:
-            self.left_out[archive] = f"a part: {done.damage}"
+        self.left_out |= {prefix + refusal.name: refusal.why for refusal in result.refused}
+        if result.damage:
+            self.left_out[archive] = f"a part: {result.damage}"
 
     def write(self, source: Path, into: Path, prefix: str) -> None:
         """Write redacted copies of all files under `source`."""
         into.mkdir(mode=0o700, parents=True, exist_ok=True)
         for path, name in files_of(source):
-            file, target = prefix + name, into / self.renamed(name)
-            if not prefix and name in self.not_copied:
+            file, target = prefix + name, into / self.pseudonymised(name)
+            if not prefix and name in self.excluded_files:
                 if name in destination.REPORT_FILES:
                     self.left_out[file] = EARLIER_REPORT
             elif path.is_symlink():
-                self.link(path, source, target, file)
+                self.copy_link(path, source, target, file)
             elif path in self._nested:
                 self.pack(path, target, file)
             elif path not in self._unreadable:
                 try:
-                    self.copy(path, target, file)
+                    self.copy_file(path, target, file)
                 except Unreadable as problem:
                     target.unlink(missing_ok=True)
                     self.left_out[file] = str(problem)
 
-    def renamed(self, name: str) -> str:
+    def pseudonymised(self, name: str) -> str:
         """Return the name for a file or a directory, with pseudonyms for the hosts in it."""
         if self.pseudonyms is None:
             return name
-        return self.pseudonyms.replaced(name.encode("utf-8", "surrogateescape")).decode("utf-8", "replace")
+        return self.pseudonyms.pseudonymise(name.encode("utf-8", "surrogateescape")).decode("utf-8", "replace")
 
-    def link(self, path: Path, source: Path, target: Path, file: str) -> None:
+    def copy_link(self, path: Path, source: Path, target: Path, file: str) -> None:
         """Recreate a symbolic link, if it stays inside the bundle."""
         link_target = str(path.readlink())
         end = Path(os.path.realpath(path))
@@ -205,7 +205,7 @@ class BundleCleaner:
             self.left_out[file] = "a link that points outside the bundle"
             return
         target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        target.symlink_to(self.renamed(link_target))
+        target.symlink_to(self.pseudonymised(link_target))
 
     def pack(self, path: Path, target: Path, file: str) -> None:
         """Repack a nested archive with redacted contents."""
@@ -215,10 +215,10 @@ class BundleCleaner:
             target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
             pack.pack_folder(clean, target, compression_of(_head(path)))
 
-    def copy(self, path: Path, target: Path, file: str) -> None:
+    def copy_file(self, path: Path, target: Path, file: str) -> None:
         """Write a file without its secrets, compressed as before; a damaged one up to the damage."""
         counts: Counter[str] = Counter()
-        renamed = self.pseudonyms.replaced if self.pseudonyms else None
+        renamed = self.pseudonyms.pseudonymise if self.pseudonyms else None
         blocks = _blocks(path)
         head = next(blocks, b"")
         if head.startswith(UNSUPPORTED_ARCHIVES):
@@ -233,8 +233,8 @@ class BundleCleaner:
                 self.left_out[file] = f"a part: {received.problem}"
         else:
             if path not in self._without_secrets:
-                read = reader(self.redactor.mask_found(file, read, counts))
-            masked = self.redactor.mask_known(file, read, counts, by_line=renamed is not None)
+                read = reader(self.redactor.first_pass(file, read, counts))
+            masked = self.redactor.second_pass(file, read, counts, by_line=renamed is not None)
             compressed_files.write(target, map(renamed, masked) if renamed else masked, mtime)
         if counts:
             self.redacted[file] = counts
@@ -244,7 +244,7 @@ class Unreadable(Exception):  # the file is skipped and reported
     """A file could not be read completely; the message gives the reason."""
 
 
-def unreadable(error: OSError) -> str:
+def unreadable_reason(error: OSError) -> str:
     """Return why a file or a directory is left out."""
     return f"{UNREADABLE}: {error.strerror or error}"
 
@@ -255,7 +255,7 @@ def _blocks(path: Path) -> Iterator[bytes]:
         with path.open("rb") as file:
             yield from iter(lambda: file.read(BLOCK), b"")
     except OSError as error:
-        raise Unreadable(unreadable(error)) from error
+        raise Unreadable(unreadable_reason(error)) from error
 
 
 def files_of(
@@ -270,18 +270,18 @@ def files_of(
         yield source, source.name
         return
 
-    def lost(error: OSError) -> None:
-        on_error(os.path.relpath(error.filename, source), unreadable(error))
+    def report_error(error: OSError) -> None:
+        on_error(os.path.relpath(error.filename, source), unreadable_reason(error))
 
-    for here, folders, names in os.walk(source, onerror=lost):
+    for directory, folders, names in os.walk(source, onerror=report_error):
         folders.sort()
-        links = [name for name in folders if Path(here, name).is_symlink()]
+        links = [name for name in folders if Path(directory, name).is_symlink()]
         for name in sorted([*names, *links]):
-            path = Path(here, name)
+            path = Path(directory, name)
             if path.is_symlink() or path.is_file():
                 yield path, str(path.relative_to(source))
 
 
 def _head(path: Path) -> bytes:
     with path.open("rb") as file:
-        return file.read(HEAD)
+        return file.read(HEAD_BYTES)

@@ -43,7 +43,7 @@ def receive(
         received.packed = HeldFile(store, mtime)
         received.packed.fill(contents)
         contents = _unpacked(received.packed, received.compression, received)
-    received.plain.fill(redactor.mask_found(name, reader(contents), received.redacted) if redactor else contents)
+    received.plain.fill(redactor.first_pass(name, reader(contents), received.redacted) if redactor else contents)
     return received
 
 
@@ -51,11 +51,11 @@ def _unpacked(packed: HeldFile, compression: str, received: ReceivedFile) -> Ite
     """Yield the decompressed contents up to damage, and no more than the limits allow."""
     file = cast("BinaryIO", SimpleNamespace(read=reader(packed.peek())))  # the standard decoders need no more
     stream = DecompressedStream(file, compression, fast=False)
-    left = max(LIMITS.ratio_from_bytes, packed.size * LIMITS.ratio)
+    bytes_left = max(LIMITS.ratio_from_bytes, packed.size * LIMITS.ratio)
     try:
         while data := stream.read1(BLOCK):
             yield data
-            if (left := left - len(data)) < 0:
+            if (bytes_left := bytes_left - len(data)) < 0:
                 received.problem = f"it unpacks to more than {LIMITS.ratio} times its size, and is cut off"
                 return
     except DECOMPRESSION_ERRORS as error:
@@ -63,23 +63,25 @@ def _unpacked(packed: HeldFile, compression: str, received: ReceivedFile) -> Ite
 
 
 def write_masked(
-    redactor: Redactor | None, received: ReceivedFile, path: Path, renamed: Callable[[bytes], bytes] | None = None
+    redactor: Redactor | None, received: ReceivedFile, path: Path, pseudonymise: Callable[[bytes], bytes] | None = None
 ) -> None:
     """Write the file to the new `path` with all known secrets masked, keeping its modification time.
 
-    `renamed` replaces the names in the content with pseudonyms.
+    `pseudonymise` replaces the names in the content with pseudonyms.
     """
     contents, mtime = received.plain.take(), received.plain.mtime
     if redactor:
-        contents = redactor.mask_known(received.name, reader(contents), received.redacted, by_line=renamed is not None)
-    if renamed:
-        contents = map(renamed, contents)
+        contents = redactor.second_pass(
+            received.name, reader(contents), received.redacted, by_line=pseudonymise is not None
+        )
+    if pseudonymise:
+        contents = map(pseudonymise, contents)
     if received.packed is None:
         write(path, contents, mtime)
         return
     masked = HeldFile(received.plain.store, mtime)
     masked.fill(contents)
-    if received.redacted or received.problem or renamed:
+    if received.redacted or received.problem or pseudonymise:
         write(path, masked.take(), mtime, received.compression)
     else:
         write(path, received.packed.take(), mtime)

@@ -20,9 +20,9 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import Match, literal_finder
 
 MASK = b"******"
-KEY = "private key"
+PRIVATE_KEY = "private key"
 LITERALS_PER_SEARCH = 48  # literals per search; this size is fastest
-FINGERPRINT = 4  # leading bytes of each literal that a search compares at once, or fewer if a literal is shorter
+PREFIX_BYTES = 4  # leading bytes of each literal that a search compares at once, or fewer if a literal is shorter
 OPERATION_KEY_PREFIXES = (b"transition-", b"transition_", b"operation_", b" op_")  # keys on many lines of Pacemaker
 NAME_BYTES = bytes(range(0x30, 0x3A)) + bytes(range(0x41, 0x5B)) + bytes(range(0x61, 0x7B)) + b"_.-"
 LONGEST_NAME = 64
@@ -35,25 +35,25 @@ NAME_PARTS = (
     " hexadecimal_kg hexadecimal-kg"
 ).split()
 # Common words, which count only if one of these separators follows.
-BEFORE_VALUES = {
+SEPARATORS_BY_WORD = {
     "pass": ("=", ":", '"', "'", "<", " =", "]"),
     "pw": ("=", ":", '"'),
     "key": ("=", ":", '"', "'", "<", " =", " ("),
     "pin": ("=", '"', " ="),
 }
-ARGUMENTS = (b"-key ", b"-Key ", b"-pass ", b"-pin ", b"pin-value", b"pincode", b"pin_code")
+SECRET_OPTIONS = (b"-key ", b"-Key ", b"-pass ", b"-pin ", b"pin-value", b"pincode", b"pin_code")
 LINE_END = lazy_compile(rb"[\n|;]")
 KEY_BREAKS = lazy_compile(rb"(?:\\[nr]|&#x?[0-9aAdD]{1,4};|\s)+")
 BASE64 = lazy_compile(rb"(?:[A-Za-z0-9+/]{4}){2,}(?:[A-Za-z0-9+/]{2,3}={0,2})?")
 PRINTABLE = lazy_compile(rb"[ -~]{6,}\s?")
-LONGEST_CODED = 8192
+MAX_BASE64_BYTES = 8192
 USER_AND_PASSWORD = lazy_compile(rb"(?:static:)?[\w.@%-]{1,60}:(?=[^\d\n]*\d)([^\s:]{6,200})")  # user:password
 PLAIN_WORD = lazy_compile(
     rb"[A-Za-z]+[.,:;]?|[A-Z]?[a-z]+(?:[-/'][a-z]+)+[.,:;]?"
 )  # may be part of a sentence rather than a value
 NEXT_OPTION = lazy_compile(rb"(.{8,200}?)(?:,[a-z_]{2,20})+")  # password=x,ro
 MIN_SECRET_FIELD = 8  # bytes; a shorter field is probably a word
-PHRASE = lazy_compile(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
+KEY_ADJECTIVE = lazy_compile(rb"(?i)\b(?:private|api|access|pre-?shared|shared|secret|auth|encryption)[ ]$")
 
 # A literal to search for, the patterns that it triggers, and whether it is part of a secret's name.
 _Row = tuple[bytes, tuple[SecretPattern, ...], bool]
@@ -65,13 +65,15 @@ class Secret(NamedTuple):
     begin: int
     end: int
     name: str
-    elsewhere: bool  # whether to mask the same value wherever it occurs
-    starts: int  # where its name or its command begins
+    masks_everywhere: bool  # whether to mask the same value wherever it occurs
+    context_begin: int  # where its name or its command begins
     mask: bytes = b""  # what replaces it, if not the usual mask
 
     def moved(self, offset: int) -> "Secret":
         """Return the secret with its positions shifted by `offset`."""
-        return self._replace(begin=self.begin + offset, end=self.end + offset, starts=self.starts + offset)
+        return self._replace(
+            begin=self.begin + offset, end=self.end + offset, context_begin=self.context_begin + offset
+        )
 
 
 class SecretFinder:
@@ -84,35 +86,35 @@ class SecretFinder:
 
     def find(self, text: bytes) -> list[Secret]:
         """Return the secrets of `text` in order."""
-        found: list[Secret] = []
+        all_secrets: list[Secret] = []
         for rows, find in _searches():
             tried_until: dict[SecretPattern, int] = {}
             examined_until = 0  # end of the last examined name, which may contain several literals
             for number, begin, end in find(text):
-                _, shapes, named = rows[number]
-                if shapes:
-                    found += _pattern_secrets(text, begin, shapes, tried_until)
-                if named and begin >= examined_until and not _is_harmless_key(text, begin):
+                _, patterns, is_name_part = rows[number]
+                if patterns:
+                    all_secrets += _pattern_secrets(text, begin, patterns, tried_until)
+                if is_name_part and begin >= examined_until and not _is_harmless_key(text, begin):
                     first, examined_until = name_at(text, begin, end)
                     if is_secret_name(text[first:examined_until]):
                         secrets, examined_until = _named_secrets(text, first, examined_until)
-                        found += secrets
+                        all_secrets += secrets
         if self._custom_names:
-            found += self._by_custom_names(text, self._custom_names)
+            all_secrets += self._custom_name_secrets(text, self._custom_names)
         # A name may have parts in two of the searches.
-        return sorted({secret for secret in found if not _is_masked(text[secret.begin : secret.end])})
+        return sorted({secret for secret in all_secrets if not _is_masked(text[secret.begin : secret.end])})
 
-    def places(self, text: bytes) -> Iterator[int]:
+    def candidate_offsets(self, text: bytes) -> Iterator[int]:
         """Yield the offsets that `find` would examine, in any order; a text without any has no secret."""
         for _, find in _searches():
             yield from (begin for _, begin, _ in find(text) if not _is_harmless_key(text, begin))
         yield from (match.start() for match in self._custom_names.finditer(text)) if self._custom_names else ()
 
-    def _by_custom_names(self, text: bytes, custom_names: re.Pattern[bytes]) -> Iterator[Secret]:
+    def _custom_name_secrets(self, text: bytes, custom_names: re.Pattern[bytes]) -> Iterator[Secret]:
         for match in custom_names.finditer(text):
             first, last = name_at(text, match.start(), match.end())
             if match.end() > match.start() and last == match.end():
-                yield from _named_secrets(text, first, last, by_user=True)[0]
+                yield from _named_secrets(text, first, last, is_custom_name=True)[0]
 
 
 def _is_masked(value: bytes) -> bool:
@@ -135,31 +137,31 @@ def _searches() -> Sequence[tuple[list[_Row], Callable[[bytes], Iterable[Match]]
     Searches are fastest with similar prefixes; one short literal can make a search ten times slower.
     """
     searches = []
-    for _, alike in groupby(_rows(), lambda row: _fingerprint(row[0])):
-        while rows := list(islice(alike, LITERALS_PER_SEARCH)):
+    for _, group in groupby(_search_rows(), lambda row: _prefix_length(row[0])):
+        while rows := list(islice(group, LITERALS_PER_SEARCH)):
             searches.append((rows, literal_finder([literal for literal, _, _ in rows])))
     return searches
 
 
-def _rows() -> list[_Row]:
-    names = set(ARGUMENTS)
-    for part in (*NAME_PARTS, *(word + sign for word, signs in BEFORE_VALUES.items() for sign in signs)):
+def _search_rows() -> list[_Row]:
+    names = set(SECRET_OPTIONS)
+    for part in (*NAME_PARTS, *(word + sign for word, signs in SEPARATORS_BY_WORD.items() for sign in signs)):
         first = next(index for index, letter in enumerate(part) if letter.isalpha())
         for spelled in (part, part.upper(), part[:first] + part[first:].capitalize()):
             names.add(spelled.encode())
-    shapes: dict[bytes, tuple[SecretPattern, ...]] = {}
+    patterns: dict[bytes, tuple[SecretPattern, ...]] = {}
     for row in SECRET_PATTERNS:
         for trigger in row.triggers:
-            shapes[trigger] = (*shapes.get(trigger, ()), row)
+            patterns[trigger] = (*patterns.get(trigger, ()), row)
     rows = [
-        (literal, shapes.get(literal, ()), literal in names or any(map(literal.__contains__, names)))
-        for literal in names | shapes.keys()
+        (literal, patterns.get(literal, ()), literal in names or any(map(literal.__contains__, names)))
+        for literal in names | patterns.keys()
     ]
-    return sorted(rows, key=lambda row: (_fingerprint(row[0]), row[0]))
+    return sorted(rows, key=lambda row: (_prefix_length(row[0]), row[0]))
 
 
-def _fingerprint(literal: bytes) -> int:
-    return min(len(literal), FINGERPRINT)
+def _prefix_length(literal: bytes) -> int:
+    return min(len(literal), PREFIX_BYTES)
 
 
 def name_at(text: bytes, begin: int, end: int) -> tuple[int, int]:
@@ -169,29 +171,34 @@ def name_at(text: bytes, begin: int, end: int) -> tuple[int, int]:
     while text[end - 1] not in NAME_BYTES:
         end -= 1
     last = REST_OF_NAME.match(text, end)
-    if first == begin and before.endswith(b" ") and before[-2:-1].isalpha() and (phrase := PHRASE.search(before)):
+    if (
+        first == begin
+        and before.endswith(b" ")
+        and before[-2:-1].isalpha()
+        and (phrase := KEY_ADJECTIVE.search(before))
+    ):
         first = begin - len(phrase[0])
     return first, last.end() if last else end
 
 
-def _named_secrets(text: bytes, begin: int, end: int, *, by_user: bool = False) -> tuple[list[Secret], int]:
+def _named_secrets(text: bytes, begin: int, end: int, *, is_custom_name: bool = False) -> tuple[list[Secret], int]:
     """Return the secret values of the name at `begin`:`end`, and the end of the examined text."""
     name = text[begin:end].strip(b".-")
-    found = []
+    secrets = []
     for value in value_syntax.values_for_name(text, begin, end):
         content = text[value.begin : value.end]
-        if (content and content.strip(b"*")) if by_user else is_secret_value(name, content):
-            sure = value.sure or not PLAIN_WORD.fullmatch(content)
-            found.append(Secret(value.begin, value.end, name.decode("ascii", "replace"), sure, begin))
+        if (content and content.strip(b"*")) if is_custom_name else is_secret_value(name, content):
+            is_certain = value.is_certain or not PLAIN_WORD.fullmatch(content)
+            secrets.append(Secret(value.begin, value.end, name.decode("ascii", "replace"), is_certain, begin))
         end = max(end, value.end)
-    return found, end
+    return secrets, end
 
 
 def _pattern_secrets(
-    text: bytes, begin: int, shapes: tuple[SecretPattern, ...], tried_until: dict[SecretPattern, int]
+    text: bytes, begin: int, patterns: tuple[SecretPattern, ...], tried_until: dict[SecretPattern, int]
 ) -> Iterator[Secret]:
     """Yield the secrets of the patterns triggered at `begin`; `tried_until` records how far each was already tried."""
-    for row in shapes:
+    for row in patterns:
         if begin < tried_until.get(row, 0):
             continue
         if row.needs and not row.needed.search(text, begin, begin + ARGUMENT_RANGE):
@@ -207,12 +214,12 @@ def _pattern_secrets(
             span = match.span(group)
             for first, last in row.narrow(text, *span) if row.narrow else (span,):
                 if last > first and text[first:last].strip(b"*"):
-                    yield Secret(first, last, row.name, row.elsewhere, begin)
+                    yield Secret(first, last, row.name, row.masks_everywhere, begin)
 
 
 def embedded_secrets(name: str, value: bytes) -> Iterator[bytes]:
     """Yield the secrets embedded in a secret, such as the password in `Basic` credentials or the lines of a key."""
-    if name == KEY:
+    if name == PRIVATE_KEY:
         yield re.sub(rb"\\n|\\r|&#x?[0-9aAdD]{1,4};|\s", b"", value)
         yield from (line for line in KEY_BREAKS.split(value) if len(line) >= 32)  # noqa: PLR2004 - a line of a key
     elif name in ("password list", "the whole file", "fence device"):
@@ -224,19 +231,19 @@ def embedded_secrets(name: str, value: bytes) -> Iterator[bytes]:
         yield credentials[1]
     elif b"\n " in value:
         yield value.replace(b"\n ", b"")  # a folded line of LDIF
-    elif listed := NEXT_OPTION.fullmatch(value):
-        yield listed[1]
+    elif with_options := NEXT_OPTION.fullmatch(value):
+        yield with_options[1]
     if name in ("webhook", "token"):
         yield from (part for part in re.split(rb"[/:@]", value) if len(part) >= 16 and part != value)  # noqa: PLR2004 - shorter ones are numbers of teams
     elif name.lower().endswith("auth"):
         yield value.partition(b":")[2]
-    if len(value) <= LONGEST_CODED and BASE64.fullmatch(value):
+    if len(value) <= MAX_BASE64_BYTES and BASE64.fullmatch(value):
         decoded = base64.b64decode(value + b"=" * (-len(value) % 4))
         if PRINTABLE.fullmatch(decoded):
             yield from {decoded, decoded.partition(b":")[2]}
 
 
-def masked(
+def apply_masks(
     text: bytes, secrets: Sequence[Secret], counts: Counter[str], *, binary: bool = False, mask: bytes = MASK
 ) -> bytes:
     """Mask and count the secrets in `text`; overlapping ones count once.
@@ -244,16 +251,16 @@ def masked(
     A binary file keeps its length.  A text keeps the numbers of its lines, by which messages refer to a configuration;
     only a private key becomes one line.
     """
-    pieces, done = [], 0
+    pieces, copied_to = [], 0
     for secret in sorted(secrets, key=lambda secret: (secret.begin, -secret.end, not secret.mask, secret.name)):
-        if secret.end <= done:
+        if secret.end <= copied_to:
             continue
-        begin = max(done, secret.begin)
-        is_new = secret.begin >= done
+        begin = max(copied_to, secret.begin)
+        is_new = secret.begin >= copied_to
         if is_new:
             counts[secret.name] += 1
-        line_ends = b"" if secret.name == KEY else b"\n" * text.count(b"\n", begin, secret.end)
-        shown = secret.mask if secret.mask and mask == MASK else mask
-        pieces += [text[done:begin], b"*" * (secret.end - begin) if binary else shown * is_new + line_ends]
-        done = secret.end
-    return b"".join((*pieces, text[done:])) if pieces else text
+        line_ends = b"" if secret.name == PRIVATE_KEY else b"\n" * text.count(b"\n", begin, secret.end)
+        replacement = secret.mask if secret.mask and mask == MASK else mask
+        pieces += [text[copied_to:begin], b"*" * (secret.end - begin) if binary else replacement * is_new + line_ends]
+        copied_to = secret.end
+    return b"".join((*pieces, text[copied_to:])) if pieces else text

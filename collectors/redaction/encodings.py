@@ -13,19 +13,19 @@ from ha_report.files.safe_regex import lazy_compile
 
 ESCAPED = lazy_compile(rb"\\(?:u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)", re.DOTALL)
 CONTROL = {b"n": b"\n", b"t": b"\t", b"r": b"\r", b"b": b"\b", b"f": b"\f"}
-BASE64_AT_LEAST = 7  # characters; fewer appear in other text by chance
-HEX_AT_LEAST = 10
+MIN_BASE64_LENGTH = 7  # characters; fewer appear in other text by chance
+MIN_HEX_LENGTH = 10
 URL_SAFE = ("", "/", "!*'()~", "/:@!$&'()*+,;=~")  # characters that various libraries leave unescaped
 SHELL_SPECIAL = lazy_compile(rb"([^\w@%+=:,./-])")
 
 
 def decodings(value: bytes) -> set[bytes]:
     """Return `value` and its possible decodings from XML, backslash escapes, shell quotes and URLs."""
-    found = {value}
+    variants = {value}
     for undo in (_from_xml, _without_backslashes, _without_quotes, unquote_to_bytes):
-        found |= {undo(decoded) for decoded in tuple(found)}
-    found |= {decoded.rstrip(b"=") for decoded in found if decoded.endswith(b"=")}  # base64 padding is optional
-    return {decoded for decoded in found if decoded.strip()}
+        variants |= {undo(decoded) for decoded in tuple(variants)}
+    variants |= {decoded.rstrip(b"=") for decoded in variants if decoded.endswith(b"=")}  # base64 padding is optional
+    return {decoded for decoded in variants if decoded.strip()}
 
 
 def _from_xml(value: bytes) -> bytes:
@@ -40,8 +40,8 @@ def _without_backslashes(value: bytes) -> bytes:
     return ESCAPED.sub(_decode_escape, value) if b"\\" in value else value
 
 
-def _decode_escape(found: re.Match[bytes]) -> bytes:
-    text = found[0][1:]
+def _decode_escape(match: re.Match[bytes]) -> bytes:
+    text = match[0][1:]
     if len(text) > 1:
         code = int(text[1:], 16)
         return chr(code).encode("utf-8", "surrogatepass") if text[:1] == b"u" else bytes([code])
@@ -59,18 +59,18 @@ def _without_quotes(value: bytes) -> bytes:
 
 def encoded_forms(secret: bytes) -> set[bytes]:
     """Return `secret` and its escaped and encoded forms; see also `base64_of`."""
-    found = {secret}
-    for spell in _ESCAPES:
-        found |= set(spell(secret))
+    forms = {secret}
+    for escape in _ESCAPES:
+        forms |= set(escape(secret))
     # One program escapes what another escaped: XML in JSON, a URL in XML.
-    for spelling in tuple(found - {secret}):
-        for spell in (_xml, _json, _url):
-            found |= set(spell(spelling))
-    found |= set(_hex(secret)) | set(_other_charsets(secret))
-    return {spelling for spelling in found if spelling}
+    for form in tuple(forms - {secret}):
+        for escape in (_xml_forms, _json_forms, _url_forms):
+            forms |= set(escape(form))
+    forms |= set(_hex_forms(secret)) | set(_other_charsets(secret))
+    return {form for form in forms if form}
 
 
-def _xml(secret: bytes) -> Iterator[bytes]:
+def _xml_forms(secret: bytes) -> Iterator[bytes]:
     text = secret.replace(b"&", b"&amp;").replace(b"<", b"&lt;")
     for more in ((), ((b">", b"&gt;"),), ((b">", b"&gt;"), (b'"', b"&quot;"))):
         for before, after in more:
@@ -81,24 +81,24 @@ def _xml(secret: bytes) -> Iterator[bytes]:
     yield text.replace(b"&quot;", b"&#34;").replace(b"'", b"&#39;")
 
 
-def _json(secret: bytes) -> Iterator[bytes]:
+def _json_forms(secret: bytes) -> Iterator[bytes]:
     text = secret.decode("utf-8", "surrogateescape")
     for ascii_only in (True, False):
-        spelled = json.dumps(text, ensure_ascii=ascii_only)[1:-1].encode("utf-8", "surrogateescape")
-        yield spelled
-        yield spelled.replace(b"/", b"\\/")
-        yield spelled.replace(b"<", b"\\u003c").replace(b">", b"\\u003e").replace(b"&", b"\\u0026")
+        escaped = json.dumps(text, ensure_ascii=ascii_only)[1:-1].encode("utf-8", "surrogateescape")
+        yield escaped
+        yield escaped.replace(b"/", b"\\/")
+        yield escaped.replace(b"<", b"\\u003c").replace(b">", b"\\u003e").replace(b"&", b"\\u0026")
 
 
-def _url(secret: bytes) -> Iterator[bytes]:
+def _url_forms(secret: bytes) -> Iterator[bytes]:
     for safe in URL_SAFE:
-        spelled = quote_from_bytes(secret, safe).encode()
-        yield spelled
-        yield re.sub(rb"%[0-9A-F]{2}", lambda match: match[0].lower(), spelled)
+        escaped = quote_from_bytes(secret, safe).encode()
+        yield escaped
+        yield re.sub(rb"%[0-9A-F]{2}", lambda match: match[0].lower(), escaped)
     yield quote_plus(secret).encode()
 
 
-def _shell(secret: bytes) -> Iterator[bytes]:
+def _shell_forms(secret: bytes) -> Iterator[bytes]:
     yield secret.replace(b"'", b"'\\''")
     yield secret.replace(b"'", b"'\"'\"'")
     yield re.sub(rb'([\\"$`])', rb"\\\1", secret)
@@ -112,13 +112,13 @@ def base64_of(secret: bytes) -> Iterator[bytes]:
     for before in range(3):
         coded = base64.b64encode(bytes(before) + secret)
         begin, end = (0, 2, 3)[before], (before + len(secret)) * 8 // 6
-        if end - begin >= BASE64_AT_LEAST or before == 0:
+        if end - begin >= MIN_BASE64_LENGTH or before == 0:
             yield coded[begin:end]
             yield coded[begin:end].translate(bytes.maketrans(b"+/", b"-_"))
 
 
-def _hex(secret: bytes) -> Iterator[bytes]:
-    if len(secret) * 2 >= HEX_AT_LEAST:
+def _hex_forms(secret: bytes) -> Iterator[bytes]:
+    if len(secret) * 2 >= MIN_HEX_LENGTH:
         yield secret.hex().encode()
         yield secret.hex().upper().encode()
 
@@ -130,4 +130,4 @@ def _other_charsets(secret: bytes) -> Iterator[bytes]:
         yield secret.decode("utf-8", "replace").encode("latin-1", "replace")
 
 
-_ESCAPES: tuple[Callable[[bytes], Iterator[bytes]], ...] = (_xml, _json, _url, _shell)
+_ESCAPES: tuple[Callable[[bytes], Iterator[bytes]], ...] = (_xml_forms, _json_forms, _url_forms, _shell_forms)

@@ -12,11 +12,11 @@ COLON = lazy_compile(rb"""(?:["'`\]]|\xe2\x80\x99)?: (?:\[Errno \d+\] |\(?\d{1,3
 SENTENCE = lazy_compile(rb"[A-Za-z][a-z'/-]{0,30}(?:[:,]? [A-Za-z(]|\.?$)")
 ARCHITECTURE = lazy_compile(rb":(?:" + b"|".join(sorted(ARCHITECTURES)) + rb")(?![^\s,.:)])")
 VERSION = lazy_compile(rb"[ \t]{1,64}\(?(?:\d{1,2}:)?\d{1,8}\.\d{1,8}(?:[.+~-][\w.+~-]{1,60})?(?![^\s,)])")
-NO_PACKAGE = lazy_compile(rb"-.*|.*(?:[A-Z].*|pass|password|pw)")
+NOT_A_PACKAGE_NAME = lazy_compile(rb"-.*|.*(?:[A-Z].*|pass|password|pw)")
 LINE_NUMBER = lazy_compile(rb":\d{1,6}(?![^\s:,)\]])")
 COUNT = lazy_compile(rb'": \d+[,\s}]')
 COUNTS, LONGEST_COUNTS = b'"redacted": {', 4096  # the manifest's redaction counts, and their size limit
-EMPTY = lazy_compile(rb"= [\w.-]{1,64}=(?!=|\s*$)")  # passwd= login=root
+EMPTY_VALUE = lazy_compile(rb"= [\w.-]{1,64}=(?!=|\s*$)")  # passwd= login=root
 # The name is a resource id if an instance or operation follows it, or if it is in a crm shell statement.
 RESOURCE_SUFFIX = lazy_compile(rb":(?:\d{1,3}_[a-z_]{4,12}_\d|(?:\d{1,3}:)?[a-z_]{4,12}:std(?:err|out))")
 STATEMENT = lazy_compile(rb"(?:primitive|group|clone|ms|master|order|colocation|location)(?: [\w.:-]{1,100}){0,20} ")
@@ -34,8 +34,8 @@ def is_false_positive(text: bytes, begin: int, end: int) -> bool:
         return True
     if text.endswith(b"PSK", begin, end) and CIPHER.match(text, end):
         return True
-    return bool(EMPTY.match(text, end)) or any(
-        test(text, begin, end) for test in (_is_package, _is_count, _is_resource)
+    return bool(EMPTY_VALUE.match(text, end)) or any(
+        test(text, begin, end) for test in (_is_package, _is_redaction_count, _is_resource)
     )
 
 
@@ -48,11 +48,12 @@ def _is_resource(text: bytes, begin: int, end: int) -> bool:
 
 def _is_package(text: bytes, begin: int, end: int) -> bool:
     return bool(
-        ARCHITECTURE.match(text, end) or (VERSION.match(text, end) and not NO_PACKAGE.fullmatch(text, begin, end))
+        ARCHITECTURE.match(text, end)
+        or (VERSION.match(text, end) and not NOT_A_PACKAGE_NAME.fullmatch(text, begin, end))
     )
 
 
-def _is_count(text: bytes, begin: int, end: int) -> bool:
+def _is_redaction_count(text: bytes, begin: int, end: int) -> bool:
     """Return whether a manifest says here how many secrets of this name were masked."""
     first = max(0, begin - LONGEST_COUNTS)
     return bool(COUNT.match(text, end)) and text.rfind(COUNTS, first, begin) > text.rfind(b"}", first, begin)

@@ -18,7 +18,7 @@ from typing import BinaryIO
 from ha_report.files.zstandard import zstd
 
 MEMORY_BYTES = 128 << 20  # compressed: some 2 GB of logs
-LEVEL = 1
+COMPRESSION_LEVEL = 1
 
 
 class BlockStore:
@@ -26,7 +26,7 @@ class BlockStore:
 
     def __init__(self, folder: Path, memory_bytes: int = MEMORY_BYTES) -> None:
         self.folder = folder
-        self.left = memory_bytes
+        self.free_memory_bytes = memory_bytes
         self.key = secrets.token_bytes(32)
         self.lock = threading.Lock()
         self.file: BinaryIO | None = None
@@ -35,8 +35,8 @@ class BlockStore:
     def put(self, data: bytes) -> bytes | tuple[int, int]:
         """Store `data`; return a handle: the data itself, or its offset and length in the file."""
         with self.lock:
-            if self.left >= len(data):
-                self.left -= len(data)
+            if self.free_memory_bytes >= len(data):
+                self.free_memory_bytes -= len(data)
                 return data
             if self.file is None:
                 self.folder.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -59,7 +59,7 @@ class BlockStore:
         """Free the memory of a block."""
         if isinstance(handle, bytes):
             with self.lock:
-                self.left += len(handle)
+                self.free_memory_bytes += len(handle)
 
     def close(self) -> None:
         """Remove all blocks."""
@@ -85,7 +85,7 @@ class HeldFile:
         """Store the contents."""
         for data in contents:
             if data:
-                self.blocks.append(self.store.put(zstd.compress(data, level=LEVEL)))
+                self.blocks.append(self.store.put(zstd.compress(data, level=COMPRESSION_LEVEL)))
                 self.size += len(data)
 
     def peek(self) -> Iterator[bytes]:

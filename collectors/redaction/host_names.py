@@ -18,7 +18,9 @@ PARAMETER = (
 HOST_PARAMETER = lazy_compile(rb"(?i)(?:.*[_.-])?" + PARAMETER + rb"|port")  # a fence device's port is a machine
 NVPAIR = lazy_compile(rb"<nvpair\b[^<>]{0,4000}")
 ATTRIBUTE = lazy_compile(rb"""\b(name|value)=(?:"([^"]*)"|'([^']*)')""")
-ASSIGNED = lazy_compile(rb"""(?<![A-Za-z0-9])""" + PARAMETER + rb"""=(?:"([^"\n]{1,1000})"|([^\s"',;]{1,1000}))""")
+HOST_ASSIGNMENT = lazy_compile(
+    rb"""(?<![A-Za-z0-9])""" + PARAMETER + rb"""=(?:"([^"\n]{1,1000})"|([^\s"',;]{1,1000}))"""
+)
 # Settings of services whose value is a host; HAProxy's `server` has a label first.
 SETTING = (
     rb"\n[ \t]{0,16}(?:(?:[\w.-]{0,30}(?:host|hostname|hosts)|password server|netbios name|workgroup)[ \t]*=[ \t]*[\"'\[]?"
@@ -27,7 +29,7 @@ SETTING = (
 )
 END = rb"(?![\w/-])"
 # Contexts in which a name with a digit, dot or hyphen is a host.  Each starts with a literal, which `re` finds fast.
-IN_TEXT = tuple(
+LIKELY_HOST_PATTERNS = tuple(
     lazy_compile(before + rb"(" + NAME + rb")" + after)
     for before, after in (
         (rb"://(?:[^\s/@]{0,200}@)?", rb"(?![\w@-])(?!:[^\s/@]{0,200}@)"),
@@ -40,7 +42,7 @@ IN_TEXT = tuple(
     )
 )
 # Contexts in which any name is a host.
-SURELY_IN_TEXT = tuple(
+CERTAIN_HOST_PATTERNS = tuple(
     lazy_compile(before + rb"(" + NAME + rb")" + after)
     for before, after in (
         (rb"--(?:[a-z]{1,20}-){0,2}(?:host=|hostname[ =])", END),
@@ -56,25 +58,23 @@ EXPORT = lazy_compile(rb":/(?!/)")  # of NFS, scp and rsync
 BEFORE_EXPORT = lazy_compile(rb"[\s\"'=@](?!ocf-exit-reason|(?:ipv|nfs|ext|sqlite|pkcs)\d+\Z)(" + NAME + rb")\Z")
 MOUNTS = lazy_compile(rb"\b(?:mount|mounting|nfs4?|scp|rsync) ")
 NUMBERED = lazy_compile(rb"[^._]*\d[^._]*")
-NEAR = 120  # bytes of context examined on each side of an export
+CONTEXT_BYTES = 120  # bytes of context examined on each side of an export
 DOMAIN_COMPONENTS = lazy_compile(
     rb"=(?:(?<=dc=)|(?<=DC=))([\w-]{1,63})(?=, ?(?:dc|DC)=)"
 )  # of LDAP, without com or org
 SHARE = lazy_compile(rb"//(" + NAME + rb")/.*|(" + NAME + rb"):/(?!/).*")  # of CIFS and NFS
-LISTED = re.compile(rb"(?:\w+://)?([\w.:%@*,; \t-]+)")  # "node01:vm1;node02:vm2", "gcomm://db1,db2"
+HOST_LIST = re.compile(rb"(?:\w+://)?([\w.:%@*,; \t-]+)")  # "node01:vm1;node02:vm2", "gcomm://db1,db2"
 HOST_NAME_CHARACTER = re.compile(rb"[\d.-]")
 HEXADECIMAL = lazy_compile(rb"(?i)(?:0x)?[0-9a-f]{8,}|0x[0-9a-f]+|[\d.-]+[a-z]{0,3}")
 
 # Top-level domains that always indicate a host, and those that also end file names: rc.local, httpd.conf.org.
-SURE_ENDINGS = b"com net edu gov example internal intra intranet corp lan localdomain jp de fr uk nl ch at it es se dk fi cz ru cn kr br au ca eu be nz tw".split()
-OTHER_ENDINGS = b"org local io test home cloud us in no pl".split()
-ENDING = lazy_compile(
-    rb"\.(" + b"|".join(SURE_ENDINGS + OTHER_ENDINGS) + rb")(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)"
-)
+CERTAIN_TLDS = b"com net edu gov example internal intra intranet corp lan localdomain jp de fr uk nl ch at it es se dk fi cz ru cn kr br au ca eu be nz tw".split()
+AMBIGUOUS_TLDS = b"org local io test home cloud us in no pl".split()
+TLD = lazy_compile(rb"\.(" + b"|".join(CERTAIN_TLDS + AMBIGUOUS_TLDS) + rb")(?![\w(-])(?!\.(?!pem|crt|key|conf|log)\w)")
 NAME_BYTES = b"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
 MAX_HOST_LENGTH = 253  # bytes of a name
 # Names that reveal nothing about a site: projects, vendors, cloud endpoints, and keys of corosync and Java.
-PUBLIC = lazy_compile(
+PUBLIC_NAME = lazy_compile(
     rb"(?i)(?:(?:www|bugs|bugzilla|docs|access|wiki|lists|documentation|support|help|httpd|dev)\.)?(?:(?:clusterlabs|linux-ha|w3|kernel|debian"
     rb"|gnu|gnutls|freedesktop|apache|postgresql|mariadb|nginx|haproxy|libvirt|opensuse|centos|isc|python|samba)\.org"
     rb"|(?:github|redhat|suse|ubuntu|linbit|mysql|oracle|rabbitmq|rsyslog|openssh)\.com)"
@@ -86,13 +86,17 @@ PUBLIC = lazy_compile(
 def hosts_in(text: bytes) -> Iterator[bytes]:
     """Yield the host names in a text; a plain word counts only where its context proves it to be a host."""
     for element in NVPAIR.finditer(text):
-        pair = {found[1]: found[2] or found[3] or b"" for found in ATTRIBUTE.finditer(element[0])}
+        pair = {match[1]: match[2] or match[3] or b"" for match in ATTRIBUTE.finditer(element[0])}
         yield from hosts_in_setting(pair.get(b"name", b""), pair.get(b"value", b""))
-    names = [name for found in ASSIGNED.finditer(text) for name in _listed(found[1] or found[2])]
-    names += [found[1] for pattern in IN_TEXT for found in pattern.finditer(text)]
-    yield from (name for name in (*names, *_by_ending(text)) if HOST_NAME_CHARACTER.search(name) and is_private(name))
-    sure = [found[1] for pattern in (*SURELY_IN_TEXT, DOMAIN_COMPONENTS) for found in pattern.finditer(text)]
-    yield from (name for name in (*sure, *_export_hosts(text)) if not is_common(name) and is_private(name))
+    names = [name for match in HOST_ASSIGNMENT.finditer(text) for name in _names_in_list(match[1] or match[2])]
+    names += [match[1] for pattern in LIKELY_HOST_PATTERNS for match in pattern.finditer(text)]
+    yield from (
+        name for name in (*names, *_hosts_by_tld(text)) if HOST_NAME_CHARACTER.search(name) and is_private(name)
+    )
+    certain_hosts = [
+        match[1] for pattern in (*CERTAIN_HOST_PATTERNS, DOMAIN_COMPONENTS) for match in pattern.finditer(text)
+    ]
+    yield from (name for name in (*certain_hosts, *_export_hosts(text)) if not is_common(name) and is_private(name))
 
 
 def hosts_in_setting(name: bytes, value: bytes) -> Iterator[bytes]:
@@ -100,34 +104,34 @@ def hosts_in_setting(name: bytes, value: bytes) -> Iterator[bytes]:
     if share := SHARE.fullmatch(value):
         yield from filter(is_private, [share[1] or share[2]])
     elif HOST_PARAMETER.fullmatch(name):
-        yield from filter(is_private, _listed(value))
+        yield from filter(is_private, _names_in_list(value))
 
 
-def _listed(value: bytes) -> list[bytes]:
-    listed = LISTED.fullmatch(value)
-    without_addresses = IPV6.sub(b"", re.sub(rb"%\w+|[\w.-]{1,64}@", b"", listed[1])) if listed else b""
+def _names_in_list(value: bytes) -> list[bytes]:
+    match = HOST_LIST.fullmatch(value)
+    without_addresses = IPV6.sub(b"", re.sub(rb"%\w+|[\w.-]{1,64}@", b"", match[1])) if match else b""
     return re.findall(NAME, without_addresses)
 
 
 def _export_hosts(text: bytes) -> Iterator[bytes]:
     """Yield the host of each host:/path; a name without digits counts only in a line about mounting or copying."""
-    for found in EXPORT.finditer(text):
-        before = b" " + text[max(0, found.start() - NEAR) : found.start()].rpartition(b"\n")[2]
-        after = text[found.end() : found.end() + NEAR].partition(b"\n")[0]
+    for match in EXPORT.finditer(text):
+        before = b" " + text[max(0, match.start() - CONTEXT_BYTES) : match.start()].rpartition(b"\n")[2]
+        after = text[match.end() : match.end() + CONTEXT_BYTES].partition(b"\n")[0]
         host = BEFORE_EXPORT.search(before)
         if host and (NUMBERED.fullmatch(host[1]) or MOUNTS.search(before) or MOUNTS.search(after)):
             yield host[1]
 
 
-def _by_ending(text: bytes) -> Iterator[bytes]:
-    for found in ENDING.finditer(text):
-        before = text[max(0, found.start() - MAX_HOST_LENGTH) : found.start()]
+def _hosts_by_tld(text: bytes) -> Iterator[bytes]:
+    for match in TLD.finditer(text):
+        before = text[max(0, match.start() - MAX_HOST_LENGTH) : match.start()]
         rest = before.rstrip(NAME_BYTES)
         name = before[len(rest) :].lstrip(b".-")
-        if name and (found[1] in SURE_ENDINGS or (b"." in name and not rest.endswith(b"/")) or rest.endswith(b"@")):
-            yield name + found[0]
+        if name and (match[1] in CERTAIN_TLDS or (b"." in name and not rest.endswith(b"/")) or rest.endswith(b"@")):
+            yield name + match[0]
 
 
 def is_private(name: bytes) -> bool:
     """Return whether a name could identify a site."""
-    return not (PUBLIC.fullmatch(name) or HEXADECIMAL.fullmatch(name))
+    return not (PUBLIC_NAME.fullmatch(name) or HEXADECIMAL.fullmatch(name))

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import chain
 from pathlib import PurePath
 
-from collectors.redaction.detect import MASK, Secret, SecretFinder, embedded_secrets, masked
+from collectors.redaction.detect import MASK, Secret, SecretFinder, apply_masks, embedded_secrets
 from collectors.redaction.hold_until_masked import reader
 from collectors.redaction.patterns.command_lines import PROCESS_ARGUMENTS, UNIT_COMMAND
 from collectors.redaction.patterns.keys_and_settings import SECRET_FILES
@@ -25,9 +25,9 @@ from ha_report.files.safe_regex import lazy_compile
 BLOCK = 1 << 21
 OVERLAP_BYTES = 1 << 16  # bytes searched again with the next block, as a secret may continue there
 MAX_SECRET_BYTES = 8 << 20  # bytes of a secret, at most
-HEAD = 4096  # bytes that show whether a file is text
+HEAD_BYTES = 4096  # bytes that show whether a file is text
 CIB = lazy_compile(rb"<cib\b")
-WHOLE = "the whole file"
+WHOLE_FILE = "the whole file"
 POSITIONAL_KINDS = (
     UNIT_COMMAND,
     PROCESS_ARGUMENTS,
@@ -44,100 +44,108 @@ Read = Callable[[int], bytes]
 class Redactor:
     """Masks secrets in the files of all nodes; `patterns` are regexes for additional secret names, as in hb_report."""
 
-    def __init__(self, patterns: Sequence[str] = (), *, is_stored: bool = True) -> None:
+    def __init__(self, patterns: Sequence[str] = (), *, uses_run_id: bool = True) -> None:
         self.known = KnownSecrets()
         self.finder = SecretFinder(patterns)
-        self.settings = SettingsMask(self.finder, is_stored=is_stored)
+        self.settings = SettingsMask(self.finder, uses_run_id=uses_run_id)
 
-    def mask_found(self, name: str, read: Read, counts: Counter[str]) -> Iterator[bytes]:
-        """Yield the contents of the file `name` without the secrets found by name or pattern, and remember these."""
+    def first_pass(self, name: str, read: Read, counts: Counter[str]) -> Iterator[bytes]:
+        """Remember the secrets that names and patterns reveal in a file, and yield its contents with them masked.
+
+        A service's configuration is yielded unmasked, since `second_pass` masks it.
+        """
         if SECRET_FILES.fullmatch(PurePath(name).name):
             yield from self._mask_whole_file(read, counts)
             return
-        head, read = _peeked(read)
+        head, read = _peek_head(read)
         self.settings.learn_names(name, head)
-        if has_configuration(name, head[:HEAD]):
-            yield from self._learning(head, read)
+        if has_configuration(name, head[:HEAD_BYTES]):
+            yield from self._learn_configuration(head, read)
         else:
-            yield from _masked(read, self.found, counts)
+            yield from _mask_blocks(read, self.find_and_remember, counts)
 
-    def _learning(self, head: bytes, read: Read) -> Iterator[bytes]:
+    def _learn_configuration(self, head: bytes, read: Read) -> Iterator[bytes]:
         """Pass a configuration file through unchanged, remembering its secrets."""
         sections = self.settings.sections(head)
         for block in _whole_lines(read):
-            masks, found = self.settings.find(sections, block)
+            masks, secrets = self.settings.find(sections, block)
             self.settings.learn_lines(block, masks)
-            self.remember(block, found)
-            self.found(block)
+            self.remember(block, secrets)
+            self.find_and_remember(block)
             yield block
 
     def learn(self, name: str, text: bytes) -> None:
         """Remember the secrets of a file, to mask them where it is quoted."""
-        deque(self.mask_found(name, reader(iter([text])), Counter()), maxlen=0)
+        deque(self.first_pass(name, reader(iter([text])), Counter()), maxlen=0)
 
-    def found(self, text: bytes) -> list[Secret]:
+    def find_and_remember(self, text: bytes) -> list[Secret]:
         """Find and remember the secrets in a text, by name, pattern or position."""
-        if CIB.search(text, 0, HEAD):
+        if CIB.search(text, 0, HEAD_BYTES):
             self.known.learn_common(text)
-        found = self.finder.find(text)
-        self.remember(text, found)
-        return self.settings.number_command_masks(text, found)
+        secrets = self.finder.find(text)
+        self.remember(text, secrets)
+        return self.settings.number_command_masks(text, secrets)
 
-    def remember(self, text: bytes, found: Sequence[Secret]) -> None:
-        """Remember the secrets that were found in `text`, to mask them elsewhere."""
-        for secret in found:
+    def remember(self, text: bytes, secrets: Sequence[Secret]) -> None:
+        """Remember the secrets that were found in `mask_text`, to mask them elsewhere."""
+        for secret in secrets:
             value = text[secret.begin : secret.end]
             is_argument = secret.name in POSITIONAL_KINDS
-            if secret.elsewhere and not is_argument:
+            if secret.masks_everywhere and not is_argument:
                 self.known.learn(value, secret.name)
-            by_rule = is_argument or secret.name == SERVICE_SETTING
-            for part in passwords_in(value, secret.name) if by_rule else embedded_secrets(secret.name, value):
+            is_masked_by_default = is_argument or secret.name == SERVICE_SETTING
+            for part in (
+                passwords_in(value, secret.name) if is_masked_by_default else embedded_secrets(secret.name, value)
+            ):
                 self.known.learn(part, secret.name)
 
     def _mask_whole_file(self, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Mask a file that is a secret as a whole, and remember its contents."""
         data = read(BLOCK)
-        self.found(data)
+        self.find_and_remember(data)
         if b"\0" in data or not data.isascii():
-            self.known.learn(data, WHOLE)
+            self.known.learn(data, WHOLE_FILE)
         if data.isascii():
-            for part in (*(word.strip(b"\"'") for word in data.split()), *embedded_secrets(WHOLE, data)):
-                self.known.learn(part, WHOLE)
+            for part in (*(word.strip(b"\"'") for word in data.split()), *embedded_secrets(WHOLE_FILE, data)):
+                self.known.learn(part, WHOLE_FILE)
         while read(BLOCK):
             pass
         if data:
-            counts[WHOLE] += 1
+            counts[WHOLE_FILE] += 1
             yield MASK + b"\n"
 
-    def mask_known(self, name: str, read: Read, counts: Counter[str], *, by_line: bool = False) -> Iterator[bytes]:
-        """Yield the output of `mask_found` with all known values masked; `by_line`: in blocks of whole lines."""
-        head, read = _peeked(read)
-        if has_configuration(name, head[:HEAD]):
-            read = reader(_masked(reader(self._mask_settings(head, read, counts)), self.found, counts))
+    def second_pass(self, name: str, read: Read, counts: Counter[str], *, by_line: bool = False) -> Iterator[bytes]:
+        """Yield the output of `first_pass` with configurations and all remembered values masked.
+
+        With `by_line`, the blocks end at line boundaries.
+        """
+        head, read = _peek_head(read)
+        if has_configuration(name, head[:HEAD_BYTES]):
+            read = reader(_mask_blocks(reader(self._mask_settings(head, read, counts)), self.find_and_remember, counts))
         lookup, lines = self.known.lookup(), self.settings.lines
         if not lookup.literals and not lines and not by_line:
             yield from iter(lambda: read(BLOCK), b"")
             return
-        yield from _masked(read, lambda text: [*find_known(text, lookup), *lines.within(text)], counts)
+        yield from _mask_blocks(read, lambda text: [*find_known(text, lookup), *lines.within(text)], counts)
 
     def _mask_settings(self, head: bytes, read: Read, counts: Counter[str]) -> Iterator[bytes]:
         """Yield a file with all configuration values masked, except those known to be harmless."""
         sections = self.settings.sections(head)
         for block in _whole_lines(read):
-            yield masked(block, self.settings.find(sections, block)[0], counts)
+            yield apply_masks(block, self.settings.find(sections, block)[0], counts)
 
-    def text(self, text: str) -> str:
+    def mask_text(self, text: str) -> str:
         """Return a text, such as the standard error of a command, without its secrets."""
         data = text.encode("utf-8", "surrogateescape")
         counts: Counter[str] = Counter()
-        data = masked(data, self.found(data), counts)
-        return masked(data, find_known(data, self.known.lookup()), counts).decode("utf-8", "replace")
+        data = apply_masks(data, self.find_and_remember(data), counts)
+        return apply_masks(data, find_known(data, self.known.lookup()), counts).decode("utf-8", "replace")
 
 
-def _peeked(read: Read) -> tuple[bytes, Read]:
+def _peek_head(read: Read) -> tuple[bytes, Read]:
     """Return at least the first HEAD bytes of a file, and a function that reads it again from the start."""
     head = read(BLOCK)
-    while 0 < len(head) < HEAD and (more := read(BLOCK)):
+    while 0 < len(head) < HEAD_BYTES and (more := read(BLOCK)):
         head += more
     return head, reader(chain([head], iter(lambda: read(BLOCK), b"")))
 
@@ -158,33 +166,33 @@ def _whole_lines(read: Read) -> Iterator[bytes]:
         yield pending
 
 
-def _masked(read: Read, find: Spans, counts: Counter[str]) -> Iterator[bytes]:
+def _mask_blocks(read: Read, find: Spans, counts: Counter[str]) -> Iterator[bytes]:
     """Yield the contents that `read` returns, with the secrets that `find` finds masked."""
     pending, binary = b"", False
     while True:
         more = read(BLOCK)
         text = pending + more
-        binary = binary or b"\0" in text[:HEAD]
+        binary = binary or b"\0" in text[:HEAD_BYTES]
         secrets = find(text)
-        cut = _safe_split(text, secrets) if more else len(text)
-        yield masked(text[:cut], [secret for secret in secrets if secret.end <= cut], counts, binary=binary)
+        cut = _safe_split_offset(text, secrets) if more else len(text)
+        yield apply_masks(text[:cut], [secret for secret in secrets if secret.end <= cut], counts, binary=binary)
         if not more:
             return
         pending = text[cut:]
 
 
-def _safe_split(text: bytes, secrets: list[Secret]) -> int:
-    """Return the offset up to which `text` can be emitted without splitting a secret or its name."""
-    cut = _line_before(text, len(text) - OVERLAP_BYTES)
+def _safe_split_offset(text: bytes, secrets: list[Secret]) -> int:
+    """Return the offset up to which `mask_text` can be emitted without splitting a secret or its name."""
+    cut = _line_start(text, len(text) - OVERLAP_BYTES)
     for secret in sorted(secrets, reverse=True):
-        if secret.begin < cut < secret.end or secret.starts < cut <= secret.begin:
-            cut = _line_before(text, min(secret.starts, secret.begin))
+        if secret.begin < cut < secret.end or secret.context_begin < cut <= secret.begin:
+            cut = _line_start(text, min(secret.context_begin, secret.begin))
     if cut <= 0:
         return 0 if len(text) < MAX_SECRET_BYTES else len(text)
     return cut
 
 
-def _line_before(text: bytes, offset: int) -> int:
+def _line_start(text: bytes, offset: int) -> int:
     """Return the start of the line that contains `offset`, or `offset` itself if the line is too long."""
     offset = max(0, offset)
     begin = text.rfind(b"\n", max(0, offset - OVERLAP_BYTES), offset) + 1

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate
 
-from collectors.redaction.detect import MASK, Secret, embedded_secrets, masked
+from collectors.redaction.detect import MASK, Secret, apply_masks, embedded_secrets
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.repeated_values import MIN_SECRET_LENGTH, KnownSecrets, find_known
 from collectors.redaction.secret_names import is_secret_name, is_secret_value
@@ -18,11 +18,11 @@ from ha_report.literal_search import literal_finder
 
 TEXT_SEPARATOR = b"\n\xff\n"  # cannot occur in UTF-8
 MESSAGE_PREFIX = b"program: "  # put before messages, or "Invalid password given" would parse as a setting
-COMMAND = b"$ "
+COMMAND_PREFIX = b"$ "
 COMMAND_MASK = b"SECRET"  # the mask in commands, where a shell would expand asterisks
 PLACEHOLDER = lazy_compile(rb"[A-Z_]+")  # of a command, which the reader replaces
-SHORTEST_CUT = 100  # bytes of a text that may have been cut off
-CUT_MARK = lazy_compile(rb"(?: ?\xe2\x80\xa6|\.\.\.)$")
+MIN_TRUNCATED_BYTES = 100  # bytes of a text that may have been cut off
+ELLIPSIS = lazy_compile(rb"(?: ?\xe2\x80\xa6|\.\.\.)$")
 
 
 def is_secret(name: bytes, value: bytes) -> bool:
@@ -41,17 +41,17 @@ def learn_setting(redactor: Redactor, name: bytes, value: bytes) -> None:
 
 def mask_detected(redactor: Redactor, texts: Sequence[bytes], *, whole_lines: bool) -> list[bytes]:
     """Return the texts without the secrets found by name or pattern, and remember these."""
-    result, before = list(texts), b"" if whole_lines else MESSAGE_PREFIX
-    for number in _text_indexes(texts, redactor.finder.places(TEXT_SEPARATOR.join(texts))):
-        text = before + texts[number]
-        is_command = not whole_lines and texts[number].startswith(COMMAND)
+    result, prefix = list(texts), b"" if whole_lines else MESSAGE_PREFIX
+    for number in _text_indexes(texts, redactor.finder.candidate_offsets(TEXT_SEPARATOR.join(texts))):
+        text = prefix + texts[number]
+        is_command = not whole_lines and texts[number].startswith(COMMAND_PREFIX)
         secrets = [
             secret
             for secret in redactor.finder.find(text)
             if not (is_command and PLACEHOLDER.fullmatch(text, secret.begin, secret.end))
         ]
         redactor.remember(text, secrets)
-        result[number] = _masked(text, secrets, is_command=is_command)[len(before) :]
+        result[number] = _mask_text(text, secrets, is_command=is_command)[len(prefix) :]
     return result
 
 
@@ -62,8 +62,8 @@ def mask_known_values(known: KnownSecrets, texts: Sequence[bytes], *, whole_line
         return result
     joined = TEXT_SEPARATOR.join(texts)
     for number in _text_indexes(texts, (secret.begin for secret in find_known(joined, lookup))):
-        is_command = not whole_lines and texts[number].startswith(COMMAND)
-        result[number] = _masked(texts[number], find_known(texts[number], lookup), is_command=is_command)
+        is_command = not whole_lines and texts[number].startswith(COMMAND_PREFIX)
+        result[number] = _mask_text(texts[number], find_known(texts[number], lookup), is_command=is_command)
     for number, text in _mask_truncated(known, result):
         result[number] = text
     return result
@@ -76,8 +76,8 @@ def mask_quoted_lines(lines: QuotedLines, texts: Sequence[bytes]) -> list[bytes]
         return result
     quoting = set(_text_indexes(texts, (secret.begin for secret in lines.within(TEXT_SEPARATOR.join(texts)))))
     for number, text in enumerate(texts):
-        if secrets := lines.as_a_whole(text) or (number in quoting and list(lines.within(text))):
-            result[number] = _masked(text, secrets, is_command=text.startswith(COMMAND))
+        if secrets := lines.secrets_of_line(text) or (number in quoting and list(lines.within(text))):
+            result[number] = _mask_text(text, secrets, is_command=text.startswith(COMMAND_PREFIX))
     return result
 
 
@@ -85,15 +85,18 @@ def _mask_truncated(known: KnownSecrets, texts: Sequence[bytes]) -> Iterator[tup
     """Yield the index and masked form of each long text that ends in the middle of a known secret."""
     values: dict[bytes, list[bytes]] = {}
     for value in known.values:
-        if known.bounded(value) is not None:
+        if known.needs_word_boundaries(value) is not None:
             values.setdefault(value[:MIN_SECRET_LENGTH], []).append(value)
     heads = list(values)
     find = literal_finder(heads)
     for number in _text_indexes(texts, (begin for _, begin, _ in find(TEXT_SEPARATOR.join(texts)))):
-        text = CUT_MARK.sub(b"", texts[number])
-        for head, begin, _ in find(text) if len(text) >= SHORTEST_CUT else ():
-            rests = (value for value in values[heads[head]] if len(text) - begin < len(value))
-            if any(value.startswith(text[begin:]) for value in rests) and known.bounded(text[begin:]) is not None:
+        text = ELLIPSIS.sub(b"", texts[number])
+        for head, begin, _ in find(text) if len(text) >= MIN_TRUNCATED_BYTES else ():
+            longer_values = (value for value in values[heads[head]] if len(text) - begin < len(value))
+            if (
+                any(value.startswith(text[begin:]) for value in longer_values)
+                and known.needs_word_boundaries(text[begin:]) is not None
+            ):
                 yield number, text[:begin] + MASK + texts[number][len(text) :]
                 break
 
@@ -104,5 +107,5 @@ def _text_indexes(texts: Sequence[bytes], offsets: Iterable[int]) -> list[int]:
     return sorted({bisect_right(ends, offset) for offset in offsets})
 
 
-def _masked(text: bytes, secrets: Sequence[Secret], *, is_command: bool) -> bytes:
-    return masked(text, secrets, Counter(), mask=COMMAND_MASK if is_command else MASK)
+def _mask_text(text: bytes, secrets: Sequence[Secret], *, is_command: bool) -> bytes:
+    return apply_masks(text, secrets, Counter(), mask=COMMAND_MASK if is_command else MASK)

@@ -1,6 +1,6 @@
 """Replaces IP and MAC addresses with pseudonyms that preserve what the diagnosis needs.
 
-Addresses in one subnet stay in one subnet, forevery prefix length in the bundle.  Network, broadcast and private
+Addresses in one subnet stay in one subnet, for every prefix length in the bundle.  Network, broadcast and private
 addresses keep that property.  Loopback, multicast and IPv4 link-local addresses and netmasks are unchanged.  Based on
 "Prefix-preserving IP address anonymization" (Xu, Fan, Ammar, Moon, 2002), with multi-bit segments.
 """
@@ -37,7 +37,7 @@ PACKAGE = re.compile(rb"(?:\A|\n)(?:ii +[\w.+:-]+ +|[\w.+:-]+\t)(?:\d:)?\Z")  # 
 ADDRESS_LABEL = lazy_compile(rb"(?i)(?:ip|addr|address)\d?[ =:_\"'-]{1,3}\Z")
 PRIVATE = (b"10.", b"172.", b"192.168.")
 PRIVATE_172 = ipaddress.IPv4Network("172.16.0.0/12")
-NEAR = 100  # bytes before an address
+CONTEXT_BYTES = 100  # bytes before an address
 KEPT_MACS = (b"000000000000", b"ffffffffffff")
 MULTICAST = (b"3333", b"01005e", b"0180c2")
 
@@ -52,103 +52,105 @@ class Addresses:
 
     def learn(self, text: bytes) -> None:
         """Note the prefix lengths that `text` names."""
-        for found in PREFIX.finditer(text):
-            length = int(found[1] or found[2] or found[3])
+        for match in PREFIX.finditer(text):
+            length = int(match[1] or match[2] or match[3])
             if 8 <= length <= 30:  # noqa: PLR2004 - longer ones name one address or two
                 self.boundaries.add(length)
-        for found in NETMASK.finditer(text):
-            bits = "".join(f"{min(255, int(part)):08b}" for part in found[1].split(b"."))
+        for match in NETMASK.finditer(text):
+            bits = "".join(f"{min(255, int(part)):08b}" for part in match[1].split(b"."))
             self.boundaries.add(min(30, max(8, bits.rstrip("0").count("1"))))
 
-    def replaced(self, text: bytes) -> bytes:
+    def pseudonymise(self, text: bytes) -> bytes:
         """Return `text` with all addresses replaced."""
-        text = MAC.sub(self._mac, text)
+        text = MAC.sub(self._replace_mac, text)
         if b":" in text:
-            text = IPV6.sub(self._address, text)
-        return IPV4.sub(lambda found: found[0] if _is_version(found) else self._address(found), text)
+            text = IPV6.sub(self._replace_address, text)
+        return IPV4.sub(lambda match: match[0] if _is_version(match) else self._replace_address(match), text)
 
-    def _address(self, found: re.Match[bytes]) -> bytes:
-        if found[0] not in self.known:
-            self.known[found[0]] = self._pseudonym(found[0])
-        return self.known[found[0]]
+    def _replace_address(self, match: re.Match[bytes]) -> bytes:
+        if match[0] not in self.known:
+            self.known[match[0]] = self._pseudonym(match[0])
+        return self.known[match[0]]
 
-    def _pseudonym(self, written: bytes) -> bytes:
+    def _pseudonym(self, original: bytes) -> bytes:
         try:
-            address = ipaddress.ip_address(written.decode())
+            address = ipaddress.ip_address(original.decode())
         except ValueError:
-            return written
+            return original
+        if isinstance(address, ipaddress.IPv6Address) and address.is_link_local:
+            return self._ipv6(int(address), kept_bits=64)
         if address.is_loopback or address.is_multicast or address.is_unspecified or address.is_link_local:
-            return written if address.version == 4 or not address.is_link_local else self._ipv6(int(address), kept=64)  # noqa: PLR2004
+            return original
         if address.version == 6:  # noqa: PLR2004
-            return self._ipv6(int(address), kept=16)
-        return written if written.startswith((b"255.", b"0.")) else self._ipv4(address)
+            return self._ipv6(int(address), kept_bits=16)
+        return original if original.startswith((b"255.", b"0.")) else self._ipv4(address)
 
     def _ipv4(self, address: ipaddress.IPv4Address) -> bytes:
-        kept = _kept_bits(address)
-        bounds = sorted({position for position in self.boundaries if position > kept} | {kept, 32})
-        bits = self._permute_segments(int(address), 32, bounds, kept)
+        kept_bits = _kept_bits(address)
+        bounds = sorted({position for position in self.boundaries if position > kept_bits} | {kept_bits, 32})
+        bits = self._permute_segments(int(address), 32, bounds, kept_bits)
         return str(ipaddress.IPv4Address(bits)).encode()
 
-    def _ipv6(self, number: int, kept: int) -> bytes:
-        bits = self._permute_segments(number, 128, [*range(kept, 128, 16), 128], kept)
+    def _ipv6(self, number: int, kept_bits: int) -> bytes:
+        bits = self._permute_segments(number, 128, [*range(kept_bits, 128, 16), 128], kept_bits)
         return str(ipaddress.IPv6Address(bits)).encode()
 
-    def _permute_segments(self, number: int, width: int, bounds: list[int], kept: int) -> int:
+    def _permute_segments(self, number: int, width: int, bounds: list[int], kept_bits: int) -> int:
         """Permute each bit segment between `bounds`, keyed by all the bits before it."""
-        result = number >> (width - kept)
+        result = number >> (width - kept_bits)
         for begin, end in itertools.pairwise(bounds):
             part = (number >> (width - end)) & ((1 << (end - begin)) - 1)
-            result = result << (end - begin) | self._permuted(
+            result = result << (end - begin) | self._permute_segment(
                 part, end - begin, (width, begin, number >> (width - begin))
             )
         return result
 
-    def _permuted(self, part: int, width: int, before: tuple[int, int, int]) -> int:
+    def _permute_segment(self, part: int, width: int, prefix: tuple[int, int, int]) -> int:
         """Map a segment one-to-one to another; all zeros and all ones (network and broadcast) are unchanged."""
         highest = (1 << width) - 1
         if part in (0, highest) or highest < 3:  # noqa: PLR2004 - two values, and both stay
             return part
-        shuffled = _shuffled(hmac.new(self.key, repr(before).encode(), hashlib.sha256).digest(), width)
-        return shuffled[part - 1] + 1 if shuffled else self._feistel(part, width, before)
+        shuffled = _permutation(hmac.new(self.key, repr(prefix).encode(), hashlib.sha256).digest(), width)
+        return shuffled[part - 1] + 1 if shuffled else self._feistel(part, width, prefix)
 
-    def _feistel(self, part: int, width: int, before: tuple[int, int, int]) -> int:
+    def _feistel(self, part: int, width: int, prefix: tuple[int, int, int]) -> int:
         """Permute a segment that is too wide for a table, using a Feistel network with cycle walking."""
         half, low = width // 2, width - width // 2
         while True:
             left, right = part >> low, part & ((1 << low) - 1)
-            for turn in range(4):
-                mixed = hmac.new(self.key, repr((before, turn, right)).encode(), hashlib.sha256).digest()
-                size = half if turn % 2 == 0 else low
+            for round_number in range(4):
+                mixed = hmac.new(self.key, repr((prefix, round_number, right)).encode(), hashlib.sha256).digest()
+                size = half if round_number % 2 == 0 else low
                 left, right = right, left ^ (int.from_bytes(mixed[:8], "big") & ((1 << size) - 1))
             part = left << low | right
             if part not in (0, (1 << width) - 1):
                 return part
 
-    def _mac(self, found: re.Match[bytes]) -> bytes:
-        plain = re.sub(rb"[:-]", b"", found[0]).lower()
+    def _replace_mac(self, match: re.Match[bytes]) -> bytes:
+        plain = re.sub(rb"[:-]", b"", match[0]).lower()
         if plain in KEPT_MACS or plain.startswith(MULTICAST):
-            return found[0]
+            return match[0]
         digits = b"02" + hmac.new(self.key, plain, hashlib.sha256).hexdigest()[:10].encode()
-        separator = found[0][2:3]
+        separator = match[0][2:3]
         pseudonym = separator.join(digits[position : position + 2] for position in range(0, 12, 2))
-        self.known[found[0]] = pseudonym
+        self.known[match[0]] = pseudonym
         return pseudonym
 
 
-def _is_version(found: re.Match[bytes]) -> bool:
+def _is_version(match: re.Match[bytes]) -> bool:
     """Return whether four numbers are a version; where that is in doubt, they are an address."""
-    text, begin = found.string, found.start()
-    before = text[max(0, begin - NEAR) : begin]
-    if VERSION_LABEL.search(before) or VENDORS_RELEASE.match(text, found.end()):
+    text, begin = match.string, match.start()
+    before = text[max(0, begin - CONTEXT_BYTES) : begin]
+    if VERSION_LABEL.search(before) or VENDORS_RELEASE.match(text, match.end()):
         return True
-    release = RELEASE.match(text, found.end())
+    release = RELEASE.match(text, match.end())
     if not release or ADDRESS_LABEL.search(before):
         return False
-    is_range = int(release[1]) > int(found[0].rpartition(b".")[2])  # 198.51.100.10-20
-    return bool(PACKAGE.search(before)) or not (is_range or found[0].startswith(PRIVATE))
+    is_range = int(release[1]) > int(match[0].rpartition(b".")[2])  # 198.51.100.10-20
+    return bool(PACKAGE.search(before)) or not (is_range or match[0].startswith(PRIVATE))
 
 
-def _shuffled(seed: bytes, width: int) -> list[int] | None:
+def _permutation(seed: bytes, width: int) -> list[int] | None:
     """Return a seeded permutation of the 2**width - 2 usable values; None if there are too many."""
     if width > 12:  # noqa: PLR2004 - 4096 of them are made in a millisecond
         return None

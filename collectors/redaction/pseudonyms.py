@@ -15,7 +15,7 @@ from collectors.redaction.common_words import COMMON, SYSTEM_USERS
 from collectors.redaction.host_names import HOST_NAME_CHARACTER, hosts_in, hosts_in_setting, is_private
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
-from collectors.redaction.settings.keywords import is_listed
+from collectors.redaction.settings.keywords import is_in_vocabulary
 from collectors.redaction.user_names import accounts_in
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import Match, text_finder
@@ -50,8 +50,8 @@ QUALIFIED = lazy_compile(rb"(?<![\w.-])(?P<host>[\w.-]{1,253}?)\.(?P<domain>doma
 PSEUDONYM = lazy_compile(rb"(?<![A-Za-z0-9])host\d+(?![A-Za-z0-9])")
 CERTIFICATE = lazy_compile(rb"(-----BEGIN CERTIFICATE(?: REQUEST)?-----\s?)[A-Za-z0-9+/=\s\\]{1,65536}?(\s?-----END )")
 RESOURCE = lazy_compile(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})["']""")
-SHORTEST_WORD = 4  # letters of a host that only a parameter names; shorter ones are parts of the names of agents
-SHORTEST_USER = 3  # letters; shorter ones are part of too many words
+MIN_HOST_LENGTH = 4  # letters of a host that only a parameter names; shorter ones are parts of the names of agents
+MIN_USER_LENGTH = 3  # letters; shorter ones are part of too many words
 SCANNED_BYTES = 1 << 16  # bytes of a file: a configuration or a status lists the nodes at its beginning
 
 
@@ -64,7 +64,9 @@ class Pseudonyms:
     domains: dict[bytes, bytes] = field(default_factory=dict)
     users: dict[bytes, bytes] = field(default_factory=dict)
     resources: set[bytes] = field(default_factory=set)  # they stay, unless a host or user has the same name
-    _in_domains: dict[bytes, bytes] = field(default_factory=dict)  # other hosts, each with the pseudonym of its domain
+    _qualified_hosts: dict[bytes, bytes] = field(
+        default_factory=dict
+    )  # other hosts, each with the pseudonym of its domain
     _host_names: Iterator[bytes] = field(default_factory=lambda: (b"host%d" % number for number in count(1)))
     _names: list[bytes] = field(default_factory=list)  # the literals that `_find` searches for
     _find: Callable[[str], Iterable[Match]] | None = None
@@ -116,9 +118,9 @@ class Pseudonyms:
 
     def _learn_user(self, name: bytes) -> None:
         if (
-            len(name) >= SHORTEST_USER
+            len(name) >= MIN_USER_LENGTH
             and name not in SYSTEM_USERS
-            and not is_listed(name.decode("latin-1"))
+            and not is_in_vocabulary(name.decode("latin-1"))
             and not name.isdigit()
             and not name.startswith(SYSTEM_PREFIXES)
         ):
@@ -141,7 +143,7 @@ class Pseudonyms:
             self._learn_domain(domain)
         elif domain and host not in self.hosts:
             self._learn_domain(name)
-        if (HOST_NAME_CHARACTER.search(host) and not host.isdigit()) or (not domain and len(host) >= SHORTEST_WORD):
+        if (HOST_NAME_CHARACTER.search(host) and not host.isdigit()) or (not domain and len(host) >= MIN_HOST_LENGTH):
             self.learn_host(host)
 
     def _new_host(self) -> bytes:
@@ -151,17 +153,17 @@ class Pseudonyms:
         if b"." in name and not KEPT_HOSTS.fullmatch(name):
             self.domains.setdefault(name.lower(), b"domain%d.example" % (len(self.domains) + 1))
 
-    def replaced(self, text: bytes) -> bytes:
+    def pseudonymise(self, text: bytes) -> bytes:
         """Replace all known names and addresses, and mask certificate bodies, which contain host names."""
-        pieces, done = [], 0
-        for begin, end, pseudonym in sorted(self._names_in(text), key=lambda found: (found[0], -found[1])):
-            if begin >= done:
-                pieces += [text[done:begin], pseudonym]
-                done = end
-        text = b"".join((*pieces, text[done:]))
+        pieces, copied_to = [], 0
+        for begin, end, pseudonym in sorted(self._names_in(text), key=lambda span: (span[0], -span[1])):
+            if begin >= copied_to:
+                pieces += [text[copied_to:begin], pseudonym]
+                copied_to = end
+        text = b"".join((*pieces, text[copied_to:]))
         if self.domains and b".example" in text:
-            text = QUALIFIED.sub(self._qualified, text)
-        return self.addresses.replaced(CERTIFICATE.sub(rb"\1******\2", text))
+            text = QUALIFIED.sub(self._replace_qualified_host, text)
+        return self.addresses.pseudonymise(CERTIFICATE.sub(rb"\1******\2", text))
 
     def _names_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
         """Yield the span and pseudonym of each name.  A host may be part of a resource id; a user must be a whole word."""
@@ -179,23 +181,23 @@ class Pseudonyms:
                 if is_word or name in self.resources:  # as in shop_start_0 and fail-count-shop
                     yield begin, end, self.users[name]
 
-    def _qualified(self, found: re.Match[bytes]) -> bytes:
+    def _replace_qualified_host(self, match: re.Match[bytes]) -> bytes:
         """Return a name in a known domain with a pseudonym for its host, unless it has one."""
-        if PSEUDONYM.search(found["host"]):
-            return found[0]
-        name = found[0].lower()
-        if name not in self._in_domains:
-            self._in_domains[name] = self._new_host() + b"." + found["domain"]
-        return self._in_domains[name]
+        if PSEUDONYM.search(match["host"]):
+            return match[0]
+        name = match[0].lower()
+        if name not in self._qualified_hosts:
+            self._qualified_hosts[name] = self._new_host() + b"." + match["domain"]
+        return self._qualified_hosts[name]
 
     def as_json(self) -> str:
         """Return the map from real names to pseudonyms, which only its owner may read."""
-        real = {pseudonym: name for name, pseudonym in self.domains.items()}
+        real_domains = {pseudonym: name for name, pseudonym in self.domains.items()}
         others = {
             QUALIFIED.sub(
-                lambda found: found["host"] + b"." + real.get(found["domain"], found["domain"]), name
+                lambda match: match["host"] + b"." + real_domains.get(match["domain"], match["domain"]), name
             ): pseudonym
-            for name, pseudonym in self._in_domains.items()
+            for name, pseudonym in self._qualified_hosts.items()
         }
         tables = {
             "hosts": self.hosts | others,
@@ -203,7 +205,7 @@ class Pseudonyms:
             "users": self.users,
             "addresses": self.addresses.known,
         }
-        shown = {
+        decoded_tables = {
             what: {
                 name.decode("utf-8", "replace"): pseudonym.decode()
                 for name, pseudonym in sorted(table.items())
@@ -211,11 +213,11 @@ class Pseudonyms:
             }
             for what, table in tables.items()
         }
-        return json.dumps({"schema": SCHEMA, **shown}, indent=1) + "\n"
+        return json.dumps({"schema": SCHEMA, **decoded_tables}, indent=1) + "\n"
 
 
 def _matched_names(patterns: Iterable[bytes], text: bytes) -> Iterable[bytes]:
     """Yield the names that the patterns find, each word by itself."""
     for pattern in patterns:
-        for found in re.finditer(pattern, text, re.MULTILINE):
-            yield from found[1].split()
+        for match in re.finditer(pattern, text, re.MULTILINE):
+            yield from match[1].split()

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from urllib.parse import quote_from_bytes
 
 from collectors.redaction.common_words import is_common
-from collectors.redaction.detect import KEY, Secret, masked
+from collectors.redaction.detect import PRIVATE_KEY, Secret, apply_masks
 from collectors.redaction.encodings import base64_of, decodings, encoded_forms
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import literal_finder
@@ -29,11 +29,11 @@ ALPHANUMERIC = lazy_compile(rb"[0-9A-Za-z\x80-\xff]")  # a value of punctuation 
 BASE64 = lazy_compile(rb"[A-Za-z0-9+/_-]")
 BASE64_TAIL = lazy_compile(rb"[A-Za-z0-9+/_-]?={0,2}")
 INSERTED_CHARACTERS = b"\"'\\\r\n"  # what shells, JSON and lines of base64 put inside a value
-JOINED_AT_LEAST = 8
+MIN_JOINED_LENGTH = 8
 IDENTIFIER = lazy_compile(
     rb"""\b(?:uname|id|type|provider|class|node|host|rsc|name|operation|standby|description)=["']([^"'<>]{1,64})["']"""
 )
-KEY_LINE = 60  # bytes; the lines of a private key are known one by one
+MIN_KEY_LINE_BYTES = 60  # bytes; the lines of a private key are known one by one
 
 
 class Literal(NamedTuple):
@@ -49,9 +49,9 @@ class Literals:
     """A search for many literals at once."""
 
     def __init__(self, literals: Iterable[Literal]) -> None:
-        every = list(literals)
-        size = LITERALS_PER_SEARCH if len(every) <= LITERALS_PER_SEARCH * GROUPS else len(every)
-        groups = (every[start : start + size] for start in range(0, len(every), size))
+        all_literals = list(literals)
+        size = LITERALS_PER_SEARCH if len(all_literals) <= LITERALS_PER_SEARCH * GROUPS else len(all_literals)
+        groups = (all_literals[start : start + size] for start in range(0, len(all_literals), size))
         self._searches = [(group, literal_finder([literal.text for literal in group])) for group in groups]
 
     def __bool__(self) -> bool:
@@ -91,7 +91,7 @@ class KnownSecrets:
     def learn_common(self, text: bytes) -> None:
         """Remember the names of nodes, resources and agents in a CIB: such a word is not masked elsewhere."""
         with self.lock:
-            self.common.update(found[1].lower() for found in IDENTIFIER.finditer(text))
+            self.common.update(match[1].lower() for match in IDENTIFIER.finditer(text))
 
     def lookup(self) -> Lookup:
         """Return the searches for the currently known values."""
@@ -110,27 +110,27 @@ class KnownSecrets:
         short: list[Literal] = []
         for literal in literals.values():
             text = literal.text.translate(None, INSERTED_CHARACTERS)
-            if len(text) < JOINED_AT_LEAST:
+            if len(text) < MIN_JOINED_LENGTH:
                 short.append(literal)
             else:
                 joined.setdefault(text, literal._replace(text=text))
         return Lookup(Literals(literals.values()), Literals(joined.values()), Literals(short))
 
     def _literals_for(self, value: bytes, name: str) -> Iterable[Literal]:
-        bounded = self.bounded(value)
+        bounded = self.needs_word_boundaries(value)
         if bounded is None:
             return
-        line = name == KEY and len(value) >= KEY_LINE
-        if line or len(value) > MAX_ESCAPED_LENGTH:
+        is_key_line = name == PRIVATE_KEY and len(value) >= MIN_KEY_LINE_BYTES
+        if is_key_line or len(value) > MAX_ESCAPED_LENGTH:
             forms = {value, value.hex().encode(), *(quote_from_bytes(value, safe).encode() for safe in ("", "/"))}
-            forms |= set() if line else {base64.b64encode(value).rstrip(b"=")}
-            yield from (Literal(text, name, bounded=False, base64=True) for text in base64_of(value) if line)
+            forms |= set() if is_key_line else {base64.b64encode(value).rstrip(b"=")}
+            yield from (Literal(text, name, bounded=False, base64=True) for text in base64_of(value) if is_key_line)
             yield from (Literal(text, name, bounded=False, base64=False) for text in forms)
             return
         yield from (Literal(text, name, bounded and text == value, base64=False) for text in encoded_forms(value))
         yield from (Literal(text, name, bounded=False, base64=True) for text in base64_of(value))
 
-    def bounded(self, value: bytes) -> bool | None:
+    def needs_word_boundaries(self, value: bytes) -> bool | None:
         """Return whether a value needs boundaries around it; None: it is not masked elsewhere at all."""
         lower = value.lower()
         if len(value) < MIN_SECRET_LENGTH or is_common(value) or lower in self.common or not ALPHANUMERIC.search(value):
@@ -145,15 +145,15 @@ def find_known(text: bytes, lookup: Lookup) -> list[Secret]:
 
     A quick search comes first, since most texts contain none.
     """
-    hit = {literal for literal, _, _ in lookup.joined.hits(text.translate(None, INSERTED_CHARACTERS))}
-    if not hit:
-        return _secrets(text, lookup.short.hits(text))
-    found = _secrets(text, lookup.literals.hits(text))
-    rest = masked(text, found, Counter(), binary=True)
-    return found + _secrets(rest, _split(rest, hit))
+    matched_literals = {literal for literal, _, _ in lookup.joined.hits(text.translate(None, INSERTED_CHARACTERS))}
+    if not matched_literals:
+        return _secrets_from_hits(text, lookup.short.hits(text))
+    secrets = _secrets_from_hits(text, lookup.literals.hits(text))
+    rest = apply_masks(text, secrets, Counter(), binary=True)
+    return secrets + _secrets_from_hits(rest, _find_split_values(rest, matched_literals))
 
 
-def _split(text: bytes, literals: Iterable[Literal]) -> Iterator[tuple[Literal, int, int]]:
+def _find_split_values(text: bytes, literals: Iterable[Literal]) -> Iterator[tuple[Literal, int, int]]:
     """Yield the places of values in `text` that are split by quotes, backslashes or line ends."""
     between = b"[" + re.escape(INSERTED_CHARACTERS) + b"]{0,8}"
     for literal in literals:
@@ -161,19 +161,19 @@ def _split(text: bytes, literals: Iterable[Literal]) -> Iterator[tuple[Literal, 
         yield from ((literal, *match.span()) for match in re.finditer(between.join(letters), text))
 
 
-def _secrets(text: bytes, hits: Iterable[tuple[Literal, int, int]]) -> list[Secret]:
-    return [secret for hit in hits if (secret := _secret(text, *hit))]
+def _secrets_from_hits(text: bytes, hits: Iterable[tuple[Literal, int, int]]) -> list[Secret]:
+    return [secret for hit in hits if (secret := _secret_from_hit(text, *hit))]
 
 
-def _secret(text: bytes, literal: Literal, begin: int, end: int) -> Secret | None:
-    if literal.bounded and (_is_word(text[begin - 1 : begin]) or _is_word(text[end : end + 1])):
+def _secret_from_hit(text: bytes, literal: Literal, begin: int, end: int) -> Secret | None:
+    if literal.bounded and (_is_word_character(text[begin - 1 : begin]) or _is_word_character(text[end : end + 1])):
         return None
     if literal.base64:  # the characters next to it contain some of its bits
         begin -= bool(BASE64.match(text[max(0, begin - 1) : begin]))
         tail = BASE64_TAIL.match(text, end)
         end = tail.end() if tail else end
-    return Secret(begin, end, literal.name, elsewhere=False, starts=begin)
+    return Secret(begin, end, literal.name, masks_everywhere=False, context_begin=begin)
 
 
-def _is_word(neighbour: bytes) -> bool:
+def _is_word_character(neighbour: bytes) -> bool:
     return neighbour.isalnum() or neighbour == b"_"

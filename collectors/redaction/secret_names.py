@@ -22,7 +22,7 @@ SECRET = lazy_compile(
 # Directives of nginx and Apache that pass a request on.
 PROXY_DIRECTIVE = lazy_compile(rb"(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)pass(?:reverse|match)?")
 # A name that ends with one of these describes a secret, but does not hold it.
-HARMLESS_LAST = frozenset(
+HARMLESS_LAST_WORDS = frozenset(
     b"file files filename path paths dir directory folder script command cmd prompt timeout retransmit retransmits coefficient"
     b" warning hold type length len size count number num expiry expires expire expired expiration age days policy hint mode"
     b" method algorithm cipher uri enabled enable disabled required requisite changed change check quality authentication user"
@@ -51,8 +51,8 @@ PATH = lazy_compile(rb"(?:file:|<)?(?:~|\.{1,2}|/[\w.+@-]+)(?:/[\w.+@%-]*)+")
 SYSTEM_PATH = lazy_compile(
     rb"(?:file:|<)?/(?:etc|var|usr|root|home|run|tmp|opt|dev|proc|srv|mnt|bin|lib)(?:/[\w.+@%-]+)+"
 )
-SURE_PATH = lazy_compile(rb"^/dev/|\.[a-z]{2,7}$")
-MIXED = lazy_compile(rb"[A-Z][a-z]{1,30}\d|[a-z][A-Z]{1,30}\d")
+CERTAIN_PATH = lazy_compile(rb"^/dev/|\.[a-z]{2,7}$")
+MIXED_CASE_AND_DIGIT = lazy_compile(rb"[A-Z][a-z]{1,30}\d|[a-z][A-Z]{1,30}\d")
 URL = lazy_compile(rb"\w{1,10}://")
 NUMBER = lazy_compile(rb"[+-]?\d+(?:\.\d+)?(?:ms|us|s|min|h|d)?")
 PIN = lazy_compile(rb"(?=.*\d)(?!0x|\d+[,-]\d{1,3}\b)[^\s/]{4,64}")  # not the pin of a chip, nor a list of processors
@@ -68,12 +68,12 @@ def is_secret_name(name: bytes) -> bool:
     words = [word.lower() for word in WORDS.findall(name)]
     if _is_pin(words):
         return True
-    is_named = SECRET.search(b"".join(words)) or (len(words) > 1 and words[-1] in (b"pass", b"pw"))
-    if not is_named or b"public" in words or HARMLESS_NAME.fullmatch(name):
+    has_secret_word = SECRET.search(b"".join(words)) or (len(words) > 1 and words[-1] in (b"pass", b"pw"))
+    if not has_secret_word or b"public" in words or HARMLESS_NAME.fullmatch(name):
         return False
     if PROXY_DIRECTIVE.fullmatch(b"".join(words)) and not name.isupper():
         return False
-    return words[-1] not in HARMLESS_LAST or words[-2:] in ([b"community", b"name"], [b"secret", b"id"])
+    return words[-1] not in HARMLESS_LAST_WORDS or words[-2:] in ([b"community", b"name"], [b"secret", b"id"])
 
 
 def _is_pin(words: list[bytes]) -> bool:
@@ -100,7 +100,9 @@ def _is_path(value: bytes) -> bool:
     """Return whether a value is a path, and not a base64 key that happens to start with a slash."""
     if not PATH.fullmatch(value):
         return False
-    return bool(SURE_PATH.search(value)) or not (MIXED.search(value) or looks_generated(value.decode("latin-1")))
+    return bool(CERTAIN_PATH.search(value)) or not (
+        MIXED_CASE_AND_DIGIT.search(value) or looks_generated(value.decode("latin-1"))
+    )
 
 
 def _is_long_number(name: bytes, value: bytes) -> bool:

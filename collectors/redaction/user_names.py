@@ -14,7 +14,7 @@ USER = rb"[\w-]{1,64}(?:\.[\w-]{1,64}){0,4}"
 ACCOUNT = rb"((?:[\w-]{1,32}\\{1,2})?" + USER + rb"(?:@[\w.-]{1,253})?)"
 OWNERS = rb"(" + USER + rb"(?::" + USER + rb")?)"
 OPTIONS = rb"(?: -[\w-]{1,30}){0,4}"
-IN_TEXT = tuple(
+ACCOUNT_PATTERNS = tuple(
     lazy_compile(pattern, re.MULTILINE)
     for pattern in (
         rb"By: ha-report \S+, as ([\w.-]{1,64})@",
@@ -61,8 +61,8 @@ LOGIN = lazy_compile(
 def accounts_in(text: bytes) -> Iterator[bytes]:
     """Yield the users and groups in any text, each with its domain or host if it has one."""
     text = b"\n" + text
-    for pattern in (*IN_TEXT, LOGIN):
-        for found in pattern.finditer(text):
-            yield from found[found.lastindex or 0].replace(b":", b" ").split()
-    for found in GROUPS.finditer(text):
-        yield from GROUP.findall(found[1])
+    for pattern in (*ACCOUNT_PATTERNS, LOGIN):
+        for match in pattern.finditer(text):
+            yield from match[match.lastindex or 0].replace(b":", b" ").split()
+    for match in GROUPS.finditer(text):
+        yield from GROUP.findall(match[1])

@@ -12,16 +12,16 @@ from collectors.redaction.false_positives import is_false_positive
 from ha_report.files.safe_regex import lazy_compile
 
 MAX_VALUE_BYTES = 4096  # anything longer is not a value
-NEAR = 400  # bytes before a value, in which a quote may be open
-NEAR_PAIR = 1000  # bytes on each side of a name, in which other members of its pair may have brackets
+QUOTE_CONTEXT_BYTES = 400  # bytes before a value, in which a quote may be open
+PAIR_CONTEXT_BYTES = 1000  # bytes on each side of a name, in which other members of its pair may have brackets
 
 
 class ValueSpan(NamedTuple):
-    """The span of a value; `sure` means that the syntax proves it to be a value."""
+    """The span of a value; `is_certain` means that the syntax proves it to be a value."""
 
     begin: int
     end: int
-    sure: bool
+    is_certain: bool
 
 
 # ---- between a name and its value
@@ -32,31 +32,31 @@ SEPARATOR = lazy_compile(
 )
 ARGUMENT = lazy_compile(rb"""["']?,?[ \t]{1,16}(?=[^\s-])""")  # --password x, and "--password", "x" of a list
 # crm_resource -p NAME -v x, crm_attribute -n NAME -U x
-ASSIGNED = lazy_compile(
+VALUE_OPTION = lazy_compile(
     rb"""["']?[ \t]{1,8}(?:-v|-U|-B|--(?:parameter-value|attr-value|update|update-both))[ \t=]{1,8}(?=[^\s-])"""
 )
 NEXT_LINE = lazy_compile(rb"""[ \t]*\r?\n\s{0,200}(?=")""")  # of JSON, which may break after a colon
-CALLED = lazy_compile(rb"""["'],[ \t]{0,8}(?=["'])""")  # define('DB_PASSWORD', 'x')
+NEXT_CALL_ARGUMENT = lazy_compile(rb"""["'],[ \t]{0,8}(?=["'])""")  # define('DB_PASSWORD', 'x')
 TUPLE = lazy_compile(rb""",[ \t]{0,8}(?:<<)?"(?P<value>[^"\n]{1,400})\"""")  # {password, "x"} of Erlang
-LISTED = lazy_compile(
+SIBLING_ELEMENT = lazy_compile(
     rb"</(?P<tag>\w{1,20})>\s{0,80}<(?P=tag)>(?P<value>[^<>]{1,4096})<"
 )  # <arg>--password</arg><arg>x</arg>
 ESCAPED_ELEMENT = lazy_compile(rb"&gt;\s*(?P<value>[^<>\n]{1,4096}?)\s*&lt;/")
-CHANGED = lazy_compile(
+CIB_DIFF_VALUE = lazy_compile(
     rb"'\][^\n]{0,400}?@value=(?P<value>[^\n]{1,4096}?)(?=, @|$)", re.MULTILINE
 )  # Pacemaker's CIB diff
 ELEMENT = lazy_compile(rb"(?:[ \t][^<>]{0,200})?>\s*(?:<!\[CDATA\[)?(?P<value>[^<\]]{1,4096}?)\s*(?:\]\]>)?</")
 # <property name="password">x</property>, <entry key="password"><value>x</value>, <key>password</key><string>x</string>
-TEXT = lazy_compile(
+ELEMENT_TEXT = lazy_compile(
     rb"""(?:["'][^<>]{0,200}>\s{0,80}(?:<value>|<string>)?|</[\w:-]{1,20}>\s{0,80}<(?:string|[\w:-]{0,12}value)>)(?:<!\[CDATA\[)?(?P<value>[^<>\]]{1,4096}?)(?:\]\]>)?</"""
 )
 # The meta-data of an agent: <parameter name="password"> ... <content type="string" default="x"/>
-DEFAULT = lazy_compile(
+METADATA_DEFAULT = lazy_compile(
     rb"""["'][^<>]{0,200}(?<!/)>(?:[^<]{0,2000}<(?!/?parameter|content)[^<>]{1,200}>){0,8}\s{0,200}<content\b"""
     rb"""[^<>]{0,200}?\bdefault=(?P<quote>["'])(?P<value>[^\n]{0,400}?)(?P=quote)"""
 )
-BY_ID = lazy_compile(rb'"[ \t]+value="(?P<value>[^"<]{1,4096})"[ \t]*/?>')  # cibadmin --modify needs no name
-BELOW = lazy_compile(
+VALUE_AFTER_ID = lazy_compile(rb'"[ \t]+value="(?P<value>[^"<]{1,4096})"[ \t]*/?>')  # cibadmin --modify needs no name
+VALUE_ON_NEXT_LINE = lazy_compile(
     rb"""["']?[ \t]*\r?\n[ \t]+value:[ \t]*["']?(?P<value>[^\s"']{1,4096})"""
 )  # name: PASSWORD, value: x
 SET_TO = lazy_compile(rb"['\]] to ['\[](?P<value>[^\n]{1,400}?)['\]](?=\s|$)")  # Tomcat: property 'keystorePass' to 'x'
@@ -75,8 +75,8 @@ REST_OF_LINE = lazy_compile(
 MEMBER = lazy_compile(rb""":[ \t\r\n]{0,64}"([^"\n]{1,400})\"""")
 
 QUOTE = lazy_compile(rb"""(?<!\\)(?:''|""|["'])""")  # doubled quotes are SQL escapes
-RESULT = lazy_compile(rb"(?:^|[^\w-])(?:PASS|Pass|pass)$")  # "PASS: 3 of 4 tests"
-ENDS = lazy_compile(rb"[\"']?[ \t]*;")
+TEST_RESULT = lazy_compile(rb"(?:^|[^\w-])(?:PASS|Pass|pass)$")  # "PASS: 3 of 4 tests"
+STATEMENT_END = lazy_compile(rb"[\"']?[ \t]*;")
 PASSWORD_LIKE_WORD = lazy_compile(
     rb"[ \t](?=[A-Za-z]*[\d!#$%&*+@^_~])([^\s\"'`(){}]{6,200}[^\s\"'`(){},.;:])(?=[\s,.;:]|$)"
 )
@@ -94,9 +94,9 @@ QUOTED_AFTER = lazy_compile(rb"(?i)(?:\bby|\buser|\bwith|\{|:)[ \t]+(?:\S+[ \t]+
 ESCAPED_QUOTES = lazy_compile(
     rb"""(?P<quote>\\{1,3}["']|&quot;|&apos;|&#39;|&#34;)(?P<value>[^\n]{0,4096}?)(?P=quote)"""
 )
-DOUBLE = lazy_compile(rb'"((?:[^"\\\n]|\\[^\n]){0,4096})"')
-DOUBLED = lazy_compile(rb"''([^'\s][^'\n]{0,400})''")  # quotes inside a string of PostgreSQL
-SINGLE = lazy_compile(rb"'([^'\n]{0,4096})'")
+DOUBLE_QUOTED = lazy_compile(rb'"((?:[^"\\\n]|\\[^\n]){0,4096})"')
+SQL_QUOTED = lazy_compile(rb"''([^'\s][^'\n]{0,400})''")  # quotes inside a string of PostgreSQL
+SINGLE_QUOTED = lazy_compile(rb"'([^'\n]{0,4096})'")
 # A word as a shell reads it, up to what separates arguments, fields of a URL or members of a list.
 WORD = lazy_compile(
     rb"""(?:[^\s\0"'<>,;&|\\]|[,;&|](?![ \t\r\n\0]|$|[\w.-]{1,64}=|\w)|[,;|&](?=\w)(?![\w.-]{1,64}=)|\\[^\n]"""
@@ -111,11 +111,11 @@ BRACKETS = lazy_compile(rb"\[([^\[\]\"'\s=]{1,400})\]")
 LINE = lazy_compile(rb"[^\r\n\0]{1,4096}")
 COMMENT = lazy_compile(rb"[ \t]+(?:#(?![A-Za-z]{0,40}\d)|\\)[^\n]*$|[ \t]+$")
 BLOCK = lazy_compile(rb"[|>][+-]?[ \t]*\r?\n(?P<value>(?P<indent>[ \t]+)[^\n]*\n?(?:(?P=indent)[^\n]*\n?){0,100})")
-PAIRS = {b")": b"(", b"]": b"[", b"}": b"{"}
+OPENING_BRACKETS = {b")": b"(", b"]": b"[", b"}": b"{"}
 
 # ---- pairs: <nvpair name="passwd" value="x"/>, {"name": "passwd", "value": "x"}
 
-NAMED = lazy_compile(
+NAME_ATTRIBUTE = lazy_compile(
     rb"""\b(?:[nN]ame|[kK]ey|k|attribute|attr|attr_name|param|parameter|field|property|label|env|var)\\{0,3}(?:["']|&quot;)?[ \t]*[=:][ \t]*"""
     rb"""(?:\\{0,3}["']|&quot;)[\w.:@/-]{0,100}$"""
 )
@@ -130,34 +130,36 @@ NOT_A_SETTING = lazy_compile(rb"\) $|registration $")
 # A quoted value of an attribute or a member: a brace or an angle bracket in it neither begins nor ends a pair.
 MEMBER_VALUE = lazy_compile(rb"""(?<=[\w"])(?:="[^"<\n]{0,1000}"|(?<="): ?"(?:[^"\\\n]|\\.){0,1000}")""")
 BRACKETS_AS_LETTERS = bytes.maketrans(b"<>{}", b"____")
-QUOTED = ("escaped", "dq", "sq")
+QUOTED_GROUPS = ("escaped", "dq", "sq")
 
 
-IN_ELEMENTS = (b'"', b"'", b"<key>", b"<name>", b"<param-name>", b"-name>")
-IN_CALLS = lazy_compile(rb"""\w\(["']$""")
-IN_LISTS = (b"name: ", b'name: "', b"name: '", b"key: ", b'key: "')
+ELEMENT_PREFIXES = (b'"', b"'", b"<key>", b"<name>", b"<param-name>", b"-name>")
+CALL_PREFIX = lazy_compile(rb"""\w\(["']$""")
+YAML_PREFIXES = (b"name: ", b'name: "', b"name: '", b"key: ", b'key: "')
 
 
 def values_for_name(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the values that belong to the name at `begin`:`end`."""
     if is_false_positive(text, begin, end):
         return []
-    return [_within_quotes(text, value) for value in _candidate_values(text, begin, end)]
+    return [_trim_to_quotes(text, value) for value in _candidate_values(text, begin, end)]
 
 
-def _within_quotes(text: bytes, value: ValueSpan) -> ValueSpan:
+def _trim_to_quotes(text: bytes, value: ValueSpan) -> ValueSpan:
     """Trim a value to the quoted string in which it begins: -H 'X-Auth-Token: x' https://y."""
     content = text[value.begin : value.end]
     if b'"' not in content and b"'" not in content:
         return value
-    opened, line = b"", max(0, text.rfind(b"\n", 0, value.begin) + 1, value.begin - NEAR)
+    open_quote, line = b"", max(0, text.rfind(b"\n", 0, value.begin) + 1, value.begin - QUOTE_CONTEXT_BYTES)
     for sign in QUOTE.finditer(text, line, value.end):
         if sign.start() < value.begin:
-            if sign[0] == opened:
-                opened = b""
-            elif not opened and len(sign[0]) == 1 and not text[max(line, sign.start() - 1) : sign.start()].isalnum():
-                opened = sign[0]
-        elif opened and sign[0] == opened:
+            if sign[0] == open_quote:
+                open_quote = b""
+            elif (
+                not open_quote and len(sign[0]) == 1 and not text[max(line, sign.start() - 1) : sign.start()].isalnum()
+            ):
+                open_quote = sign[0]
+        elif open_quote and sign[0] == open_quote:
             return value._replace(end=sign.start())
     return value
 
@@ -165,14 +167,14 @@ def _within_quotes(text: bytes, value: ValueSpan) -> ValueSpan:
 def _candidate_values(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the values after the name, or before it."""
     before = text[max(0, begin - 160) : begin]
-    if NAMED.search(before) and (found := _pair_values(text, begin, end)):
-        return found
+    if NAME_ATTRIBUTE.search(before) and (values := _pair_values(text, begin, end)):
+        return values
     for pattern in _context_patterns(before):
-        if found_there := pattern.match(text, end):
-            return [_stripped(text, *found_there.span("value"))]
-    if IN_CALLS.search(before) and (called := CALLED.match(text, end)):
+        if match := pattern.match(text, end):
+            return [_stripped(text, *match.span("value"))]
+    if CALL_PREFIX.search(before) and (called := NEXT_CALL_ARGUMENT.match(text, end)):
         return value_at(text, called.end())
-    if assigned := ASSIGNED.match(text, end):
+    if assigned := VALUE_OPTION.match(text, end):
         return value_at(text, assigned.end())
     separator = SEPARATOR.match(text, end)
     if separator:
@@ -188,40 +190,40 @@ def _candidate_values(text: bytes, begin: int, end: int) -> list[ValueSpan]:
 
 def _context_patterns(before: bytes) -> Iterator[re.Pattern[bytes]]:
     """Yield the value patterns that apply, given the text before the name."""
-    yield CHANGED
+    yield CIB_DIFF_VALUE
     if b"<parameter " in before:
-        yield DEFAULT
+        yield METADATA_DEFAULT
     if before.endswith(b'<nvpair id="'):
-        yield BY_ID
-    if before.endswith(IN_ELEMENTS):
-        yield TEXT
-    if before.endswith(IN_LISTS):
-        yield BELOW
+        yield VALUE_AFTER_ID
+    if before.endswith(ELEMENT_PREFIXES):
+        yield ELEMENT_TEXT
+    if before.endswith(YAML_PREFIXES):
+        yield VALUE_ON_NEXT_LINE
     if before.endswith(b"{"):
         yield TUPLE
     if before.endswith((b"&lt;", b":")):
         yield ESCAPED_ELEMENT
     if before.endswith((b">", b">--")):
-        yield LISTED
+        yield SIBLING_ELEMENT
     if before.endswith((b"property '", b"property [")):
         yield SET_TO
 
 
 def value_at(text: bytes, begin: int) -> list[ValueSpan]:
     """Return the value that begins at `begin`: quoted, or one word."""
-    for pattern, group in ((ESCAPED_QUOTES, "value"), (DOUBLED, 1), (DOUBLE, 1), (SINGLE, 1)):
-        found = pattern.match(text, begin)
-        if found and not _word_continues(text, found.end()):
-            return [ValueSpan(*found.span(group), sure=True)]
+    for pattern, group in ((ESCAPED_QUOTES, "value"), (SQL_QUOTED, 1), (DOUBLE_QUOTED, 1), (SINGLE_QUOTED, 1)):
+        match = pattern.match(text, begin)
+        if match and not _word_continues(text, match.end()):
+            return [ValueSpan(*match.span(group), is_certain=True)]
     if unclosed := UNCLOSED.match(text, begin):
-        return [ValueSpan(*unclosed.span("value"), sure=True)]
+        return [ValueSpan(*unclosed.span("value"), is_certain=True)]
     word = WORD.match(text, begin)
     if not word:
         return []
     end = word.end()
-    while end > begin and (opening := PAIRS.get(text[end - 1 : end])) and opening not in text[begin:end]:
+    while end > begin and (opening := OPENING_BRACKETS.get(text[end - 1 : end])) and opening not in text[begin:end]:
         end -= 1
-    return [ValueSpan(begin, end, sure=False)]
+    return [ValueSpan(begin, end, is_certain=False)]
 
 
 def _word_continues(text: bytes, end: int) -> bool:
@@ -231,29 +233,32 @@ def _word_continues(text: bytes, end: int) -> bool:
 
 def _values_after_separator(text: bytes, before: bytes, separator: re.Match[bytes]) -> list[ValueSpan]:
     """Return the values after a separator."""
-    begin, begins_line = separator.end(), _line_begins(before)
+    begin, begins_line = separator.end(), _is_at_line_start(before)
     if separator["close"] and (next_line := NEXT_LINE.match(text, begin)):
         return value_at(text, next_line.end())
     first = text[begin : begin + 1]
-    if whole := (BRACES if first == b"{" else BRACKETS).match(text, begin):
-        return [ValueSpan(*whole.span(1), sure=True)]
+    if bracketed := (BRACES if first == b"{" else BRACKETS).match(text, begin):
+        return [ValueSpan(*bracketed.span(1), is_certain=True)]
     if first == b"{":
         end = text.find(b"}", begin, begin + MAX_VALUE_BYTES)
-        return [ValueSpan(*match.span(1), sure=True) for match in MEMBER.finditer(text, begin, max(begin, end))]
+        return [ValueSpan(*match.span(1), is_certain=True) for match in MEMBER.finditer(text, begin, max(begin, end))]
     if block := BLOCK.match(text, begin):
         return [_stripped(text, *block.span("value"))] if begins_line else []
     if first == b"[":
-        return [ValueSpan(*match.span(1), sure=True) for match in DOUBLE.finditer(text, begin, _line_end(text, begin))]
+        return [
+            ValueSpan(*match.span(1), is_certain=True)
+            for match in DOUBLE_QUOTED.finditer(text, begin, _line_end(text, begin))
+        ]
     spaced = begins_line and separator["space"] and first not in (b'"', b"'")
     if spaced and (line := LINE.match(text, begin)):
-        if b" " in line[0] and RESULT.search(before + text[separator.start() - 4 : separator.start()]):
+        if b" " in line[0] and TEST_RESULT.search(before + text[separator.start() - 4 : separator.start()]):
             return []
         kept = COMMENT.sub(b"", line[0])
-        return [ValueSpan(begin, begin + len(kept), sure=True)]
+        return [ValueSpan(begin, begin + len(kept), is_certain=True)]
     if NOT_A_SETTING.search(before) and separator["sign"] == b":" and not separator["close"]:
         return []
-    sure = bool(separator["sign"] != b":" or separator["close"] or begins_line)
-    words = [value._replace(sure=value.sure or sure) for value in value_at(text, begin)]
+    is_certain = bool(separator["sign"] != b":" or separator["close"] or begins_line)
+    words = [value._replace(is_certain=value.is_certain or is_certain) for value in value_at(text, begin)]
     return words + _rest_of_quotes(text, before, separator)
 
 
@@ -263,61 +268,63 @@ def _rest_of_quotes(text: bytes, before: bytes, separator: re.Match[bytes]) -> l
     if not rest or before[-1:] != rest["quote"]:
         return []
     is_variable = text[separator.start() - 1 : separator.start()].isupper() and b"Environment=" not in before
-    return [] if is_variable else [ValueSpan(*rest.span("value"), sure=True)]
+    return [] if is_variable else [ValueSpan(*rest.span("value"), is_certain=True)]
 
 
 def _pair_values(text: bytes, begin: int, end: int) -> list[ValueSpan]:
     """Return the value of the pair that has this name, also where another of its members has a bracket."""
-    if found := _value_in_pair(text, begin, end):
-        return found
-    first = max(0, begin - NEAR_PAIR)
-    near = MEMBER_VALUE.sub(lambda member: member[0].translate(BRACKETS_AS_LETTERS), text[first : end + NEAR_PAIR])
-    values = _value_in_pair(near, begin - first, end - first)
-    return [ValueSpan(first + value.begin, first + value.end, sure=True) for value in values]
+    if direct_values := _value_in_pair(text, begin, end):
+        return direct_values
+    first = max(0, begin - PAIR_CONTEXT_BYTES)
+    context = MEMBER_VALUE.sub(
+        lambda member: member[0].translate(BRACKETS_AS_LETTERS), text[first : end + PAIR_CONTEXT_BYTES]
+    )
+    values = _value_in_pair(context, begin - first, end - first)
+    return [ValueSpan(first + value.begin, first + value.end, is_certain=True) for value in values]
 
 
 def _value_in_pair(text: bytes, begin: int, end: int) -> list[ValueSpan]:
-    found = VALUE_AFTER.match(text, end)
-    if not found:
+    match = VALUE_AFTER.match(text, end)
+    if not match:
         start = max(0, begin - MAX_VALUE_BYTES)
         # Inside an XML tag, a brace is an ordinary character.
         opening = text.rfind(b"<", start, begin)
         if opening < 0 or text.find(b">", opening, begin) >= 0:
             opening = max(opening, text.rfind(b"{", start, begin), start)
-        found = VALUE_BEFORE.search(text, opening, begin)
-    if not found:
+        match = VALUE_BEFORE.search(text, opening, begin)
+    if not match:
         return []
-    return [ValueSpan(*found.span(group), sure=True) for group in QUOTED if found[group] is not None]
+    return [ValueSpan(*match.span(group), is_certain=True) for group in QUOTED_GROUPS if match[group] is not None]
 
 
 def _directive_values(text: bytes, before: bytes, name: bytes, end: int) -> list[ValueSpan]:
     """Return the value of `name value`, as drbd.conf, snmpd.conf, netrc and SQL have it, and of `name is value`."""
     statement = STATEMENT.match(text, end)
     if statement and not statement["value"].isalpha():
-        return [ValueSpan(*statement.span("value"), sure=False)]
+        return [ValueSpan(*statement.span("value"), is_certain=False)]
     if OWN_LINE.search(before[-80:] if b"\n" in before[-80:] else before) and (rest := REST_OF_LINE.match(text, end)):
         group = "value" if rest["value"] else "below"
-        return [ValueSpan(*rest.span(group), sure=b";" in text[rest.end(group) : rest.end()])]
+        return [ValueSpan(*rest.span(group), is_certain=b";" in text[rest.end(group) : rest.end()])]
     if BEFORE_SECRET.search(before) and (word := _password_like_word(text, end)):
         return [word]
-    found = DIRECTIVE.match(text, end)
-    if not found:
+    match = DIRECTIVE.match(text, end)
+    if not match:
         return []
-    group = next(quoting for quoting in ("dq", "sq", "bare") if found[quoting] is not None)
-    ends = ENDS.match(text, found.end(group)) is not None
-    alone = _line_begins(before) or AFTER_LOGIN.search(before) or PARAMETER.search(before)
-    if alone or ends or (group != "bare" and (QUOTED_AFTER.search(before) or b"passw" in name.lower())):
-        return [ValueSpan(*found.span(group), sure=group != "bare" or ends)]
+    group = next(quoting for quoting in ("dq", "sq", "bare") if match[quoting] is not None)
+    ends_statement = STATEMENT_END.match(text, match.end(group)) is not None
+    is_setting = _is_at_line_start(before) or AFTER_LOGIN.search(before) or PARAMETER.search(before)
+    if is_setting or ends_statement or (group != "bare" and (QUOTED_AFTER.search(before) or b"passw" in name.lower())):
+        return [ValueSpan(*match.span(group), is_certain=group != "bare" or ends_statement)]
     return []
 
 
 def _password_like_word(text: bytes, begin: int) -> ValueSpan | None:
     """Return the word after a name in a sentence, if it has digits or signs as passwords do."""
-    found = PASSWORD_LIKE_WORD.match(text, begin)
-    return ValueSpan(*found.span(1), sure=False) if found else None
+    match = PASSWORD_LIKE_WORD.match(text, begin)
+    return ValueSpan(*match.span(1), is_certain=False) if match else None
 
 
-def _line_begins(before: bytes) -> bool:
+def _is_at_line_start(before: bytes) -> bool:
     """Return whether the name begins the line, apart from indentation, comment signs and the like."""
     line = before[before.rfind(b"\n") + 1 :]
     return bool(
@@ -336,4 +343,4 @@ def _stripped(text: bytes, begin: int, end: int) -> ValueSpan:
     """Return the value without the white space around it."""
     value = text[begin:end]
     begin += len(value) - len(value.lstrip())
-    return ValueSpan(begin, begin + len(value.strip()), sure=True)
+    return ValueSpan(begin, begin + len(value.strip()), is_certain=True)

@@ -17,9 +17,9 @@ HOME = Path("/var/lib/ha-report")
 HERE = Path(__file__).parent
 NODE_LIMIT_S = 60
 REFUSED = 69  # the exit status of node.sh when its last line says what the node lacks
-ADD = f"""cibadmin --modify --allow-create -o configuration \
+ADD_ALERT = f"""cibadmin --modify --allow-create -o configuration \
 -X '<alerts><alert id="ha-report" path="{HOME}/alert" description="ha-report watch"/></alerts>'"""
-REMOVE = (
+REMOVE_ALERT = (
     """cibadmin --delete --xpath '//alerts/alert[@id="ha-report"]' && cibadmin --delete --xpath '//alerts[not(*)]'"""
 )
 
@@ -33,16 +33,16 @@ def switch_on(
     """
     settings = {"program": program, "keep": str(keep), "alert": (HERE / "alert.sh").read_text("utf-8").rstrip("\n")}
     settings["then_option"] = shlex.join(["--then", str(then)]) if then else ""
-    problems = _on_all(access, nodes, _program("install_watch", settings))
+    problems = _run_on_nodes(access, nodes, _program("install_watch", settings))
     if not problems:
-        _change_cib(ADD)
+        _change_cib(ADD_ALERT)
     return problems
 
 
 def switch_off(access: ssh.Access, nodes: Iterable[str]) -> Mapping[str, str]:
     """Remove the alert from the CIB, then the agent from all nodes; return the errors by node."""
-    _change_cib(REMOVE)
-    return _on_all(access, nodes, _program("remove_watch", {}))
+    _change_cib(REMOVE_ALERT)
+    return _run_on_nodes(access, nodes, _program("remove_watch", {}))
 
 
 def _program(function: str, settings: Mapping[str, str]) -> str:
@@ -50,7 +50,7 @@ def _program(function: str, settings: Mapping[str, str]) -> str:
     return f"{assignments}\n{(HERE / 'node.sh').read_text('utf-8')}\n{function}\n"
 
 
-def _on_all(access: ssh.Access, nodes: Iterable[str], program: str) -> dict[str, str]:
+def _run_on_nodes(access: ssh.Access, nodes: Iterable[str], program: str) -> dict[str, str]:
     problems = {}
     for node in nodes:
         local = node == this_node()

@@ -18,13 +18,13 @@ def begins_incident(state: Path, failure: str, now_s: float) -> bool:
         fcntl.flock(file, fcntl.LOCK_EX)  # several fail at the same time
         file.seek(0)
         incident_s, failures = _parse_state(file.read())
-        known = {name: time_s for name, time_s in failures.items() if now_s - time_s < REPEAT_WINDOW_S}
-        begins = failure not in known and not 0 <= now_s - incident_s < INCIDENT_WINDOW_S
-        known[failure] = now_s
+        recent_failures = {name: time_s for name, time_s in failures.items() if now_s - time_s < REPEAT_WINDOW_S}
+        is_new_incident = failure not in recent_failures and not 0 <= now_s - incident_s < INCIDENT_WINDOW_S
+        recent_failures[failure] = now_s
         file.seek(0)
         file.truncate()
-        json.dump([now_s if begins else incident_s, known], file)
-    return begins
+        json.dump([now_s if is_new_incident else incident_s, recent_failures], file)
+    return is_new_incident
 
 
 def _parse_state(text: str) -> tuple[float, dict[str, float]]:

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from collectors.redaction.clean_bundle import BundleCleaner, Unreadable, files_of
-from collectors.redaction.detect import KEY, MASK, Secret
+from collectors.redaction.detect import MASK, PRIVATE_KEY, Secret
 from collectors.redaction.mask_file import BLOCK, Redactor
 from collectors.redaction.pseudonyms import CERTIFICATE, Pseudonyms
 from ha_report.assistant.text_file import LONGEST_LINE, TextFile, has_cut_lines, pages_of
@@ -23,17 +23,20 @@ from parsers.source_files import FoundFile
 class LineKeepingRedactor(Redactor):
     """Keeps the newlines of a masked private key, so that later lines keep the numbers that reports cite."""
 
-    def found(self, text: bytes) -> list[Secret]:
+    def find_and_remember(self, text: bytes) -> list[Secret]:
         """Return the secrets in a text, with private keys relabelled so that they are masked like ordinary secrets."""
-        return [secret._replace(name="key") if secret.name == KEY else secret for secret in super().found(text)]
+        return [
+            secret._replace(name="key") if secret.name == PRIVATE_KEY else secret
+            for secret in super().find_and_remember(text)
+        ]
 
 
 class LineKeepingPseudonyms(Pseudonyms):
     """Keeps the newlines of a masked certificate, so that line numbers do not change."""
 
-    def replaced(self, text: bytes) -> bytes:
+    def pseudonymise(self, text: bytes) -> bytes:
         """Return `text` with pseudonyms, and with as many lines as before."""
-        return super().replaced(CERTIFICATE.sub(_mask_certificate_body, text))
+        return super().pseudonymise(CERTIFICATE.sub(_mask_certificate_body, text))
 
 
 def _mask_certificate_body(match: re.Match[bytes]) -> bytes:
@@ -119,7 +122,7 @@ def _write_masked_copy(text: _Text, cleaner: BundleCleaner, target: Path) -> Non
     problem = cleaner.left_out.get(file.name)
     try:
         if problem is None:
-            cleaner.copy(text.path, target, file.name)
+            cleaner.copy_file(text.path, target, file.name)
             file.pages = list(pages_of(target))
     except Unreadable as unreadable:
         problem = str(unreadable)

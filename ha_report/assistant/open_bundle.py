@@ -140,7 +140,7 @@ def open_bundle(sources: Sequence[str], options: BundleOptions) -> Iterator[Open
         ) as (incident, problems),
         temporary_folder() as folder,
     ):  # fmt: skip
-        redactor = LineKeepingRedactor(options.secrets, is_stored=False)
+        redactor = LineKeepingRedactor(options.secrets, uses_run_id=False)
         mask = Mask(incident, pseudonyms=options.pseudonyms, redactor=redactor)
         cleaner = BundleCleaner(redactor, options.pseudonyms, folder, options.limits or UnpackLimits())
         files = masked_copies(roots, {entry.path: entry for entry in incident.inputs}, cleaner)

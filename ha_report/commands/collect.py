@@ -71,7 +71,7 @@ def _collect(options: CollectOptions) -> None:
             _print_plan(job)
             return
         manifest = _gather(options, job, access)
-    for line in (*manifest.missing(), *manifest.spared()):
+    for line in (*manifest.missing(), *manifest.skipped_item_messages()):
         click.echo(f"ha-report: {line}", err=True)
     for hint in () if options.quiet else job.hints:
         click.echo(hint, err=True)
@@ -82,7 +82,7 @@ def _collect(options: CollectOptions) -> None:
 
 def _print_next_step(options: CollectOptions, dest: Path, manifest: Manifest) -> None:
     """Print the command that would collect what is missing, if there is one."""
-    if any(node.refused() for node in manifest.nodes):
+    if any(node.denied_items() for node in manifest.nodes):
         click.echo(f"To gather it as root, run: {_retry_command(options._replace(sudo=True), dest)}", err=True)
     elif any(node.state != bundle_format.COMPLETE for node in manifest.nodes):
         click.echo(f"When the missing nodes are back, run: {_retry_command(options, dest)}", err=True)
@@ -173,7 +173,7 @@ def _write_anonymized_copy(redactor: Redactor | None, scratch: Path, folder: Pat
         BundleCleaner(redactor or Redactor(), pseudonyms, scratch / "nested").clean(folder, clean)
         write_private(pseudonym_map_path(job.dest), pseudonyms.as_json())
     except OSError as error:
-        raise destination.cannot_write(job.dest, error) from error
+        raise destination.write_error(job.dest, error) from error
     return clean
 
 
@@ -189,14 +189,14 @@ def _fill_bundle(job: CollectJob, gathering: CollectionRun, scratch: Path, folde
             job.manifest.end = gathering.status_received_at.astimezone(job.manifest.end.tzinfo)
         if is_retry:
             destination.copy_bundle(job.dest, folder, leave=(*destination.REPORT_FILES, bundle_format.MANIFEST))
-        job.manifest.nodes = retry_merge.merged(job.manifest.nodes, records, received, folder)
+        job.manifest.nodes = retry_merge.merge_retry(job.manifest.nodes, records, received, folder)
         write_configuration(folder, job.manifest)
         write_differences(folder, job.manifest)
         job.manifest.save(folder)
         if not is_retry:
             write_private(folder / bundle_format.DESCRIPTION, description(job.manifest))
     except OSError as error:
-        raise destination.cannot_write(job.dest, error) from error
+        raise destination.write_error(job.dest, error) from error
 
 
 def _raise_nothing_received(records: list[Any], is_retry: bool) -> None:

@@ -55,7 +55,8 @@ class CollectJob:
             wait_s=self.wait_s,
             cap_bytes=self.manifest.asked["log_limit"] << 20,
             item_timeout_s=self.options.item_timeout,
-            login_s=self.options.ssh_timeout * (ssh.PATIENCE + 1),  # a first attempt, then one with a longer timeout
+            login_s=self.options.ssh_timeout
+            * (ssh.IDLE_TIMEOUT_FACTOR + 1),  # a first attempt, then one with a longer timeout
             is_open=self.window_ends_now,
         )
 
@@ -107,7 +108,7 @@ def retry_job(options: CollectOptions) -> CollectJob:
     manifest = bundle_format.load(dest)
     items_by_node: dict[str, Collection[str] | None] = {}
     for node in manifest.nodes:
-        lacking = {item.name for item in node.lacking()}
+        lacking = {item.name for item in node.items_to_retry()}
         if node.state == bundle_format.UNREACHABLE:
             items_by_node[node.name] = None
         elif lacking:

@@ -9,7 +9,7 @@ import click
 from collectors.node import collected_items
 from collectors.node.machine_items import SERVICE_CONFIG
 from collectors.node.program import ITEM_TIMEOUT_S
-from collectors.node.ssh import PATIENCE
+from collectors.node.ssh import IDLE_TIMEOUT_FACTOR
 from ha_report.commands.options import combined, language, quiet, timezone
 
 WAIT_S = 60
@@ -77,7 +77,7 @@ def list_items(context: click.Context, _: click.Parameter, wanted: bool) -> None
         if phase == "folders":
             for folder in collected_items.FOLDERS:
                 click.echo(
-                    f"{folder.name}/  (files changed in the window, the newest {folder.most})\n    {folder.path}"
+                    f"{folder.name}/  (files changed in the window, the newest {folder.max_files})\n    {folder.path}"
                 )
     context.exit()
 
@@ -98,7 +98,7 @@ options = combined(
     click.option("-F", "--ssh-config", metavar="FILE", help="Configuration file for ssh, instead of ~/.ssh/config."),
     click.option("--ssh-command", default="ssh", show_default=True, metavar="COMMAND", help="Run this command instead of ssh."),
     click.option("--ssh-timeout", default=6, show_default=True, type=click.IntRange(1, 600), metavar="SECONDS",
-                 help=f"Give up on a node that accepts no connection in this time, or then makes no progress for {PATIENCE} times as long."),
+                 help=f"Give up on a node that accepts no connection in this time, or then makes no progress for {IDLE_TIMEOUT_FACTOR} times as long."),
     click.option("--item-timeout", default=ITEM_TIMEOUT_S, show_default=True, type=click.IntRange(1, 3600), metavar="SECONDS",
                  help="Stop a command on a node that hangs for this long; the limits in --list-items change in proportion."),
     click.option("--sudo", is_flag=True, help="Become root on the nodes with sudo, which must not need a password."),

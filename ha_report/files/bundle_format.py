@@ -25,9 +25,9 @@ DIFFERENCES = "differences.txt"  # between the nodes
 OK, EMPTY, MISSING, FAILED = "ok", "empty", "missing", "failed"
 TIMED_OUT, TRUNCATED, SKIPPED = "timed-out", "truncated", "skipped"
 # Errors of programs and node.sh that mean that root is required.
-REFUSED = re.compile("Permission denied|Insufficient privileges|only root may|answers root")
+PERMISSION_ERROR = re.compile("Permission denied|Insufficient privileges|only root may|answers root")
 # Pacemaker's tools print this additional error both without root and when the cluster is stopped.
-REFUSED_OR_STOPPED = re.compile(f"{REFUSED.pattern}|Transport endpoint is not connected")
+PERMISSION_OR_CONNECTION_ERROR = re.compile(f"{PERMISSION_ERROR.pattern}|Transport endpoint is not connected")
 # Values of `ItemRecord.problem` that get special treatment.
 CUT_OFF = "the connection was lost during the transfer"
 SPARED = "the node is slow, and a report rarely needs it"  # node.sh writes it
@@ -89,17 +89,17 @@ class NodeRecord:
     items: list[ItemRecord] = field(default_factory=list)
     left_out: list[dict[str, str]] = field(default_factory=list)  # each "path" on the node that was not read, and "why"
 
-    def lacking(self) -> list[ItemRecord]:
+    def items_to_retry(self) -> list[ItemRecord]:
         """Return the items that a retry should collect."""
-        return [item for item in self.items if not item.was_received or item in self.refused()]
+        return [item for item in self.items if not item.was_received or item in self.denied_items()]
 
-    def refused(self) -> list[ItemRecord]:
+    def denied_items(self) -> list[ItemRecord]:
         """Return the items that only root may read."""
         if not self.user_id:
             return []
-        runs = any(item.name == "RUNNING" and item.bytes for item in self.items)
-        words = REFUSED_OR_STOPPED if runs else REFUSED
-        return [item for item in self.items if not item.bytes and item.problem and words.search(item.problem)]
+        cluster_is_running = any(item.name == "RUNNING" and item.bytes for item in self.items)
+        pattern = PERMISSION_OR_CONNECTION_ERROR if cluster_is_running else PERMISSION_ERROR
+        return [item for item in self.items if not item.bytes and item.problem and pattern.search(item.problem)]
 
 
 @dataclass
@@ -134,7 +134,7 @@ class Manifest:
         """Return a sentence for each node and item that is not, or not wholly, in the bundle."""
         return [*(sentence for node in self.nodes for sentence in _missing_messages(node)), *self._logs_not_found()]
 
-    def spared(self) -> list[str]:
+    def skipped_item_messages(self) -> list[str]:
         """Return a message for each slow node on which optional items were skipped."""
         names = {node.name: [item.name for item in node.items if item.is_spared] for node in self.nodes}
         return [
@@ -145,12 +145,12 @@ class Manifest:
 
     def absent(self, present: Collection[str]) -> list[str]:
         """Return the collected paths that are missing from `present`; a compressed copy counts as present."""
-        known = {*present, *(re.sub(r"\.(?:gz|bz2|xz|zst)$", "", path) for path in present)}
-        known |= {path[: slash.end()] for path in present for slash in re.finditer("/", path)}
+        present_paths = {*present, *(re.sub(r"\.(?:gz|bz2|xz|zst)$", "", path) for path in present)}
+        present_paths |= {path[: slash.end()] for path in present for slash in re.finditer("/", path)}
         gathered = (
             f"{node.name}/{item.name}" for node in self.nodes for item in node.items if item.sha256 and item.bytes
         )
-        return [path for path in gathered if path not in known]
+        return [path for path in gathered if path not in present_paths]
 
     def changed(self, folder: Path, present: Collection[str]) -> tuple[list[str], list[str]]:
         """Compare the `present` files with the manifest; return the much shorter ones, and the otherwise changed ones."""
@@ -177,8 +177,8 @@ class Manifest:
     def _logs_not_found(self) -> Iterator[str]:
         """Yield a message for each requested log that no node has."""
         for path in (*self.asked.get("ha_logs", ()), *self.asked.get("extra_logs", ())):
-            found = [item for node in self.nodes for item in node.items if item.command == path]
-            if found and all(item.status == MISSING for item in found):
+            items = [item for node in self.nodes for item in node.items if item.command == path]
+            if items and all(item.status == MISSING for item in items):
                 yield f"{path} is on no node"
 
 
@@ -187,16 +187,16 @@ def _missing_messages(node: NodeRecord) -> list[str]:
         return [f"{node.name}: not gathered: {node.problem}"]
     lost = [item.name for item in node.items if item.status == FAILED and not item.was_received and not item.bytes]
     cut_off = [item.name for item in node.items if item.is_cut_off]
-    words = (
+    messages = (
         [f"{node.name}: not all came: {node.problem}" + (f"; missing: {first_names(lost)}" if lost else "")]
         if node.problem
         else []
     )
     if cut_off:
-        words.append(f"{node.name}: only the newest lines came of {first_names(cut_off)}")
-    if refused := [item.name for item in node.refused()]:
-        first = sorted(refused, key=lambda name: (name not in ("logs", "cib.xml", "crm_mon.txt"), name))
-        words.append(f"{node.name}: only root may read {first_names(first)}")
+        messages.append(f"{node.name}: only the newest lines came of {first_names(cut_off)}")
+    if denied := [item.name for item in node.denied_items()]:
+        first = sorted(denied, key=lambda name: (name not in ("logs", "cib.xml", "crm_mon.txt"), name))
+        messages.append(f"{node.name}: only root may read {first_names(first)}")
     for status, what in (
         (TIMED_OUT, "took too long (see --item-timeout)"),
         (TRUNCATED, "is cut at its size limit"),
@@ -204,11 +204,11 @@ def _missing_messages(node: NodeRecord) -> list[str]:
     ):
         names = [item.name for item in node.items if item.status == status and not item.is_spared]
         if names:
-            words.append(f"{node.name}: {', '.join(names)} {what}")
+            messages.append(f"{node.name}: {', '.join(names)} {what}")
     paths: dict[str, list[str]] = {}
     for file in node.left_out:
         paths.setdefault(file["why"], []).append(file["path"])
-    return [*words, *(f"{node.name}: left out {first_names(paths[why])}: {why}" for why in paths)]
+    return [*messages, *(f"{node.name}: left out {first_names(paths[why])}: {why}" for why in paths)]
 
 
 def first_names(names: Sequence[str], limit: int = MAX_NAMED) -> str:

@@ -18,7 +18,11 @@ from typing import Any, BinaryIO, cast
 
 from ha_report.processes import cores
 
-_STANDARD: dict[str, Callable[[BinaryIO], Any]] = {"gzip": gzip.open, "bzip2": bz2.BZ2File, "xz": lzma.LZMAFile}
+_STANDARD_DECODERS: dict[str, Callable[[BinaryIO], Any]] = {
+    "gzip": gzip.open,
+    "bzip2": bz2.BZ2File,
+    "xz": lzma.LZMAFile,
+}
 _MAGIC = {b"\x1f\x8b": "gzip", b"BZh": "bzip2", b"\xfd7zXZ\x00": "xz", b"\x28\xb5\x2f\xfd": "zstd"}
 _SKIPPABLE_FRAME = b"\x2a\x4d\x18"  # pzstd puts one first; the byte before it varies
 _FAST_DECODER_MIN_BYTES = 1 << 18  # compressed size from which the fast decoder pays off
@@ -100,7 +104,7 @@ def open_decompressed(path: Path, *, whole: bool = True) -> Iterator[io.Buffered
 
 def _standard_decoder(kind: str, file: BinaryIO) -> Any:
     if kind != "zstd":
-        return _STANDARD[kind](file)
+        return _STANDARD_DECODERS[kind](file)
     from ha_report.files.zstandard import zstd  # noqa: PLC0415 - few files need it
 
     return zstd.ZstdFile(file)
@@ -213,8 +217,10 @@ class _Bzip2(io.BufferedReader):
         fewest, most = _THREADS
         raw = IndexedBzip2FileRaw(file, max(fewest, min(cores(), most)))
         super().__init__(raw, _BUFFER)
-        self._file, self._bit = file, raw.bz2reader.tell_compressed
+        self._file, self._tell_bits = file, raw.bz2reader.tell_compressed
 
     def compressed_bytes(self) -> int:
         """Return where in the file the latest block begins."""
-        return self._bit() // 8 or (os.fstat(self._file.fileno()).st_size if self.tell() else 0)  # 0 is the end, too
+        return self._tell_bits() // 8 or (
+            os.fstat(self._file.fileno()).st_size if self.tell() else 0
+        )  # 0 is the end, too

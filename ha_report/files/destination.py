@@ -12,7 +12,7 @@ from ha_report.errors import DestinationExists, UserError
 
 # Constants of Linux's renameat2(2), and the errors of kernels and file systems that do not support it.
 AT_FDCWD, RENAME_EXCHANGE = -100, 2
-CANNOT_EXCHANGE = (errno.EINVAL, errno.ENOSYS, errno.EOPNOTSUPP)
+EXCHANGE_UNSUPPORTED_ERRORS = (errno.EINVAL, errno.ENOSYS, errno.EOPNOTSUPP)
 
 
 class DestinationIsALink(DestinationExists):
@@ -114,7 +114,7 @@ def _try_atomic_exchange(new: Path, old: Path) -> bool:
     if library.renameat2(AT_FDCWD, os.fsencode(new), AT_FDCWD, os.fsencode(old), RENAME_EXCHANGE) == 0:
         return True
     number = ctypes.get_errno()
-    if number in CANNOT_EXCHANGE:
+    if number in EXCHANGE_UNSUPPORTED_ERRORS:
         return False
     raise OSError(number, os.strerror(number), str(old))
 

@@ -52,11 +52,11 @@ class KeptLines:
     def lines(self, first: int, last: int) -> list[bytes] | None:
         """Return the lines from `first` to `last`; None unless all of them are kept."""
         chunk = bisect_right(self._first_lines, first) - 1
-        begin, found = (self._first_lines[chunk], self._split(chunk)) if chunk >= 0 else (first, [])
-        while begin + len(found) <= last and self._continues_at(chunk, begin + len(found)):
+        begin, cached_lines = (self._first_lines[chunk], self._split(chunk)) if chunk >= 0 else (first, [])
+        while begin + len(cached_lines) <= last and self._continues_at(chunk, begin + len(cached_lines)):
             chunk += 1
-            found += self._split(chunk)
-        return found[first - begin : last + 1 - begin] if begin + len(found) > last else None
+            cached_lines += self._split(chunk)
+        return cached_lines[first - begin : last + 1 - begin] if begin + len(cached_lines) > last else None
 
     def _split(self, chunk: int) -> list[bytes]:
         return bytes(self._chunks[chunk]).removesuffix(b"\n").split(b"\n")

@@ -16,7 +16,7 @@ MASKED = lazy_compile(r"\*{6}(?:~(?P<run>[a-z]{4})?\d{1,9})?")
 def are_comparable(texts: Iterable[str]) -> bool:
     """Return whether the numbered masks in some texts come from one run."""
     return (
-        len({found["run"] for text in texts if "~" in text for found in MASKED.finditer(text) if "~" in found[0]}) <= 1
+        len({match["run"] for text in texts if "~" in text for match in MASKED.finditer(text) if "~" in match[0]}) <= 1
     )
 
 

@@ -16,7 +16,7 @@ from ha_report.files.compression import MAGIC_BYTES, DecompressedStream, compres
 _LARGE_BYTES = 1 << 20  # of the compressed file
 _STEP_BYTES = 1 << 17  # compressed bytes per read; each read waits for the GIL, and decoders ask for only 8 kB
 _BLOCK_BYTES, _MAX_BLOCKS = 1 << 20, 32
-_started: dict[Path, "ReadAhead"] = {}
+_started_streams: dict[Path, "ReadAhead"] = {}
 
 
 class _LargeReadFile(io.FileIO):
@@ -29,7 +29,7 @@ class ReadAhead:
 
     def __init__(self, path: Path) -> None:
         self._blocks: Queue[tuple[bytes, int] | Exception] = Queue(_MAX_BLOCKS)
-        self._block, self._packed = io.BytesIO(), 0
+        self._block, self._compressed_offset = io.BytesIO(), 0
         self._is_finished = False
         self._thread = threading.Thread(target=self._decode, args=(path,), daemon=True)
         self._thread.start()
@@ -42,13 +42,13 @@ class ReadAhead:
         if isinstance(block, Exception):
             self._is_finished = True
             raise block
-        data, self._packed = block
+        data, self._compressed_offset = block
         self._block, self._is_finished = io.BytesIO(data), not data
         return self._block.read(size)
 
     def compressed_bytes(self) -> int:
         """Return roughly how many compressed bytes have been consumed."""
-        return self._packed
+        return self._compressed_offset
 
     def close(self) -> None:
         """End the thread."""
@@ -72,13 +72,13 @@ def start_early(paths: Iterable[str]) -> None:
     """Start decompressing the large xz files among `paths`."""
     for path in map(Path, paths):
         if stream := read_ahead(path):
-            _started[path] = stream
+            _started_streams[path] = stream
 
 
 def read_ahead(path: Path) -> ReadAhead | None:
     """Return the contents of a large xz file, which the caller must close; None for any other file."""
-    if path in _started:
-        return _started.pop(path)
+    if path in _started_streams:
+        return _started_streams.pop(path)
     with suppress(OSError):  # it is reported when the file is opened in the usual way
         if path.stat().st_size >= _LARGE_BYTES:
             with path.open("rb") as file:

@@ -23,7 +23,7 @@ def anchor_leading_runs(regex: str) -> str:
     characters is scanned once instead of 100,000 times.
     """
     return "|".join(
-        _LEADING_RUN.sub(lambda found: f"{found[1]}(?<!{found[3]}){found[2]}{found[3]}+", alternative)
+        _LEADING_RUN.sub(lambda match: f"{match[1]}(?<!{match[3]}){match[2]}{match[3]}+", alternative)
         for alternative in _alternatives(regex)
     )
 
@@ -32,14 +32,14 @@ def _alternatives(regex: str) -> list[str]:
     """Split a regex into its top-level alternatives."""
     if "|" not in regex:
         return [regex]
-    found, depth = [""], 0
+    alternatives, depth = [""], 0
     for piece in _TOKEN.findall(regex):
         depth += (piece == "(") - (piece == ")")
         if piece == "|" and depth == 0:
-            found.append("")
+            alternatives.append("")
         else:
-            found[-1] += piece
-    return found
+            alternatives[-1] += piece
+    return alternatives
 
 
 def required_literals(regex: str) -> tuple[str, ...]:

@@ -57,11 +57,11 @@ def looks_generated(word: str) -> bool:
 
 def without_private_arguments(command: str) -> str:
     """Replace the possibly private arguments of a command with "..."."""
-    pieces, done = [], 0
+    pieces, copied_to = [], 0
     for begin, end in private_arguments(command):
-        pieces += [command[done:begin], LEFT_OUT]
-        done = end
-    return "".join((*pieces, command[done:]))
+        pieces += [command[copied_to:begin], LEFT_OUT]
+        copied_to = end
+    return "".join((*pieces, command[copied_to:]))
 
 
 @lru_cache(maxsize=256)  # a monitor runs the same command all day
@@ -70,18 +70,18 @@ def private_arguments(command: str) -> tuple[Span, ...]:
     begin = wrapper.end() if (wrapper := _WRAPPER.match(command)) else 0
     path, _, arguments = command[begin:].partition(" ")
     program, first = path.rpartition("/")[2], begin + len(path) + 1
-    if keyed := _TAKES_KEYS.match(f"{program} {arguments}"):
-        return tuple(_private_spans(command, first - 1 - len(program) + keyed.end()))
-    if _is_known(program):
+    if key_command := _TAKES_KEYS.match(f"{program} {arguments}"):
+        return tuple(_private_spans(command, first - 1 - len(program) + key_command.end()))
+    if _is_safe_program(program):
         values = _VALUE.finditer(command, first)
-        return tuple(found.span(found.lastindex or 0) for found in values if _is_private_value(found["any"]))
+        return tuple(match.span(match.lastindex or 0) for match in values if _is_private_value(match["any"]))
     return tuple(_private_spans(command, first))
 
 
-def keeps_arguments(command: str) -> bool:
+def has_safe_arguments(command: str) -> bool:
     """Return whether a command is one line that runs one of the cluster's or the system's tools, and nothing else."""
     program = command.partition(" ")[0].rpartition("/")[2]
-    return _is_known(program) and not any(sign in command for sign in ";|&\n")
+    return _is_safe_program(program) and not any(sign in command for sign in ";|&\n")
 
 
 def _is_private_value(value: str | None) -> bool:
@@ -89,7 +89,7 @@ def _is_private_value(value: str | None) -> bool:
 
 
 @lru_cache(maxsize=256)
-def _is_known(program: str) -> bool:
+def _is_safe_program(program: str) -> bool:
     return program in FILE_UTILITIES or any(fnmatchcase(program, pattern) for pattern in PROGRAMS_WITH_SAFE_ARGUMENTS)
 
 

@@ -36,4 +36,4 @@ def shortener(names: Mapping[str, str]) -> Callable[[str], str]:
         return str
     paths = "|".join(map(re.escape, sorted(names, key=len, reverse=True)))
     pattern = re.compile(rf"(?<![\w./-])(?:{paths})(?![\w/-]|\.\w)")
-    return lambda text: pattern.sub(lambda found: names[found[0]], text) if "/" in text or ".." in text else text
+    return lambda text: pattern.sub(lambda match: names[match[0]], text) if "/" in text or ".." in text else text

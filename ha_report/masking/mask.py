@@ -52,13 +52,13 @@ class Mask:
         With `pseudonyms`, hosts, users and addresses are replaced too, which requires the incidents' files to be open.
         Secrets that a shared `redactor` finds elsewhere are also masked.
         """
-        self._redactor = (redactor or Redactor(is_stored=False)) if secrets else None
+        self._redactor = (redactor or Redactor(uses_run_id=False)) if secrets else None
         self._pseudonyms = pseudonyms
         self._incidents = incidents
         names = short_names([source for incident in incidents for source in incident.sources])
         files = {entry.path for incident in incidents for entry in incident.inputs}
-        self._short_source = shortener(names)
-        self._short_file = shortener({path: name for path, name in names.items() if path in files})
+        self._shorten_source = shortener(names)
+        self._shorten_file = shortener({path: name for path, name in names.items() if path in files})
         for incident in incidents:
             settings = dict.fromkeys((encoded(name), encoded(value)) for name, value in _settings_in(incident))
             if self._redactor:
@@ -68,36 +68,42 @@ class Mask:
 
     def __call__(self, data: T) -> T:
         """Return `data` masked, at any depth; a secret found in one text is masked in all of them."""
-        found = TextWalker()
-        found.over(data)
-        old = {place: [*map(encoded, texts)] for place, texts in found.texts.items()}
-        new = self._without_paths(found, old)
+        walker = TextWalker()
+        walker.walk(data)
+        old = {text_kind: [*map(encoded, texts)] for text_kind, texts in walker.texts.items()}
+        new = self._shorten_paths(walker, old)
         values = {}
         if self._redactor:
             for incident in self._incidents:
-                learn_quoted_processes(self._redactor, incident, found.lines)
-            new = _without_secrets(self._redactor, new, found.lines)
-            values = {pair: MASK.decode() for pair in found.named if _is_secret_pair(*pair)}
+                learn_quoted_processes(self._redactor, incident, walker.lines)
+            new = _without_secrets(self._redactor, new, walker.lines)
+            values = {pair: MASK.decode() for pair in walker.named if _is_secret_pair(*pair)}
         if self._pseudonyms:
             new = with_pseudonyms(self._pseudonyms, new)
-        changed = {place: _differences(found.texts[place], old[place], new[place]) for place in old}
-        return TextWalker(changed, values).over(data) if values or any(changed.values()) else data
+        changed = {
+            text_kind: _replacements(walker.texts[text_kind], old[text_kind], new[text_kind]) for text_kind in old
+        }
+        return TextWalker(changed, values).walk(data) if values or any(changed.values()) else data
 
-    def _without_paths(self, found: TextWalker, texts: Texts) -> Texts:
+    def _shorten_paths(self, walker: TextWalker, texts: Texts) -> Texts:
         """Shorten the paths of input files, except in quoted lines and commands, whose paths refer to a node."""
-        sources = map(self._short_source, found.texts.get(TextKind.SOURCE, ()))
+        sources = map(self._shorten_source, walker.texts.get(TextKind.SOURCE, ()))
         others = (
-            text if text.startswith("$ ") else self._short_file(text) for text in found.texts.get(TextKind.OTHER, ())
+            text if text.startswith("$ ") else self._shorten_file(text) for text in walker.texts.get(TextKind.OTHER, ())
         )
         return texts | {TextKind.SOURCE: [*map(encoded, sources)], TextKind.OTHER: [*map(encoded, others)]}
 
 
 def _without_secrets(redactor: Redactor, texts: Texts, lines: Iterable[Evidence]) -> Texts:
     mask_detected(redactor, [*_consecutive_lines(lines)], whole_lines=True)
-    texts = {place: mask_quoted_lines(redactor.settings.lines, texts[place]) for place in texts}
-    texts = {place: mask_detected(redactor, texts[place], whole_lines=place is TextKind.LINE) for place in texts}
+    texts = {text_kind: mask_quoted_lines(redactor.settings.lines, texts[text_kind]) for text_kind in texts}
+    texts = {
+        text_kind: mask_detected(redactor, texts[text_kind], whole_lines=text_kind is TextKind.LINE)
+        for text_kind in texts
+    }
     return {
-        place: mask_known_values(redactor.known, texts[place], whole_lines=place is TextKind.LINE) for place in texts
+        text_kind: mask_known_values(redactor.known, texts[text_kind], whole_lines=text_kind is TextKind.LINE)
+        for text_kind in texts
     }
 
 
@@ -160,5 +166,5 @@ def _is_secret_pair(name: str, value: str) -> bool:
     return is_secret(bare, text) or (b" " not in text and private_spans_in(bare, text) == [(0, len(text))])
 
 
-def _differences(texts: Iterable[str], old: list[bytes], new: list[bytes]) -> dict[str, str]:
+def _replacements(texts: Iterable[str], old: list[bytes], new: list[bytes]) -> dict[str, str]:
     return {text: now.decode("utf-8", "replace") for text, was, now in zip(texts, old, new, strict=True) if now != was}

@@ -41,9 +41,9 @@ def learn_names(pseudonyms: Pseudonyms, incident: Incident, settings: Iterable[t
         elif isinstance(file.facts, SystemFacts):
             for account in dict.fromkeys(filter(None, _accounts(file.facts))):
                 pseudonyms.learn_account(encoded(account))
-            configured = [line.text for config in file.facts.config_files for line in config.lines]
-            configured += [f"{line.name}={line.value}" for line in file.facts.unit_lines]
-            pseudonyms.learn_configuration(encoded("\n".join(configured)))
+            config_lines = [line.text for config in file.facts.config_files for line in config.lines]
+            config_lines += [f"{line.name}={line.value}" for line in file.facts.unit_lines]
+            pseudonyms.learn_configuration(encoded("\n".join(config_lines)))
 
 
 def _accounts(facts: SystemFacts) -> Iterator[str | None]:
@@ -76,8 +76,12 @@ def _hosts(incident: Incident) -> Iterator[str | None]:
 def with_pseudonyms(pseudonyms: Pseudonyms, texts: Texts) -> Texts:
     """Replace names with pseudonyms, including names that occur only in these texts."""
     joined = {
-        place: TEXT_SEPARATOR.join(texts[place]) for place in texts if texts[place] and place is not TextKind.VERSION
+        text_kind: TEXT_SEPARATOR.join(texts[text_kind])
+        for text_kind in texts
+        if texts[text_kind] and text_kind is not TextKind.VERSION
     }
     for text in joined.values():
         pseudonyms.learn_anywhere(text)
-    return texts | {place: pseudonyms.replaced(text).split(TEXT_SEPARATOR) for place, text in joined.items()}
+    return texts | {
+        text_kind: pseudonyms.pseudonymise(text).split(TEXT_SEPARATOR) for text_kind, text in joined.items()
+    }

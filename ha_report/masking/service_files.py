@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from ha_report.incident.incident import Incident
     from ha_report.incident.model.core import Evidence
 
-MAX_CONTINUED = 100  # lines of a setting of a unit
+MAX_CONTINUATION_LINES = 100  # lines of a setting of a unit
 MAX_PROCESSES = 20_000  # lines searched above a quoted process for the header of its list
 
 
@@ -48,16 +48,16 @@ def _texts_of(incident: Incident, file: ConfigFile) -> Iterable[str]:
     """Return a configuration's original text and, if it differs by more than spacing, its parsed lines."""
     first, last = file.lines[0].source.line, file.lines[-1].source.line
     lines = incident.quotes.line_range(file.source.file, min(first, file.source.line + 1), last)
-    written = [line.text for line in lines]
-    are_alike = {" ".join(text.split()) for text in written} >= {line.text for line in file.lines}
-    return ["\n".join(written), *([] if are_alike else ["\n".join(line.text for line in file.lines)])]
+    original_lines = [line.text for line in lines]
+    only_spacing_differs = {" ".join(text.split()) for text in original_lines} >= {line.text for line in file.lines}
+    return ["\n".join(original_lines), *([] if only_spacing_differs else ["\n".join(line.text for line in file.lines)])]
 
 
 def _learn_unit_setting(redactor: Redactor, name: str, value: str) -> None:
     """Remember a unit setting; a finding may quote just its value, or just the command from `systemctl show`."""
     command = value.partition(" ; argv[]=")[2].partition(" ; ignore_errors=")[0] or value
     text = encoded(f"{name}={command}")
-    secrets = redactor.found(text)
+    secrets = redactor.find_and_remember(text)
     if secrets:
         redactor.settings.lines.learn(text, len(name) + 1, len(text), merge_secrets(text, secrets))
         redactor.settings.lines.learn_beginning(encoded(command), len(encoded(shortened(command))))
@@ -65,15 +65,17 @@ def _learn_unit_setting(redactor: Redactor, name: str, value: str) -> None:
 
 def _learn_continued(redactor: Redactor, incident: Incident, row: UnitSetting) -> None:
     """Remember the lines of a setting that a backslash continues."""
-    lines = incident.quotes.line_range(row.source.file, row.source.line, row.source.line + MAX_CONTINUED)
+    lines = incident.quotes.line_range(row.source.file, row.source.line, row.source.line + MAX_CONTINUATION_LINES)
     if lines and lines[0].text.rstrip().endswith("\\"):
-        redactor.found(encoded("\n".join(line.text for line in lines)))
+        redactor.find_and_remember(encoded("\n".join(line.text for line in lines)))
 
 
 def learn_quoted_processes(redactor: Redactor, incident: Incident, quoted: Iterable[Evidence]) -> None:
     """Scan each process list from which a line is quoted, since a row cannot be recognised without its header."""
-    lists = {file.file for file in incident.facts if isinstance(file.facts, MachineFacts) and file.facts.processes}
-    for path, last in {line.file: line.line for line in sorted(quoted) if line.file in lists}.items():
+    process_files = {
+        file.file for file in incident.facts if isinstance(file.facts, MachineFacts) and file.facts.processes
+    }
+    for path, last in {line.file: line.line for line in sorted(quoted) if line.file in process_files}.items():
         lines = incident.quotes.line_range(path, max(1, last - MAX_PROCESSES), last)
         text = encoded("\n".join(line.text for line in lines))
-        redactor.settings.learn_lines(text, merge_secrets(text, redactor.found(text)))
+        redactor.settings.learn_lines(text, merge_secrets(text, redactor.find_and_remember(text)))

@@ -31,9 +31,9 @@ class TextKind(Enum):
     OTHER = "a name, a command, or words in a sentence"
 
 
-KEYWORDS = "kind severity confidence rule symptom state trouble role roles format effect level references".split()
-PLACES = {
-    **dict.fromkeys(KEYWORDS, TextKind.KEYWORD),
+KEYWORD_FIELDS = "kind severity confidence rule symptom state trouble role roles format effect level references".split()
+TEXT_KIND_BY_FIELD = {
+    **dict.fromkeys(KEYWORD_FIELDS, TextKind.KEYWORD),
     **dict.fromkeys(("text", "reason", "exit_reason", "exit_reasons", "value", "before", "after"), TextKind.QUOTE),
     **dict.fromkeys(("source", "sources"), TextKind.SOURCE),
     **dict.fromkeys(("version", "versions"), TextKind.VERSION),
@@ -57,62 +57,62 @@ class TextWalker:
         self._replaced_rows: dict[int, Any] = {}  # new rows, by the identity of the original
         self._originals: list[Any] = []  # kept alive, so that no other row gets that identity
 
-    def over(self, data: T) -> T:
+    def walk(self, data: T) -> T:
         """Return `data` with the replacements; unchanged objects keep their identity, and shared rows stay shared."""
-        result: T = self._column([data], TextKind.OTHER)[0]
+        result: T = self._walk_column([data], TextKind.OTHER)[0]
         return result
 
-    def _column(self, values: Sequence[Any], place: TextKind) -> Sequence[Any]:
+    def _walk_column(self, values: Sequence[Any], text_kind: TextKind) -> Sequence[Any]:
         """Process a column of values; return the same sequence object if nothing is replaced."""
         kinds = dict.fromkeys(map(type, values))
         if len(kinds) == 1:
-            return self._column_of_type(type(values[0]), values, place)
+            return self._walk_typed_column(type(values[0]), values, text_kind)
         if kinds.keys() == {str, NoneType}:
-            return self._plain_strings(values, place)
+            return self._walk_strings(values, text_kind)
         result = values
         for kind in filter(_may_hold_text, kinds):
             old = [value for value in values if type(value) is kind]
-            if (new := self._column_of_type(kind, old, place)) is not old:
+            if (new := self._walk_typed_column(kind, old, text_kind)) is not old:
                 rebuilt = iter(new)
                 result = [next(rebuilt) if type(was) is kind else now for was, now in zip(values, result, strict=True)]
         return result
 
-    def _column_of_type(self, kind: type, values: Sequence[Any], place: TextKind) -> Sequence[Any]:
+    def _walk_typed_column(self, kind: type, values: Sequence[Any], text_kind: TextKind) -> Sequence[Any]:
         if kind is str:
-            return self._plain_strings(values, place)
+            return self._walk_strings(values, text_kind)
         if not _may_hold_text(kind):
             return values
-        if kind is Phrase and self._column(words := words_in(values), TextKind.OTHER) is words:
+        if kind is Phrase and self._walk_column(words := words_in(values), TextKind.OTHER) is words:
             return values
         if issubclass(kind, str):
-            return _original_if_unchanged(values, [self._str_subclass(value, place) for value in values])
+            return _original_if_unchanged(values, [self._walk_str_subclass(value, text_kind) for value in values])
         if hasattr(kind, "_fields") or is_dataclass(kind):
-            return self._rows(kind, values)
+            return self._walk_rows(kind, values)
         if issubclass(kind, Mapping):
-            return self._mappings(values, place)
+            return self._walk_mappings(values, text_kind)
         if kind in (tuple, list, set, frozenset):
-            return self._collections(kind, values, place)
+            return self._walk_collections(kind, values, text_kind)
         raise TypeError(f"{kind.__qualname__} is no plain data, so its texts cannot be masked")
 
-    def _plain_strings(self, texts: Sequence[Any], place: TextKind) -> Sequence[Any]:
+    def _walk_strings(self, texts: Sequence[Any], text_kind: TextKind) -> Sequence[Any]:
         """Note and replace texts; some may be None."""
-        if place is TextKind.KEYWORD:
+        if text_kind is TextKind.KEYWORD:
             return texts
         distinct = dict.fromkeys(texts)
         distinct.pop(None, None)
-        self.texts[place].update(distinct)
-        new = self._new_texts.get(place)
+        self.texts[text_kind].update(distinct)
+        new = self._new_texts.get(text_kind)
         if not new or not any(map(new.__contains__, distinct)):
             return texts
         return [*map(new.get, texts, texts)]
 
-    def _str_subclass(self, text: str, place: TextKind) -> str:
+    def _walk_str_subclass(self, text: str, text_kind: TextKind) -> str:
         """Process a subclass of str: the arguments of a Phrase, or the text and attributes of, say, a command."""
         if isinstance(text, Phrase):
-            return with_words(text, self._word)
+            return with_words(text, self._walk_word)
         names = [name for kind in type(text).__mro__ for name in getattr(kind, "__slots__", ())]
         old = [str.__str__(text), *(getattr(text, name) for name in names)]
-        new = [self._plain_strings(old[:1], place)[0], *map(self._single_field, names, old[1:])]
+        new = [self._walk_strings(old[:1], text_kind)[0], *map(self._walk_value, names, old[1:])]
         if all(map(is_, old, new)):
             return text
         rebuilt = str.__new__(type(text), new[0])
@@ -120,24 +120,24 @@ class TextWalker:
             setattr(rebuilt, name, value)
         return rebuilt
 
-    def _word(self, word: str) -> str:
+    def _walk_word(self, word: str) -> str:
         if type(word) is not str:
-            return cast("str", self._column([word], TextKind.OTHER)[0])
+            return cast("str", self._walk_column([word], TextKind.OTHER)[0])
         self.texts[TextKind.OTHER][word] = None
         return self._new_texts.get(TextKind.OTHER, {}).get(word, word)
 
-    def _single_field(self, name: str, value: Any) -> Any:
-        return self._field(name, [value])[0]
+    def _walk_value(self, name: str, value: Any) -> Any:
+        return self._walk_field(name, [value])[0]
 
-    def _field(self, name: str, values: Sequence[Any]) -> Sequence[Any]:
-        return self._column(values, PLACES.get(name, TextKind.OTHER))
+    def _walk_field(self, name: str, values: Sequence[Any]) -> Sequence[Any]:
+        return self._walk_column(values, TEXT_KIND_BY_FIELD.get(name, TextKind.OTHER))
 
-    def _rows(self, kind: Any, rows: Sequence[Any]) -> Sequence[Any]:
+    def _walk_rows(self, kind: Any, rows: Sequence[Any]) -> Sequence[Any]:
         """Process records; a repeated record gets one shared replacement, since pages refer to findings by identity."""
         if all(map(self._replaced_rows.__contains__, map(id, rows))):
             return [*map(self._replaced_rows.__getitem__, map(id, rows))]
         old = _columns_of(kind, rows)
-        new = self._columns(kind, rows, old)
+        new = self._walk_columns(kind, rows, old)
         changed = [map(is_not, old[name], new[name]) for name in old if new[name] is not old[name]]
         if not changed:
             return rows
@@ -154,17 +154,23 @@ class TextWalker:
             self._replaced_rows.setdefault(id(row), replacement)
         return [*map(self._replaced_rows.get, map(id, rows), rows)]
 
-    def _columns(self, kind: type, rows: Sequence[Any], old: Mapping[str, Sequence[Any]]) -> dict[str, Sequence[Any]]:
+    def _walk_columns(
+        self, kind: type, rows: Sequence[Any], old: Mapping[str, Sequence[Any]]
+    ) -> dict[str, Sequence[Any]]:
         if kind is Evidence:
             self.lines.update(rows)
             return {
-                name: self._column(values, TextKind.LINE if name == "text" else TextKind.OTHER)
+                name: self._walk_column(values, TextKind.LINE if name == "text" else TextKind.OTHER)
                 for name, values in old.items()
             }
-        named = {name: self._named(old["name"], old[name]) for name in VALUE_FIELDS if name in old and "name" in old}
-        return {name: self._field(name, named.get(name, values)) for name, values in old.items()}
+        named = {
+            name: self._walk_named_values(old["name"], old[name])
+            for name in VALUE_FIELDS
+            if name in old and "name" in old
+        }
+        return {name: self._walk_field(name, named.get(name, values)) for name, values in old.items()}
 
-    def _named(self, names: Sequence[Any], values: Sequence[Any]) -> Sequence[Any]:
+    def _walk_named_values(self, names: Sequence[Any], values: Sequence[Any]) -> Sequence[Any]:
         pairs = [
             pair if all(isinstance(text, str) for text in pair) else None for pair in zip(names, values, strict=True)
         ]
@@ -172,17 +178,17 @@ class TextWalker:
         new = [self._new_values.get(pair, value) if pair else value for pair, value in zip(pairs, values, strict=True)]
         return _original_if_unchanged(values, new)
 
-    def _collections(self, kind: type, collections: Sequence[Any], place: TextKind) -> Sequence[Any]:
+    def _walk_collections(self, kind: type, collections: Sequence[Any], text_kind: TextKind) -> Sequence[Any]:
         old = list(chain.from_iterable(collections))
-        if (new := self._column(old, place)) is old:
+        if (new := self._walk_column(old, text_kind)) is old:
             return collections
         members = iter(new)
         parts = ((collection, list(islice(members, len(collection)))) for collection in collections)
         return [collection if all(map(is_, collection, part)) else kind(part) for collection, part in parts]
 
-    def _mappings(self, mappings: Sequence[Mapping[Any, Any]], place: TextKind) -> Sequence[Any]:
+    def _walk_mappings(self, mappings: Sequence[Mapping[Any, Any]], text_kind: TextKind) -> Sequence[Any]:
         old = [tuple(mapping.items()) for mapping in mappings]
-        new = self._collections(tuple, old, place)
+        new = self._walk_collections(tuple, old, text_kind)
         both = zip(mappings, old, new, strict=True)
         return mappings if new is old else [mapping if now is was else dict(now) for mapping, was, now in both]
 

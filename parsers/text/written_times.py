@@ -11,19 +11,19 @@ from parsers.logs.line_headers import microseconds
 from parsers.logs.timestamps_and_year_rollover import LineTime
 from parsers.text.dates import MONTHS, offset_s
 
-_NAME = r"(?P<name>[^\W\d_]{3,9})\.?"
+_MONTH_NAME = r"(?P<name>[^\W\d_]{3,9})\.?"
 _TIME = (
     r"(?:[ T:,@_]|\bat\b|-){1,5}(?P<hour>\d{1,2}):(?P<minute>\d\d):(?P<second>\d\d)(?:[.,](?P<fraction>\d{1,9})|:(?P<millisecond>\d{3})(?!\d))?"
     r"(?: ?(?P<half>[AaPp])\.?[Mm]\b\.?)?(?: ?(?P<zone>Z\b|UTC\b|GMT\b|[+-]\d\d:?\d\d))?(?: (?P<late_year>\d{4})\b)?\]?"
 )
-_BEGIN = r"\[?(?:[^\W\d_]{2,9}\.?,? )?"  # a day of the week
+_WEEKDAY = r"\[?(?:[^\W\d_]{2,9}\.?,? )?"  # a day of the week
 _FORMATS = tuple(
-    lazy_compile(_BEGIN + date + _TIME)
+    lazy_compile(_WEEKDAY + date + _TIME)
     for date in (
         r"(?P<year>\d{4})(?P<mark>[-/.])(?P<month>\d{1,2})(?P=mark)(?P<day>\d{1,2})",
         r"(?P<first>\d{1,2})(?P<mark>[-/.])(?P<other>\d{1,2})(?P=mark)(?P<year>\d{4})",
-        r"(?P<day>\d{1,2})[ /.-]{1,2}" + _NAME + r"(?:[ /-](?P<year>\d{4}))?",
-        _NAME + r" {1,2}(?P<day>\d{1,2})(?:st|nd|rd|th)?(?:,? (?P<year>\d{4}))?",
+        r"(?P<day>\d{1,2})[ /.-]{1,2}" + _MONTH_NAME + r"(?:[ /-](?P<year>\d{4}))?",
+        _MONTH_NAME + r" {1,2}(?P<day>\d{1,2})(?:st|nd|rd|th)?(?:,? (?P<year>\d{4}))?",
     )
 )
 _EPOCH = lazy_compile(r"(1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?")  # seconds, milli-, micro- or nanoseconds
@@ -62,37 +62,39 @@ def interpretations_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ..
 def split_time(text: str) -> tuple[str, str] | None:
     """Return the time with which a text begins, and the rest."""
     for pattern in _FORMATS:
-        if (match := pattern.match(text)) and _dates(match.groupdict()):
+        if (match := pattern.match(text)) and _possible_dates(match.groupdict()):
             return match[0], text[match.end() :]
     return None
 
 
-def _interpretations(part: _Parts, zone_label: str) -> tuple[WrittenTime, ...]:
-    readings = (_written(part, *date, _labelled_zone(zone_label)) for date in _dates(part))
+def _interpretations(groups: _Parts, zone_label: str) -> tuple[WrittenTime, ...]:
+    readings = (_build_written_time(groups, *date, _labelled_zone(zone_label)) for date in _possible_dates(groups))
     return tuple(filter(None, readings))
 
 
-def _dates(part: _Parts) -> list[tuple[int, int, bool | None]]:
+def _possible_dates(groups: _Parts) -> list[tuple[int, int, bool | None]]:
     """Return month, day and whether the day comes first, for each way in which the date can be read."""
-    if "name" in part:
-        name = part["name"] or ""
+    if "name" in groups:
+        name = groups["name"] or ""
         month = MONTHS.get(name) or MONTHS.get(name[:3])
-        return [(month, int(part["day"] or 0), None)] if month else []
-    if "first" not in part:
-        return [(int(part["month"] or 0), int(part["day"] or 0), None)]
-    first, other = int(part["first"] or 0), int(part["other"] or 0)
-    if part["mark"] == "." or first == other:  # no country puts the month first with dots
+        return [(month, int(groups["day"] or 0), None)] if month else []
+    if "first" not in groups:
+        return [(int(groups["month"] or 0), int(groups["day"] or 0), None)]
+    first, other = int(groups["first"] or 0), int(groups["other"] or 0)
+    if groups["mark"] == "." or first == other:  # no country puts the month first with dots
         return [(other, first, None)]
     dates: list[tuple[int, int, bool | None]] = [(other, first, True), (first, other, False)]
     # The month comes first in the United States, where the clock has twelve hours.
-    return [date for date in (dates[::-1] if part["half"] else dates) if date[0] <= _MONTHS]
+    return [date for date in (dates[::-1] if groups["half"] else dates) if date[0] <= _MONTHS]
 
 
-def _written(part: _Parts, month: int, day: int, day_first: bool | None, zone: tzinfo | None) -> WrittenTime | None:
-    hour, minute, second = (int(part[name] or 0) for name in ("hour", "minute", "second"))
-    if part["half"]:
-        hour = hour % _NOON + (_NOON if part["half"] in "pP" else 0)
-    fraction, year = part["fraction"] or part["millisecond"], part["year"] or part["late_year"]
+def _build_written_time(
+    groups: _Parts, month: int, day: int, day_first: bool | None, zone: tzinfo | None
+) -> WrittenTime | None:
+    hour, minute, second = (int(groups[name] or 0) for name in ("hour", "minute", "second"))
+    if groups["half"]:
+        hour = hour % _NOON + (_NOON if groups["half"] in "pP" else 0)
+    fraction, year = groups["fraction"] or groups["millisecond"], groups["year"] or groups["late_year"]
     try:
         naive = datetime(int(year or _LEAP_YEAR), month, day, hour, minute)  # noqa: DTZ001 - the zone follows
     except ValueError:
@@ -101,7 +103,7 @@ def _written(part: _Parts, month: int, day: int, day_first: bool | None, zone: t
     clock = f"{hour:02}:{minute:02}:{second:02}" + (f".{fraction}" if fraction else "")
     if year is None:
         return WrittenTime(f"{_ENGLISH_MONTHS[month]} {day:2} {clock}", LineTime(time_us, absolute=False, dated=False))
-    offset = (part["zone"] or f"{naive.replace(tzinfo=zone):%z}"[:5]).replace("UTC", "Z").replace("GMT", "Z")
+    offset = (groups["zone"] or f"{naive.replace(tzinfo=zone):%z}"[:5]).replace("UTC", "Z").replace("GMT", "Z")
     moment = LineTime(time_us - (offset_s(offset) or 0) * SECOND, absolute=bool(offset), dated=True)
     return WrittenTime(f"{year}-{month:02}-{day:02}T{clock}{offset}", moment, day_first)
 

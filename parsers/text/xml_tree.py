@@ -105,7 +105,7 @@ def _is_utf_8(data: bytes) -> bool:
 
 
 def _parse_damaged(data: bytes, lines_before: int, first: XmlDocument) -> XmlDocument:
-    """Parse again with U+FFFD forevery byte that is not UTF-8; return the `first` result if that gives nothing."""
+    """Parse again with U+FFFD for every byte that is not UTF-8; return the `first` result if that gives nothing."""
     repaired = _parse(data.decode(errors="replace").encode(), lines_before, "UTF-8")
     if repaired.root is None:
         return first

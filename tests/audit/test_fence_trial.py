@@ -15,7 +15,7 @@ from xml.sax.saxutils import quoteattr
 import pytest
 
 from collectors import fence_trial
-from collectors.fence_parameters import HARMLESS_AGENTS, harmless_shape, is_left_out, runs_a_program
+from collectors.fence_parameters import HARMLESS_AGENTS, is_left_out, runs_a_program, safe_value_regex
 from collectors.node.ssh import Access
 from tests.support.paths import ROOT
 
@@ -119,7 +119,7 @@ def test_each_parameter_of_the_installed_agents_has_been_judged():
         if (path := shutil.which(agent, path="/usr/sbin"))
         for parameter in ET.fromstring(subprocess.check_output([path, "-o", "metadata"])).iter("parameter")  # noqa: S314
     }
-    judged = {name for name in names if harmless_shape("", name) or is_left_out(name) or runs_a_program(name)}
+    judged = {name for name in names if safe_value_regex("", name) or is_left_out(name) or runs_a_program(name)}
     assert len(judged) > 70
     assert names - judged <= {"help", "version", "use_cookies", "cookie_file"}
 

@@ -121,7 +121,7 @@ def take(shell, text, env, times):
     begin = time.monotonic()
     with start(shell, text, env) as process:
         wire = stream.PipeReader(process.stdout.fileno())
-        greeting, begun = stream.greeting(wire, 120)
+        greeting, begun = stream.read_greeting(wire, 120)
         came, logs = {}, {}
         for arrival in stream.stream_members(stream.Frames(wire, greeting.compressor, begun, 120)):
             key = arrival.kind, arrival.name
@@ -133,7 +133,7 @@ def take(shell, text, env, times):
                 came[key] = came.get(key, "") + arrival.text()
             times[arrival.name] = arrival.mtime
         assert process.wait(120) == 0
-        assert ssh.WAITS.sub("", process.stderr.read().decode()) == ""
+        assert ssh.PROGRESS_LINE.sub("", process.stderr.read().decode()) == ""
     assert nothing_is_left(env)
     for name, pieces in logs.items():
         came["out", name] = b"".join(pieces.contents(is_whole=statuses(came)[name] == "0"))

@@ -165,7 +165,7 @@ def test_a_dry_retry_shows_the_program_for_what_is_lacking_and_no_other(tmp_path
 
 def test_a_node_that_is_down_at_the_retry_keeps_what_it_sent_before(tmp_path):
     before = NodeRecord("web2", "partial", "the connection was lost", user_id=0, items=[LATE, CAME])
-    [node] = retry_merge.merged([before], [NodeRecord("web2", problem="it is down")], tmp_path / "came", tmp_path)
+    [node] = retry_merge.merge_retry([before], [NodeRecord("web2", problem="it is down")], tmp_path / "came", tmp_path)
     assert node == NodeRecord("web2", "partial", "it is down", user_id=0, items=[LATE, CAME])
 
 
@@ -176,7 +176,7 @@ def test_a_retry_adds_its_files_and_the_record_counts_those_that_stay(tmp_path):
     before = NodeRecord("web2", "partial", items=[LATE, ItemRecord("logs", "failed"), CAME])
     again = [ItemRecord("cib.xml", "ok", 0, 6), LATE, ItemRecord("verify.txt", "timed-out")]
     now = NodeRecord("web2", "complete", items=again)
-    [node] = retry_merge.merged([before], [now], tmp_path / "came", tmp_path / "bundle")
+    [node] = retry_merge.merge_retry([before], [now], tmp_path / "came", tmp_path / "bundle")
     assert node.state == "complete"
     assert {item.name: item.bytes for item in node.items} == {
         "cib.xml": 6,

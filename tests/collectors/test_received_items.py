@@ -7,7 +7,7 @@ import pytest
 
 from collectors.collect import CollectionRun
 from collectors.node.program import CollectionScope
-from collectors.node.receive import LOST, escape_controls
+from collectors.node.receive import CONNECTION_LOST, escape_controls
 from collectors.node.ssh import Access
 from collectors.node.stream import StreamMember
 from collectors.redaction.hold_until_masked import BlockStore
@@ -123,17 +123,19 @@ def test_a_node_that_sent_all_is_complete_and_its_items_are_in_order(receive):
 def test_a_node_that_left_something_out_came_in_part(receive):
     record = receive(status("time.txt 0"), only={"dmesg.txt", "time.txt"})
     assert (record.state, record.problem) == ("partial", "the connection closed before the transfer was complete")
-    assert [(item.name, item.problem) for item in record.items] == [("dmesg.txt", LOST), ("time.txt", None)]
+    assert [(item.name, item.problem) for item in record.items] == [("dmesg.txt", CONNECTION_LOST), ("time.txt", None)]
 
 
 @pytest.mark.parametrize(("phase", "lacking"), [("logs", []), ("node", ["logs"])])
 def test_the_logs_have_come_when_their_status_has(receive, phase, lacking):
-    assert [item.name for item in receive(status(phase=phase), only={"logs"}).lacking()] == lacking
+    assert [item.name for item in receive(status(phase=phase), only={"logs"}).items_to_retry()] == lacking
 
 
 @pytest.mark.parametrize(("quick", "lacking"), [(False, ["backtraces.txt", "dmesg.txt"]), (True, ["dmesg.txt"])])
 def test_slow_items_are_not_missed_where_they_were_not_asked_for(receive, quick, lacking):
-    assert [item.name for item in receive(only={"backtraces.txt", "dmesg.txt"}, quick=quick).lacking()] == lacking
+    assert [
+        item.name for item in receive(only={"backtraces.txt", "dmesg.txt"}, quick=quick).items_to_retry()
+    ] == lacking
 
 
 @pytest.mark.parametrize(("only", "files"), [(None, ["cib.xml"]), ({"cib.xml"}, ["cib.xml"]), ({"dmesg.txt"}, [])])
@@ -163,4 +165,4 @@ class TestALogInPieces:
     def test_its_newest_whole_lines_are_kept_if_no_more_comes(self, receive, tmp_path, kind, pieces):
         record = receive((kind, "a.log", pieces[0]))
         assert (tmp_path / "node02/a.log").read_text() == "third\n"
-        assert [(item.name, item.is_cut_off) for item in record.lacking()] == [("a.log", True)]
+        assert [(item.name, item.is_cut_off) for item in record.items_to_retry()] == [("a.log", True)]

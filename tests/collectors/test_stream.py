@@ -29,7 +29,7 @@ def wire(tmp_path):
 
 
 def files_on(wire):
-    greeting, begun = stream.greeting(wire, 60)
+    greeting, begun = stream.read_greeting(wire, 60)
     frames = stream.Frames(wire, greeting.compressor, begun, 60)
     return {arrival.name: arrival.read(1 << 22) for arrival in stream.stream_members(frames)}
 
@@ -100,19 +100,21 @@ def test_a_node_is_waited_for_as_long_as_it_gets_on():
 @pytest.mark.parametrize(("sent", "seconds"), [("1795399295.25", 1795399295.25), ("1795399295.N", 1795399295)])
 def test_the_first_line_tells_the_clock_of_the_node_with_or_without_a_fraction(wire, sent, seconds):
     before = time.time()
-    greeting, rest = stream.greeting(wire(f"Welcome!\nha-report-stream 1 xz {sent} node01 1000\nrest".encode()), 60)
+    greeting, rest = stream.read_greeting(
+        wire(f"Welcome!\nha-report-stream 1 xz {sent} node01 1000\nrest".encode()), 60
+    )
     assert seconds - time.time() <= greeting.clock_offset_s <= seconds - before
     assert (greeting.compressor, greeting.node, greeting.user_id, rest) == ("xz", "node01", 1000, b"rest")
 
 
 def test_what_a_login_prints_instead_of_the_first_line_is_quoted(wire):
     with pytest.raises(stream.Garbled, match=r"^This account is currently not available\.$"):
-        stream.greeting(wire(b"This account is currently not available.\n"), 60)
+        stream.read_greeting(wire(b"This account is currently not available.\n"), 60)
 
 
 def test_a_login_that_prints_too_much_is_given_up(wire):
     with pytest.raises(stream.Garbled):
-        stream.greeting(wire(b"x" * 2 * stream.GREETING_BYTES + FIRST_LINE), 60)
+        stream.read_greeting(wire(b"x" * 2 * stream.GREETING_BYTES + FIRST_LINE), 60)
 
 
 def test_a_node_that_still_trickles_after_its_time_is_given_up(wire):

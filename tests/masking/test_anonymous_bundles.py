@@ -12,7 +12,7 @@ import pytest
 
 from collectors.redaction.clean_bundle import RECORD
 from collectors.redaction.common_words import SYSTEM_USERS
-from collectors.redaction.settings.keywords import is_listed
+from collectors.redaction.settings.keywords import is_in_vocabulary
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES, redact_with_bait
 from tests.support.all_cases import each_case
 from tests.support.incidents import diagnosed
@@ -40,7 +40,7 @@ def unpacked(bundle, folder):
 def names_in(folder):
     texts = ((pattern, path.read_text()) for name, pattern in LISTS.items() for path in folder.glob(f"*/{name}"))
     names = {name for pattern, text in texts for name in re.findall(pattern, text)}
-    return {name for name in names if not is_listed(name) or re.search(r"\d", name)} - {
+    return {name for name in names if not is_in_vocabulary(name) or re.search(r"\d", name)} - {
         *map(bytes.decode, SYSTEM_USERS)
     }
 

@@ -125,7 +125,7 @@ MADE_UP = re.compile(r"Zq\w{8}|[0-9a-f]{40}")  # the secrets of the samples from
 def test_redact_masks_each_secret_of_the_samples(field):
     for line in (field / "samples/secrets/not-masked.txt").read_text().splitlines():
         assert MADE_UP.search(line)
-        assert not MADE_UP.search(Redactor().text(line))
+        assert not MADE_UP.search(Redactor().mask_text(line))
 
 
 def test_the_report_on_the_samples_has_none_of_their_secrets(field, tmp_path):

@@ -39,7 +39,7 @@ def failed(name, problem=DENIED, size=0):
     ],
 )
 def test_an_item_is_asked_for_again_if_it_never_came_or_needs_root(item, user_id, lacks):
-    assert node(item, user_id=user_id).lacking() == [item] * lacks
+    assert node(item, user_id=user_id).items_to_retry() == [item] * lacks
 
 
 @pytest.mark.parametrize(("size", "refused"), [(29, ["crm_mon.txt"]), (0, [])])
@@ -49,7 +49,7 @@ def test_a_tool_that_cannot_connect_needs_root_only_where_the_cluster_runs(size,
         ItemRecord("time.txt", "ok", 0, 9),
         failed("crm_mon.txt", NOT_CONNECTED),
     )
-    assert [item.name for item in node(*items).refused()] == refused
+    assert [item.name for item in node(*items).denied_items()] == refused
 
 
 @pytest.mark.parametrize(("more", "ending"), [([], ""), (["sbd.txt"], " and 1 more")])

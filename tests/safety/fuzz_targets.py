@@ -220,7 +220,7 @@ def answer(data):
         os.write(writing, (b"ha-report-stream 1 none 1.0 n\n" + data)[:60_000])
         os.close(writing)
         wire = stream.PipeReader(reading)
-        greeting, begun = stream.greeting(wire, 1)
+        greeting, begun = stream.read_greeting(wire, 1)
         for arrival in stream.stream_members(stream.Frames(wire, greeting.compressor, begun, 1)):
             arrival.read(1 << 16)
     except (stream.Garbled, stream.Stalled, stream.TransferTooLarge):
@@ -247,12 +247,12 @@ def _manifest():
 def mask(data):
     """Mask it in both passes, and rename what is in it."""
     redactor = Redactor()
-    first = b"".join(redactor.mask_found("messages", io.BytesIO(data).read, Counter()))
-    second = b"".join(redactor.mask_known("log", io.BytesIO(first).read, Counter()))
+    first = b"".join(redactor.first_pass("messages", io.BytesIO(data).read, Counter()))
+    second = b"".join(redactor.second_pass("log", io.BytesIO(first).read, Counter()))
     names = Pseudonyms()
     names.learn("cib.xml", second)
     names.learn_anywhere(second)
-    names.replaced(second)
+    names.pseudonymise(second)
 
 
 @in_folder

@@ -71,7 +71,7 @@ SECRET_PATTERNS = (
     SecretPattern("cluster key", (b"key:",), rb"(?:(?<=^)|(?<=[ \t]{2})|(?<=^[ \t]))key:[ \t]*(?!/)(?P<a>[^\s:]{16,4096})[ \t]*$", "totem {\n\tkey: «Zk2Lw9sBv4TnEo0R»\n}"),
     SecretPattern(
         "cluster key", (b"totem {", b"totem{"), rb"totem ?\{(?:[^{}]|\{[^{}]{0,2000}\}){0,4000}?\n[ \t]*key:[ \t]*(?P<a>[^\s}][^\n}]{0,4095}?)[ \t]*$",
-        "totem {\n\tinterface {\n\t}\n\tkey: «short»\n}", elsewhere=False,
+        "totem {\n\tinterface {\n\t}\n\tkey: «short»\n}", masks_everywhere=False,
     ),
     SecretPattern("SNMP user", (b"createUser ",), rb"createUser (?:-e \S+ )?\S{1,80} (?:MD5|SHA[\d-]*) \"?(?P<a>[^\s\"]{1,200})\"?(?: (?:DES|AES\d*) \"?(?P<b>[^\s\"]{1,200}))?", 'createUser ha SHA "«auth-Kx7pQ2»" AES «priv-Kx7pQ2»'),
     SecretPattern("SNMP community", (b"com2sec ", b"com2sec6 "), rb"com2sec6? (?:-Cn \S+ )?[^\s]{1,80}[ \t]+[^\s]{1,80}[ \t]+(?P<a>[^\s]{1,200})", "com2sec ro default «n0tpublic»"),
@@ -87,8 +87,8 @@ SECRET_PATTERNS = (
     SecretPattern("password", (b"]:587", b"]:465", b"]:25"), rb"\]:\d{2,3}[ \t]+[^\s:]{1,200}:(?P<a>\S{1,200})", "[smtp.example.com]:587 ha@example.com:«Kx7.pQ2»"),
     SecretPattern("password", (b"tacacs-server ", b"radius-server ", b"enable secret ", b" privilege "), rb"[^\n]{0,120}?(?:key|secret|password)(?: \d)? (?P<a>\S{4,200})[ \t]*$", "tacacs-server host 10.0.0.1 key 7 «0822455D0A16544541»"),
     SecretPattern("password", (b"oracle:thin:",), rb"oracle:thin:[^\s/@]{1,80}/(?P<a>[^\s@]{1,200})@", "jdbc:oracle:thin:ha/«Kx7.pQ2»@db:1521/x"),
-    SecretPattern("password list", (b"chpasswd:",), rb"chpasswd:[^\n]{0,40}\n(?:[ \t]+[^\n]{0,200}\n){0,3}?[ \t]+list:[ \t]*\|[^\n]{0,8}\n(?P<a>(?:[ \t]+[\w.-]{1,40}:[^\n]{1,200}\n){1,50})", "chpasswd:\n  list: |«\n    root:Kx7.pQ2z\n    ha:Qx7.pQ2z\n»  expire: false\n", elsewhere=False),
-    SecretPattern("fence device", (b"stonith_host ",), rb"stonith_host[ \t]+\S{1,80}[ \t]+\S{1,80}[ \t]+(?P<a>[^\n]{1,400})", "stonith_host * external/ipmi «node01 10.0.0.1 root Kx7.pQ2 lan»", elsewhere=False),
+    SecretPattern("password list", (b"chpasswd:",), rb"chpasswd:[^\n]{0,40}\n(?:[ \t]+[^\n]{0,200}\n){0,3}?[ \t]+list:[ \t]*\|[^\n]{0,8}\n(?P<a>(?:[ \t]+[\w.-]{1,40}:[^\n]{1,200}\n){1,50})", "chpasswd:\n  list: |«\n    root:Kx7.pQ2z\n    ha:Qx7.pQ2z\n»  expire: false\n", masks_everywhere=False),
+    SecretPattern("fence device", (b"stonith_host ",), rb"stonith_host[ \t]+\S{1,80}[ \t]+\S{1,80}[ \t]+(?P<a>[^\n]{1,400})", "stonith_host * external/ipmi «node01 10.0.0.1 root Kx7.pQ2 lan»", masks_everywhere=False),
     # Secret files in a concatenation with name headings, as supportconfig, head(1) and collect write it.
     SecretPattern("the whole file", (b"# /", b"==> /"), rb"(?:# |==> )/[\w./-]{0,200}(?:authkeys?|booth\.key|g?shadow-?|\.pgpass|sasl_passwd|[.-]secrets|smbpasswd|htpasswd|htdigest|userlist\.txt|passwd\.client|\.keyring)(?: <==)?\r?\n\n{0,400}(?P<a>(?:\n{0,400}(?!#|==> )[^\n]{1,4096}(?=\n|\Z)){1,400})", "# /etc/booth/booth.key\n«Zk2Lw9sBv4TnEo0R\n»\n#==[ Command ]"),
     # In these patterns the secret precedes the trigger, so a look-behind captures it.

@@ -10,8 +10,8 @@ from functools import cached_property
 
 # A command-line argument, quoted or not, that is not an option.
 ARG = rb"""(?:"(?P<a>[^"\n]{1,400})"|'(?P<b>[^'\n]{1,400})'|(?P<c>[^\s"'|;&<>\\,\])-][^\s"'|;<>\],]{0,400}))"""
-LINE = rb"[^\n|;]{0,1000}?"  # the rest of the command
-UP_TO_ANOTHER = (
+REST_OF_COMMAND = rb"[^\n|;]{0,1000}?"  # the rest of the command
+UP_TO_NEXT_PROGRAM = (
     rb"(?:(?!ipmitool|snmp|ssh |curl )[^\n|;]){0,1000}?"  # the same, but stops at a program that this one runs
 )
 PROGRAM = rb"[\w.-]{0,60}"
@@ -28,7 +28,7 @@ class SecretPattern:
     regex: bytes  # matched where a trigger begins
     example: str
     needs: tuple[bytes, ...] = ()  # one of these must follow shortly after the trigger
-    elsewhere: bool = True  # whether to mask the same value wherever it occurs
+    masks_everywhere: bool = True  # whether to mask the same value wherever it occurs
     narrow: Callable[[bytes, int, int], Iterable[tuple[int, int]]] | None = None  # finds the secrets within a group
 
     @cached_property
@@ -42,9 +42,14 @@ class SecretPattern:
         return re.compile(b"|".join(map(re.escape, self.needs)))
 
 
-def option(
-    name: str, programs: tuple[bytes, ...], options: tuple[bytes, ...], between: bytes, example: str, line: bytes = LINE
+def option_pattern(
+    name: str,
+    programs: tuple[bytes, ...],
+    options: tuple[bytes, ...],
+    separator: bytes,
+    example: str,
+    line: bytes = REST_OF_COMMAND,
 ) -> SecretPattern:
     """Return the pattern for the argument of one of `options` in a call of one of `programs`."""
-    regex = PROGRAM + line + rb"(?<=[\s\"',\[])(?:" + b"|".join(options) + rb")" + between + ARG
+    regex = PROGRAM + line + rb"(?<=[\s\"',\[])(?:" + b"|".join(options) + rb")" + separator + ARG
     return SecretPattern(name, programs, regex, example, needs=options)

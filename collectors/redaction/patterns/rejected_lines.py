@@ -10,7 +10,7 @@ from functools import lru_cache
 from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.keywords import deletion_variants, is_keyword, words_of
 from collectors.redaction.settings.names import SECRET_KINDS, SettingKind, setting_kind
-from collectors.redaction.settings.shapes import is_no_secret
+from collectors.redaction.settings.shapes import is_switch_or_reference
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span
 
@@ -48,7 +48,7 @@ def _setting_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
     for name in _NAME.finditer(text, begin, end):
         if _suggests_secret(name[1].decode()):
             value = text[name.end() : end].rstrip().decode("latin-1")
-            if not all(is_no_secret(word.strip("\"';")) or is_keyword(word) for word in value.split()):
+            if not all(is_switch_or_reference(word.strip("\"';")) or is_keyword(word) for word in value.split()):
                 yield name.end(), name.end() + len(value)
             return
 

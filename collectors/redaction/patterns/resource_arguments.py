@@ -10,7 +10,7 @@ from collectors.redaction.patterns.model import SecretPattern
 from collectors.redaction.settings.line_values import LineValues
 from collectors.redaction.settings.shapes import KnownNames
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.files.sudo_arguments import Span, keeps_arguments, private_arguments
+from ha_report.files.sudo_arguments import Span, has_safe_arguments, private_arguments
 
 PARAMETER_ARGUMENTS = "arguments in a parameter"
 _COMMAND = lazy_compile(rb"(?:\w*_)?(?:cmd|command)")
@@ -21,10 +21,10 @@ _LONGEST_TAG = 8192
 _NAME_BEFORE = lazy_compile(rb"\w*\Z")
 _NAME_AFTER = lazy_compile(rb"\w{0,20}")
 _QUOTED = rb"""(?:"((?:[^"\\\n]|\\.){1,8192})"|'([^'\n]{1,8192})')"""
-_ASSIGNED = lazy_compile(rb"=(?:" + _QUOTED + rb"""|([^\s"'\\]{1,8192}))""")
-_IN_TAG = lazy_compile(rb"""\svalue=(?:"([^"<]{1,8192})"|'([^'<]{1,8192})')""")
-_IN_DIFF = lazy_compile(rb"'\]: +@value=([^\n]{1,8192})")  # as Pacemaker logs a change of the CIB
-_TO_QUOTE = {b'"': lazy_compile(rb'=((?:[^"\\\n]|\\.){1,8192})"'), b"'": lazy_compile(rb"=([^'\n]{1,8192})'")}
+_ASSIGNED_VALUE = lazy_compile(rb"=(?:" + _QUOTED + rb"""|([^\s"'\\]{1,8192}))""")
+_VALUE_IN_TAG = lazy_compile(rb"""\svalue=(?:"([^"<]{1,8192})"|'([^'<]{1,8192})')""")
+_VALUE_IN_DIFF = lazy_compile(rb"'\]: +@value=([^\n]{1,8192})")  # as Pacemaker logs a change of the CIB
+_VALUE_UP_TO_QUOTE = {b'"': lazy_compile(rb'=((?:[^"\\\n]|\\.){1,8192})"'), b"'": lazy_compile(rb"=([^'\n]{1,8192})'")}
 _CHARACTER = lazy_compile(r'(?s)(?P<entity>&(?:quot|apos|amp|lt|gt|#\d{1,2});)|\\?(?P<quote>")|.')
 
 
@@ -35,7 +35,7 @@ def private_spans_in(name: bytes, value: bytes) -> list[Span]:
         return []
     characters = list(_CHARACTER.finditer(value.decode("latin-1")))
     text = "".join(character["quote"] or html.unescape(character[0]) or " " for character in characters)
-    if is_command and keeps_arguments(text):
+    if is_command and has_safe_arguments(text):
         spans = list(private_arguments(text))
     else:
         spans = [part[:2] for part in LineValues(text, KnownNames()).read_command(has_program=is_command)]
@@ -49,11 +49,11 @@ def parameter_at(text: bytes, offset: int) -> tuple[bytes, Span] | None:
     first, last = before.start() if before else offset, after.end() if after else offset
     if text.endswith((b' name="', b" name='"), 0, first):
         begin, end = text.rfind(b"<", max(0, first - _LONGEST_TAG), first), text.find(b"<", last, last + _LONGEST_TAG)
-        value = _IN_TAG.search(text, begin, end if end >= 0 else last + _LONGEST_TAG) if begin >= 0 else None
+        value = _VALUE_IN_TAG.search(text, begin, end if end >= 0 else last + _LONGEST_TAG) if begin >= 0 else None
     else:
-        whole_word = None if text.endswith(b'\\"', 0, first) else _TO_QUOTE.get(text[first - 1 : first])
-        value = (whole_word and whole_word.match(text, last)) or _ASSIGNED.match(text, last)
-        value = value or _IN_DIFF.match(text, last)
+        whole_word = None if text.endswith(b'\\"', 0, first) else _VALUE_UP_TO_QUOTE.get(text[first - 1 : first])
+        value = (whole_word and whole_word.match(text, last)) or _ASSIGNED_VALUE.match(text, last)
+        value = value or _VALUE_IN_DIFF.match(text, last)
     return (text[first:last].removeprefix(b"OCF_RESKEY_"), value.span(value.lastindex or 0)) if value else None
 
 
@@ -65,9 +65,9 @@ def _parameter_spans(text: bytes, begin: int, _end: int) -> Iterator[Span]:
 
 # Also consume the value, so that it is not parsed again for each name inside it.
 _NAME_AND_REST = rb"""(?P<a>\w{1,20})(?:=[^\s"']{0,8192}|'\][^\n]{0,8192}|["'][^<>\n]{0,8192})"""
-_ENDINGS = (b"_opt", b"_param", b"_cmd", b"_command", b"args")
+_NAME_SUFFIXES = (b"_opt", b"_param", b"_cmd", b"_command", b"args")
 _WHOLE_NAMES = tuple(name + sign for name in (*_AMBIGUOUS_NAMES, b"command") for sign in (b'="', b'"', b"']"))
 
 RESOURCE_ARGUMENTS = (
-    SecretPattern(PARAMETER_ARGUMENTS, (*_ENDINGS, *_WHOLE_NAMES), _NAME_AND_REST, 'params cmdline_options="--port 8080 -x «Kx7.pQ2»"', narrow=_parameter_spans),
+    SecretPattern(PARAMETER_ARGUMENTS, (*_NAME_SUFFIXES, *_WHOLE_NAMES), _NAME_AND_REST, 'params cmdline_options="--port 8080 -x «Kx7.pQ2»"', narrow=_parameter_spans),
 )  # fmt: skip

@@ -16,11 +16,11 @@ _COMMENT = lazy_compile(r"\s*(?:#+|;+|//+)")
 _COLLECTOR_COMMENT = lazy_compile(r"# ha-report: (?:service-config|a long line is left out|the rest is left out)\s*")
 # The settings of the cluster's own programs are few and known, and the diagnosis reads them.
 _CLUSTER_SETTING = lazy_compile(r"\s*(?:export )?(?:PCMK|SBD|COROSYNC)_\w+=")
-_OPENS = lazy_compile(
+_MULTILINE_OPENER = lazy_compile(
     r"""<<[<~-]?\s?["']?(?P<label>[A-Za-z_]\w{0,40})["']?\s*$|(?P<quotes>"{3}|'{3})|(?P<pem>-----BEGIN )"""
     r"""|[=:]\s{0,8}(?P<bracket>[\[(])\s*$|[=:\s](?P<quote>["'])[^"']*$"""
 )
-_ENDS = {"[": "]", "(": ")"}
+_CLOSING_BRACKETS = {"[": "]", "(": ")"}
 _BLOCK_SCALAR = lazy_compile(r"[:-]\s{1,8}(?P<sign>[|>][+\d-]{0,2})\s*$")
 _HAS_NAME = lazy_compile(r"""\s*(?:- )?(?:["']?[\w.-]{1,100}["']?\s*(?:=\s*[^=\s]|:(?:\s|$))|[<\[\]})])""")
 _MAX_LENGTH = 16384  # longer lines are masked whole
@@ -32,10 +32,10 @@ class FileValues:
 
     known: KnownNames
     _terminator: str = ""  # the terminator of the current multi-line secret
-    _depth: int | None = None  # the indentation of the name of a secret, to which deeper lines belong
-    _is_scalar: bool = False  # the deeper lines are the secret's value
-    _is_block: bool = False  # the deeper lines are settings, secret unless their names say otherwise
-    _carried: SettingKind = SettingKind.UNKNOWN  # the kind of value that the previous line still expects
+    _secret_indent: int | None = None  # the indentation of the name of a secret, to which deeper lines belong
+    _in_secret_scalar: bool = False  # the deeper lines are the secret's value
+    _in_secret_block: bool = False  # the deeper lines are settings, secret unless their names say otherwise
+    _expected_kind: SettingKind = SettingKind.UNKNOWN  # the kind of value that the previous line still expects
     _named_secret: bool = False
 
     def read(self, line: str) -> list[PrivateSpan]:
@@ -43,17 +43,17 @@ class FileValues:
         if not line.strip() or _COLLECTOR_COMMENT.fullmatch(line):
             return []
         if self._terminator:
-            return self._within_secret(line)
-        depth = len(line) - len(line.lstrip(" \t-"))
-        if self._depth is not None and depth <= self._depth:
-            self._depth, self._is_scalar, self._is_block = None, False, False
-        if self._is_scalar or len(line) > _MAX_LENGTH:
-            return _whole_span(line, 0, len(line), is_secret=self._is_scalar)
+            return self._read_secret_line(line)
+        indent = len(line) - len(line.lstrip(" \t-"))
+        if self._secret_indent is not None and indent <= self._secret_indent:
+            self._secret_indent, self._in_secret_scalar, self._in_secret_block = None, False, False
+        if self._in_secret_scalar or len(line) > _MAX_LENGTH:
+            return _whole_span(line, 0, len(line), is_secret=self._in_secret_scalar)
         if comment := _COMMENT.match(line):
             return _whole_span(line, comment.end(), len(line), is_secret=False)
-        return [] if _CLUSTER_SETTING.match(line) else self._setting(line, depth)
+        return [] if _CLUSTER_SETTING.match(line) else self._read_setting_line(line, indent)
 
-    def _within_secret(self, line: str) -> list[PrivateSpan]:
+    def _read_secret_line(self, line: str) -> list[PrivateSpan]:
         end = line.find(self._terminator)
         if end < 0:
             return _whole_span(line, 0, len(line), is_secret=True)
@@ -61,57 +61,70 @@ class FileValues:
         rest = LineValues(" " * after + line[after:], self.known).read_setting()
         return _whole_span(line, 0, end, is_secret=True) + rest
 
-    def _setting(self, line: str, depth: int) -> list[PrivateSpan]:
-        continues = (self._carried in SECRET_KINDS or self._depth is not None) and not _HAS_NAME.match(line)
+    def _read_setting_line(self, line: str, indent: int) -> list[PrivateSpan]:
+        continues = (self._expected_kind in SECRET_KINDS or self._secret_indent is not None) and not _HAS_NAME.match(
+            line
+        )
         kind = (
             SettingKind.MAYBE_SECRET
-            if continues and (self._carried in SECRET_KINDS or self._is_block)
+            if continues and (self._expected_kind in SECRET_KINDS or self._in_secret_block)
             else SettingKind.UNKNOWN
         )
-        if continues and self._depth is not None and len(line.split()) == 1:  # a folded value
+        if continues and self._secret_indent is not None and len(line.split()) == 1:  # a folded value
             kind = SettingKind.MAYBE_SECRET
-        opens, scalar = _OPENS.search(line), _BLOCK_SCALAR.search(line)
-        if opens and (opens["quotes"] or opens["quote"]) and line.count(opens["quotes"] or opens["quote"]) % 2 == 0:
-            opens = None
-        cut = opens.start(opens.lastindex or 0) if opens else len(line)
+        opener, scalar = _MULTILINE_OPENER.search(line), _BLOCK_SCALAR.search(line)
+        if (
+            opener
+            and (opener["quotes"] or opener["quote"])
+            and line.count(opener["quotes"] or opener["quote"]) % 2 == 0
+        ):
+            opener = None
+        cut = opener.start(opener.lastindex or 0) if opener else len(line)
         if scalar:
             cut = scalar.start("sign")
-        head = line[:cut].rstrip("<~-\"'") if opens and opens["label"] else line[:cut]
-        values = LineValues(head, self.known, kind, self._named_secret, self._is_block)
-        found = values.read_setting()
-        is_open = values.kind in SECRET_KINDS and values.awaits_value
-        self._track_continuation(line, depth, values, is_scalar=bool(scalar))
-        if opens and (is_open or opens["pem"] or (opens["label"] and values.named_secret)):
-            end = opens[opens.lastindex or 0]
-            self._terminator, self._carried = "-----END " if opens["pem"] else _ENDS.get(end, end), SettingKind.UNKNOWN
-            return found + (
-                []
-                if opens["label"]
-                else _whole_span(line, opens.end(opens.lastindex or 0), len(line), is_secret=is_open)
+        head = line[:cut].rstrip("<~-\"'") if opener and opener["label"] else line[:cut]
+        values = LineValues(head, self.known, kind, self._named_secret, self._in_secret_block)
+        spans = values.read_setting()
+        awaits_secret = values.kind in SECRET_KINDS and values.awaits_value
+        self._track_continuation(line, indent, values, is_scalar=bool(scalar))
+        if opener and (awaits_secret or opener["pem"] or (opener["label"] and values.named_secret)):
+            end = opener[opener.lastindex or 0]
+            self._terminator, self._expected_kind = (
+                "-----END " if opener["pem"] else _CLOSING_BRACKETS.get(end, end),
+                SettingKind.UNKNOWN,
             )
-        if opens and not opens["label"]:
-            found += LineValues(" " * cut + line[cut:].replace('"', " ").replace("'", " "), self.known).read_command(
+            return spans + (
+                []
+                if opener["label"]
+                else _whole_span(line, opener.end(opener.lastindex or 0), len(line), is_secret=awaits_secret)
+            )
+        if opener and not opener["label"]:
+            spans += LineValues(" " * cut + line[cut:].replace('"', " ").replace("'", " "), self.known).read_command(
                 has_program=False
             )
-        return found
+        return spans
 
-    def _track_continuation(self, line: str, depth: int, values: LineValues, *, is_scalar: bool) -> None:
-        is_open = values.kind in SECRET_KINDS and values.awaits_value
-        has_secret = any(part.is_secret for part in values.found)
+    def _track_continuation(self, line: str, indent: int, values: LineValues, *, is_scalar: bool) -> None:
+        awaits_secret = values.kind in SECRET_KINDS and values.awaits_value
+        has_secret = any(part.is_secret for part in values.spans)
         is_continued = line.rstrip().endswith("\\") and (has_secret or values.kind in SECRET_KINDS)
         is_assigned = line.rstrip().endswith((":", "=", "=>", ",")) or (
             values.kind is SettingKind.SECRET and len(line.split()) == 1
         )
-        self._carried = SettingKind.SECRET if is_continued or (is_open and is_assigned) else SettingKind.UNKNOWN
+        self._expected_kind = (
+            SettingKind.SECRET if is_continued or (awaits_secret and is_assigned) else SettingKind.UNKNOWN
+        )
         self._named_secret = values.named_secret and not self._named_secret
         if values.open_tag and (
             values.kind is SettingKind.SECRET or values.open_tag.lower().endswith(("key", "-auth", "crypt"))
         ):
-            self._terminator, self._carried = f"</{values.open_tag}", SettingKind.UNKNOWN
-        elif is_open and is_scalar:
-            self._depth, self._is_scalar, self._carried = depth, True, SettingKind.UNKNOWN
-        elif self._depth is None and (has_secret or (is_open and (is_assigned or values.kind is SettingKind.SECRET))):
-            self._depth, self._is_block = depth, is_open
+            self._terminator, self._expected_kind = f"</{values.open_tag}", SettingKind.UNKNOWN
+        elif awaits_secret and is_scalar:
+            self._secret_indent, self._in_secret_scalar, self._expected_kind = indent, True, SettingKind.UNKNOWN
+        elif self._secret_indent is None and (
+            has_secret or (awaits_secret and (is_assigned or values.kind is SettingKind.SECRET))
+        ):
+            self._secret_indent, self._in_secret_block = indent, awaits_secret
 
 
 def _whole_span(line: str, begin: int, end: int, *, is_secret: bool) -> list[PrivateSpan]:

@@ -16,17 +16,17 @@ _SETTING = lazy_compile(
     r"""(?=[ \t"'\[]{0,40}(?P<value>[\w.@:-]{1,253}(?:["']?[, ] ?["']?[\w.@:-]{1,253}(?![\w.@:-]*=)){0,20}))"""
 )
 _ITEM = lazy_compile(r"(?<![\w.@:-])[A-Za-z_][\w.@-]*")
-_IN_URL = lazy_compile(r"://(?:[^\s/]{0,200}@)?([\w.:,-]{1,1000})")
+_URL_HOSTS = lazy_compile(r"://(?:[^\s/]{0,200}@)?([\w.:,-]{1,1000})")
 
 
 def hosts_and_accounts_in(text: str) -> Iterator[tuple[bool, str]]:
     """Yield (is_account, name) for each host and account in a configuration, except keywords."""
     text = _COMMENT.sub("", text)
-    found = [(False, host) for hosts in _IN_URL.findall(text) for host in _ITEM.findall(hosts)]
+    candidates = [(False, host) for hosts in _URL_HOSTS.findall(text) for host in _ITEM.findall(hosts)]
     for setting in _SETTING.finditer(text):
         name = setting["words"] or setting["name"] or setting["first"]
         last = next((word for word in reversed(words_of(name)) if not word.isdigit()), "")
         if setting_kind(name) is SettingKind.WORD and (ACCOUNT.fullmatch(last) or HOST.fullmatch(last)):
             value = setting["value"].partition(" ")[0] if setting["first"] else setting["value"]
-            found += [(bool(ACCOUNT.fullmatch(last)), item) for item in _ITEM.findall(value)]
-    return ((is_account, name) for is_account, name in dict.fromkeys(found) if not is_keyword(name))
+            candidates += [(bool(ACCOUNT.fullmatch(last)), item) for item in _ITEM.findall(value)]
+    return ((is_account, name) for is_account, name in dict.fromkeys(candidates) if not is_keyword(name))

@@ -83,27 +83,27 @@ def words_of(name: str) -> list[str]:
 @lru_cache(8192)
 def _is_term(word: str) -> bool:
     """Return whether a lower-case word is listed, or is a compound of two listed words."""
-    listed = _keywords()
+    vocabulary = _keywords()
     cuts = range(_SHORTEST_PART, min(len(word), _MAX_LENGTH) - _SHORTEST_PART + 1)
-    return word in listed or any(word[:cut] in listed and word[cut:] in listed for cut in cuts)
+    return word in vocabulary or any(word[:cut] in vocabulary and word[cut:] in vocabulary for cut in cuts)
 
 
-def is_listed(word: str) -> bool:
+def is_in_vocabulary(word: str) -> bool:
     """Return whether a word is in the vocabulary, ignoring case."""
     return word.lower() in _keywords()
 
 
 def is_keyword(text: str) -> bool:
     """Return whether a text consists of listed words, with small numbers or single letters between them."""
-    if is_listed(text):
+    if is_in_vocabulary(text):
         return True
     if _WORD_AND_NUMBER.search(text):
         return False
     words = words_of(text)
     terms = [word for word in words if len(word) > 1 and not word.isdigit()]
     numbers = [word for word in words if word.isdigit() and word not in _SIZES]
-    is_sparse = len(words) <= 2 * len(terms) + 1 and all(len(number) <= _MAX_DIGITS for number in numbers)
-    return bool(terms) and is_sparse and text.isascii() and all(map(_is_term, terms))
+    is_mostly_words = len(words) <= 2 * len(terms) + 1 and all(len(number) <= _MAX_DIGITS for number in numbers)
+    return bool(terms) and is_mostly_words and text.isascii() and all(map(_is_term, terms))
 
 
 def resembles_keyword(text: str) -> bool:
@@ -113,12 +113,16 @@ def resembles_keyword(text: str) -> bool:
 
 
 def _is_misspelt(word: str) -> bool:
-    return _SHORTEST_MISSPELT <= len(word) <= _MAX_LENGTH and not _nearly_keywords().isdisjoint(deletion_variants(word))
+    return _SHORTEST_MISSPELT <= len(word) <= _MAX_LENGTH and not _keyword_deletion_variants().isdisjoint(
+        deletion_variants(word)
+    )
 
 
 @cache
-def _nearly_keywords() -> frozenset[str]:
-    return frozenset(near for word in _keywords() if len(word) > _SHORTEST_MISSPELT for near in deletion_variants(word))
+def _keyword_deletion_variants() -> frozenset[str]:
+    return frozenset(
+        variant for word in _keywords() if len(word) > _SHORTEST_MISSPELT for variant in deletion_variants(word)
+    )
 
 
 def deletion_variants(word: str) -> list[str]:

@@ -10,7 +10,13 @@ from typing import NamedTuple
 
 from collectors.redaction.settings.keywords import is_keyword, resembles_keyword
 from collectors.redaction.settings.names import SECRET_KINDS, SettingKind, setting_kind
-from collectors.redaction.settings.shapes import KnownNames, has_token, is_no_secret, looks_like_password, private_parts
+from collectors.redaction.settings.shapes import (
+    KnownNames,
+    has_token,
+    is_switch_or_reference,
+    looks_like_password,
+    private_parts,
+)
 from ha_report.files.safe_regex import lazy_compile
 
 _NAME = r"[-$@!]{0,2}[A-Za-z_][\w.-]{0,100}"
@@ -54,22 +60,22 @@ class LineValues:
     known: KnownNames
     kind: SettingKind = SettingKind.UNKNOWN  # of the next value
     named_secret: bool = False  # a value was the name of a secret
-    inherited: bool = False  # the line is in a block of secrets
-    found: list[PrivateSpan] = field(default_factory=list)
+    in_secret_block: bool = False  # the line is in a block of secrets
+    spans: list[PrivateSpan] = field(default_factory=list)
     awaits_value: bool = False
     open_tag: str = ""  # of a secret
-    _once: bool = False  # whether `kind` holds for one value only
+    _is_single_value: bool = False  # whether `kind` holds for one value only
 
     def read_setting(self) -> list[PrivateSpan]:
         """Return what may be private in a line of a configuration."""
         end = len(self.text.rstrip())
-        offset = self._skip(0, end)
+        offset = self._skip_separators(0, end)
         if _SECTION.fullmatch(self.text) and self.kind not in SECRET_KINDS:
             self.kind = SettingKind.WORD
         elif self.kind not in SECRET_KINDS:
-            offset = self._first_name(offset, end)
+            offset = self._read_leading_name(offset, end)
         self._read(offset, end, 0)
-        return self.found
+        return self.spans
 
     def read_command(self, *, has_program: bool = True) -> list[PrivateSpan]:
         """Return what may be private in a command line, or in a list of variables."""
@@ -78,80 +84,82 @@ class LineValues:
         if _PROGRAM.fullmatch(program) and ("/" in program or not looks_like_password(program)):
             offset += len(program)
         self._read(offset, end, 0)
-        return self.found
+        return self.spans
 
-    def _skip(self, offset: int, end: int) -> int:
-        return _matched(_SEPARATORS, self.text, offset, end).end()
+    def _skip_separators(self, offset: int, end: int) -> int:
+        return _required_match(_SEPARATORS, self.text, offset, end).end()
 
-    def _first_name(self, offset: int, end: int) -> int:
+    def _read_leading_name(self, offset: int, end: int) -> int:
         """Read the name that starts a line, and a secret that fills the rest of it; return the next offset."""
         words = _NAME_OF_WORDS.match(self.text, offset, end)
         if words and all(map(resembles_keyword, words["name"].split())):
             self._note_name(words["name"])
             after = words.end()
         else:
-            after = self._assignment(offset, end) or self._directive(offset, end)
+            after = self._read_assignment(offset, end) or self._read_directive(offset, end)
         first = end - len(self.text[after:end].lstrip())
-        is_bare = offset < after and first < end and self.text[first] not in "\"'[{"
-        if self.kind is SettingKind.SECRET and is_bare and not self.text.startswith(('"', "'"), offset):
+        is_unquoted = offset < after and first < end and self.text[first] not in "\"'[{"
+        if self.kind is SettingKind.SECRET and is_unquoted and not self.text.startswith(('"', "'"), offset):
             comment = _COMMENT.search(self.text, first, end)
             last = first + len(self.text[first : comment.start() if comment else end].rstrip("\\ \t").removesuffix(";"))
             if last > first:
-                self._secret(first, last)
+                self._add_secret(first, last)
             return last
         return after
 
-    def _directive(self, offset: int, end: int) -> int:
+    def _read_directive(self, offset: int, end: int) -> int:
         word = _DIRECTIVE.match(self.text, offset, end)
         if word is None or self.text[word.end() : word.end() + 1] not in ("", " ", "\t", "\r", ";", "(", "{"):
             return offset
-        is_alone = not self.text[word.end() : end].strip(" \t;")
-        is_known = is_keyword(word[0]) or (
-            not is_alone and (resembles_keyword(word[0]) or setting_kind(word[0]) in SECRET_KINDS)
+        has_no_value = not self.text[word.end() : end].strip(" \t;")
+        is_known_name = is_keyword(word[0]) or (
+            not has_no_value and (resembles_keyword(word[0]) or setting_kind(word[0]) in SECRET_KINDS)
         )
-        if not is_known or not _is_name(word[0]) or _WORD_AND_NUMBER.fullmatch(word[0]):
+        if not is_known_name or not _is_name(word[0]) or _WORD_AND_NUMBER.fullmatch(word[0]):
             return offset
         self._note_name(word[0])
-        self._once = self.kind is SettingKind.WORD
+        self._is_single_value = self.kind is SettingKind.WORD
         return word.end()
 
-    def _assignment(self, offset: int, end: int) -> int | None:
+    def _read_assignment(self, offset: int, end: int) -> int | None:
         """Read a name and its assignment operator; return the next offset."""
-        found = _ASSIGNMENT.match(self.text, offset, end)
-        if found is None:
+        match = _ASSIGNMENT.match(self.text, offset, end)
+        if match is None:
             return None
-        group = "quoted" if found["quote"] else "name"
-        name, is_last = found[group], self.text[found.end() : found.end() + 1] in ("", " ", '"', "'")
-        is_padded = is_last and found[0] == f"{name}=" and name not in (name.upper(), name.lower())  # base64
-        is_sure = resembles_keyword(name) or setting_kind(name) in SECRET_KINDS or self.known.has(name)
-        if not _is_name(name) or (not is_sure and (is_padded or (self.kind in SECRET_KINDS and self.awaits_value))):
+        group = "quoted" if match["quote"] else "name"
+        name, has_no_value = match[group], self.text[match.end() : match.end() + 1] in ("", " ", '"', "'")
+        is_padded = has_no_value and match[0] == f"{name}=" and name not in (name.upper(), name.lower())  # base64
+        is_known_name = resembles_keyword(name) or setting_kind(name) in SECRET_KINDS or self.known.has(name)
+        if not _is_name(name) or (
+            not is_known_name and (is_padded or (self.kind in SECRET_KINDS and self.awaits_value))
+        ):
             return None
         self._note_name(name)
-        return found.end()
+        return match.end()
 
     def _note_name(self, name: str) -> None:
-        self.kind, self._once, self.awaits_value = setting_kind(name), True, True
+        self.kind, self._is_single_value, self.awaits_value = setting_kind(name), True, True
         is_pair_value = self.named_secret and name.lower() in _VALUE_ATTRIBUTES
-        if is_pair_value or (self.inherited and self.kind is SettingKind.UNKNOWN):
+        if is_pair_value or (self.in_secret_block and self.kind is SettingKind.UNKNOWN):
             self.kind = SettingKind.SECRET if is_pair_value else SettingKind.MAYBE_SECRET
         if self.kind is SettingKind.MAYBE_SECRET or self.kind is SettingKind.AMOUNT:
-            self._once = name.startswith("-")
+            self._is_single_value = name.startswith("-")
 
     def _read(self, offset: int, end: int, depth: int) -> None:
-        while (after := self._skip(offset, end)) < end:
+        while (after := self._skip_separators(offset, end)) < end:
             if ";" in self.text[offset:after] and not self.awaits_value:
                 self.kind = SettingKind.UNKNOWN
             elif "[" in self.text[offset:after] and self.kind in SECRET_KINDS:
-                self._once = False
+                self._is_single_value = False
             is_attached = self.kind in SECRET_KINDS and self.awaits_value and self.text[after - 1 : after] == "="
             offset = (
-                self._tag(after, end)
-                or (not is_attached and self._assignment(after, end))
-                or self._quoted(after, end, depth)
-                or self._word(after, end)
+                self._read_tag(after, end)
+                or (not is_attached and self._read_assignment(after, end))
+                or self._read_quoted(after, end, depth)
+                or self._read_word(after, end)
             )
 
-    def _tag(self, offset: int, end: int) -> int | None:
+    def _read_tag(self, offset: int, end: int) -> int | None:
         tag = _TAG.match(self.text, offset, end)
         if tag is None or not _is_name(tag["name"]):
             return None
@@ -162,10 +170,10 @@ class LineValues:
         elif not self.open_tag:
             self._note_name(tag["name"])
             if self.kind in SECRET_KINDS and self.text.startswith(">", tag.end()):
-                self.open_tag, self._once = tag["name"], False
+                self.open_tag, self._is_single_value = tag["name"], False
         return tag.end()
 
-    def _quoted(self, offset: int, end: int, depth: int) -> int | None:
+    def _read_quoted(self, offset: int, end: int, depth: int) -> int | None:
         is_escaped = self.text[offset - 1 : offset] == "\\"
         quoted = _QUOTED.match(self.text, offset, end) if depth < _MAX_QUOTE_DEPTH and not is_escaped else None
         if quoted is None or (
@@ -174,7 +182,7 @@ class LineValues:
             return None
         first, last = quoted.span(quoted.lastindex or 0)
         if self.kind in SECRET_KINDS:
-            self._secret(first, last)
+            self._add_secret(first, last)
         else:
             self._read(first, last, depth + 1)
             if self.kind not in SECRET_KINDS or not self.awaits_value:
@@ -182,39 +190,44 @@ class LineValues:
             self.awaits_value = self.kind in SECRET_KINDS
         return quoted.end()
 
-    def _word(self, offset: int, end: int) -> int:
+    def _read_word(self, offset: int, end: int) -> int:
         is_secret = self.kind in SECRET_KINDS
-        found = _matched(_SECRET_WORD if is_secret else _WORD, self.text, offset, end)
-        word = _without_closing(found[0])
+        match = _required_match(_SECRET_WORD if is_secret else _WORD, self.text, offset, end)
+        word = _without_closing(match[0])
         if word.endswith("(") and not is_secret and len(word) > 1:
             word = word[:-1]
         if _OPTION.fullmatch(word) and word.startswith("--") and not looks_like_password(word) and is_keyword(word):
             is_secret = False
         if is_secret:
-            self._secret(offset, offset + len(word))
+            self._add_secret(offset, offset + len(word))
             return offset + len(word)
         parts = [
             PrivateSpan(offset + begin, offset + last) for begin, last in private_parts(word, self.kind, self.known)
         ]
-        self.found += parts
-        self._after_value()
+        self.spans += parts
+        self._end_value()
         if _OPTION.fullmatch(word) and not parts:
             self._note_name(word)
         elif _DIRECTIVE.fullmatch(word.replace("/", ".").lstrip("-")) and setting_kind(word) in SECRET_KINDS:
-            self.kind, self._once, self.awaits_value, self.named_secret = SettingKind.MAYBE_SECRET, False, True, True
+            self.kind, self._is_single_value, self.awaits_value, self.named_secret = (
+                SettingKind.MAYBE_SECRET,
+                False,
+                True,
+                True,
+            )
         return offset + len(word)
 
-    def _secret(self, begin: int, end: int) -> None:
+    def _add_secret(self, begin: int, end: int) -> None:
         """Record a secret value, without the blanks around it."""
         value = self.text[begin:end]
         begin += len(value) - len(value.lstrip())
-        if (value := value.strip()) and not is_no_secret(value):
-            self.found.append(PrivateSpan(begin, begin + len(value), self.kind is SettingKind.SECRET))
-        self._after_value()
+        if (value := value.strip()) and not is_switch_or_reference(value):
+            self.spans.append(PrivateSpan(begin, begin + len(value), self.kind is SettingKind.SECRET))
+        self._end_value()
 
-    def _after_value(self) -> None:
+    def _end_value(self) -> None:
         self.awaits_value = False
-        if self._once:
+        if self._is_single_value:
             self.kind = SettingKind.UNKNOWN
 
 
@@ -231,7 +244,7 @@ def _without_closing(word: str) -> str:
     return bare or word
 
 
-def _matched(pattern: re.Pattern[str], text: str, offset: int, end: int) -> re.Match[str]:
-    found = pattern.match(text, offset, end)
-    assert found is not None  # noqa: S101 - these patterns match anywhere
-    return found
+def _required_match(pattern: re.Pattern[str], text: str, offset: int, end: int) -> re.Match[str]:
+    match = pattern.match(text, offset, end)
+    assert match is not None  # noqa: S101 - these patterns match anywhere
+    return match

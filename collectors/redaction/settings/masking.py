@@ -19,7 +19,7 @@ from ha_report.files.safe_regex import lazy_compile
 SERVICE_SETTING = "setting of a service"
 _NODE = lazy_compile(rb"""<node\b[^<>]{0,400}?\buname=["']([\w-]{1,64})""")
 _RESOURCE = lazy_compile(rb"""<(?:primitive|group|clone|master|bundle)\b[^<>]{0,400}?\bid=["']([\w.-]{1,64})""")
-_NAMES_IN = {
+_NAME_PATTERN_BY_FILE = {
     "hosts": lazy_compile(rb"(?m)^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})"),
     "accounts.txt": lazy_compile(rb"\b[ug]id=\d+\(([\w.-]{1,64})\)"),
     "passwd": lazy_compile(rb"(?m)^([\w.-]{1,64}):[x*]:\d"),
@@ -30,23 +30,25 @@ _RUN_LETTERS = 4
 
 
 class SettingsMask:
-    """Masking state shared by all threads; `is_stored` tags the masks with a run id, to tell runs apart."""
+    """Masking state shared by all threads; `uses_run_id` tags the masks with a run id, to tell runs apart."""
 
-    def __init__(self, finder: SecretFinder, *, is_stored: bool) -> None:
+    def __init__(self, finder: SecretFinder, *, uses_run_id: bool) -> None:
         self.nodes: set[str] = set()
         self.others: set[str] = set()
         self.lines = QuotedLines()
         self._finder = finder
-        self._run = "".join(secrets.choice(string.ascii_lowercase) for _ in range(_RUN_LETTERS * is_stored)).encode()
+        self._run_id = "".join(
+            secrets.choice(string.ascii_lowercase) for _ in range(_RUN_LETTERS * uses_run_id)
+        ).encode()
         self._numbers: dict[int, int] = {}  # by the hash of a value
         self._lock = threading.Lock()
 
     def learn_names(self, file: str, text: bytes) -> None:
         """Note the nodes and resources of a CIB, and the names in the lists of hosts and accounts."""
-        listing = _NAMES_IN.get(file.rpartition("/")[2])
+        pattern = _NAME_PATTERN_BY_FILE.get(file.rpartition("/")[2])
         with self._lock:
-            if listing:
-                self.others |= _lower(name for found in listing.findall(text) for name in found.split())
+            if pattern:
+                self.others |= _lower(name for names in pattern.findall(text) for name in names.split())
             elif b"<cib" in text:
                 self.nodes |= _lower(_NODE.findall(text))
                 self.others |= _lower(_RESOURCE.findall(text))
@@ -58,57 +60,63 @@ class SettingsMask:
 
     def find(self, sections: Sections, block: bytes) -> tuple[list[Secret], list[Secret]]:
         """Return the masks for the configurations in the next lines of a file, and the secrets that they cover."""
-        text, found = block.decode("latin-1"), []
+        text, detected = block.decode("latin-1"), []
         for reader, begin, end in sections.within(text):
-            found += [_stripped(block, secret.moved(begin)) for secret in self._finder.find(block[begin:end])]
+            detected += [_stripped(block, secret.moved(begin)) for secret in self._finder.find(block[begin:end])]
             offset = begin
             for line in text[begin:end].split("\n"):
                 for part in reader.read(line):
-                    is_sure = part.is_secret and not is_keyword(line[part.begin : part.end])
-                    found.append(Secret(offset + part.begin, offset + part.end, SERVICE_SETTING, is_sure, offset))
+                    is_certain_secret = part.is_secret and not is_keyword(line[part.begin : part.end])
+                    detected.append(
+                        Secret(offset + part.begin, offset + part.end, SERVICE_SETTING, is_certain_secret, offset)
+                    )
                 offset += len(line) + 1
-        return [self._numbered(block, secret) for secret in merge_secrets(block, found)], found
+        return [self._with_numbered_mask(block, secret) for secret in merge_secrets(block, detected)], detected
 
-    def number_command_masks(self, text: bytes, found: Sequence[Secret]) -> list[Secret]:
-        """Return `found`, in which the arguments of units and resources have numbered masks; these are remembered."""
-        found = self._number_parameter_masks(text, found)
-        arguments = [secret for secret in found if secret.name in (UNIT_COMMAND, PROCESS_ARGUMENTS)]
+    def number_command_masks(self, text: bytes, detected: Sequence[Secret]) -> list[Secret]:
+        """Return `detected`, in which the arguments of units and resources have numbered masks; these are remembered."""
+        detected = self._number_parameter_masks(text, detected)
+        arguments = [secret for secret in detected if secret.name in (UNIT_COMMAND, PROCESS_ARGUMENTS)]
         if not arguments:
-            return list(found)
+            return list(detected)
         masks = merge_secrets(text, arguments)
-        masks = [self._numbered(text, secret) if secret.name == UNIT_COMMAND else secret for secret in masks]
+        masks = [self._with_numbered_mask(text, secret) if secret.name == UNIT_COMMAND else secret for secret in masks]
         self.learn_lines(text, [secret for secret in masks if secret.name == UNIT_COMMAND])
-        return [*masks, *(secret for secret in found if secret.name not in (UNIT_COMMAND, PROCESS_ARGUMENTS))]
+        return [*masks, *(secret for secret in detected if secret.name not in (UNIT_COMMAND, PROCESS_ARGUMENTS))]
 
-    def _number_parameter_masks(self, text: bytes, found: Sequence[Secret]) -> Sequence[Secret]:
-        arguments = [secret for secret in found if secret.name == PARAMETER_ARGUMENTS]
-        for name, (begin, end) in filter(None, {parameter_at(text, secret.starts) for secret in arguments}):
+    def _number_parameter_masks(self, text: bytes, detected: Sequence[Secret]) -> Sequence[Secret]:
+        arguments = [secret for secret in detected if secret.name == PARAMETER_ARGUMENTS]
+        for name, (begin, end) in filter(None, {parameter_at(text, secret.context_begin) for secret in arguments}):
             unescaped = html.unescape(text[begin:end].decode("latin-1")).encode("latin-1", "replace")
             self.learn_parameter(name, unescaped)
-        masks = [self._numbered(text, secret) for secret in merge_secrets(text, arguments)]
-        return [*masks, *(secret for secret in found if secret.name != PARAMETER_ARGUMENTS)] if masks else found
+        masks = [self._with_numbered_mask(text, secret) for secret in merge_secrets(text, arguments)]
+        return [*masks, *(secret for secret in detected if secret.name != PARAMETER_ARGUMENTS)] if masks else detected
 
     def learn_parameter(self, name: bytes, value: bytes) -> None:
         """Remember the arguments in a resource parameter; a single word is skipped, since it may also occur as a name."""
-        found = [
-            Secret(*span, PARAMETER_ARGUMENTS, elsewhere=False, starts=0) for span in private_spans_in(name, value)
+        detected = [
+            Secret(*span, PARAMETER_ARGUMENTS, masks_everywhere=False, context_begin=0)
+            for span in private_spans_in(name, value)
         ]
-        if found and (b" " in value or value.startswith(b"-")):
+        if detected and (b" " in value or value.startswith(b"-")):
             self.lines.learn(
-                value, 0, len(value), [self._numbered(value, secret) for secret in merge_secrets(value, found)]
+                value,
+                0,
+                len(value),
+                [self._with_numbered_mask(value, secret) for secret in merge_secrets(value, detected)],
             )
 
     def learn_lines(self, text: bytes, masks: Sequence[Secret]) -> None:
         """Remember the lines that have `masks`, which are in order."""
         for begin, line_masks in groupby(masks, lambda secret: text.rfind(b"\n", 0, secret.begin) + 1):
-            inside = list(line_masks)
-            end = text.find(b"\n", inside[0].begin)
-            self.lines.learn(text, begin, end if end >= 0 else len(text), inside)
+            masks_in_line = list(line_masks)
+            end = text.find(b"\n", masks_in_line[0].begin)
+            self.lines.learn(text, begin, end if end >= 0 else len(text), masks_in_line)
 
-    def _numbered(self, text: bytes, secret: Secret) -> Secret:
+    def _with_numbered_mask(self, text: bytes, secret: Secret) -> Secret:
         with self._lock:
             number = self._numbers.setdefault(hash(text[secret.begin : secret.end]), len(self._numbers) + 1)
-        return secret._replace(mask=b"%b~%b%d" % (MASK, self._run, number))
+        return secret._replace(mask=b"%b~%b%d" % (MASK, self._run_id, number))
 
 
 def passwords_in(value: bytes, name: str) -> Iterator[bytes]:
@@ -118,10 +126,10 @@ def passwords_in(value: bytes, name: str) -> Iterator[bytes]:
             yield word
 
 
-def merge_secrets(text: bytes, found: Iterable[Secret]) -> list[Secret]:
+def merge_secrets(text: bytes, detected: Iterable[Secret]) -> list[Secret]:
     """Sort the secrets, and merge those that overlap or are separated only by blanks."""
     result: list[Secret] = []
-    for secret in sorted(found):
+    for secret in sorted(detected):
         if result and not text[result[-1].end : secret.begin].strip(b" \t"):
             name = secret.name if result[-1].name == SERVICE_SETTING else result[-1].name
             result[-1] = result[-1]._replace(end=max(result[-1].end, secret.end), name=name)

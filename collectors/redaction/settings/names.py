@@ -3,7 +3,7 @@
 from enum import Enum
 from functools import lru_cache
 
-from collectors.redaction.secret_names import HARMLESS_LAST, PROXY_DIRECTIVE
+from collectors.redaction.secret_names import HARMLESS_LAST_WORDS, PROXY_DIRECTIVE
 from collectors.redaction.settings.keywords import words_of
 from ha_report.files.safe_regex import lazy_compile
 
@@ -69,27 +69,29 @@ def setting_kind(name: str) -> SettingKind:
         return SettingKind.UNKNOWN
     if PROXY_DIRECTIVE.fullmatch("".join(words).encode()):
         return SettingKind.WORD
-    secrecy, last = _secrecy(words), words[-1]
-    if secrecy and _secrecy([last]):
-        return secrecy
+    secret_kind, last = _secret_kind(words), words[-1]
+    if secret_kind and _secret_kind([last]):
+        return secret_kind
     if _PATH.fullmatch(last):
         return SettingKind.PATH
-    if secrecy:
-        return _kind_by_last_word(secrecy, last)
+    if secret_kind:
+        return _kind_by_last_word(secret_kind, last)
     if _WORD.fullmatch(last):
         return SettingKind.WORD
     return SettingKind.AMOUNT if any(map(_AMOUNT.fullmatch, words)) else SettingKind.UNKNOWN
 
 
-def _secrecy(words: list[str]) -> SettingKind | None:
+def _secret_kind(words: list[str]) -> SettingKind | None:
     if any(map(_SECRET.fullmatch, words)):
         return SettingKind.SECRET
     return SettingKind.MAYBE_SECRET if any(map(_MAYBE_SECRET.fullmatch, words)) else None
 
 
-def _kind_by_last_word(secrecy: SettingKind, last: str) -> SettingKind:
+def _kind_by_last_word(secret_kind: SettingKind, last: str) -> SettingKind:
     """Classify a name in which a word for a secret precedes the `last` word, as in password_encryption."""
     if last in ("user", "username", "host", "server"):
         return SettingKind.WORD
-    describes = last in _MEASURES or (last.encode() in HARMLESS_LAST and last not in ("id", "name", "number", "num"))
-    return SettingKind.UNKNOWN if describes else secrecy
+    only_describes_secret = last in _MEASURES or (
+        last.encode() in HARMLESS_LAST_WORDS and last not in ("id", "name", "number", "num")
+    )
+    return SettingKind.UNKNOWN if only_describes_secret else secret_kind

@@ -14,10 +14,10 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.literal_search import Match, literal_finder
 
 MIN_LINE_LENGTH = 12  # shorter lines match only as a whole text, or in quotes
-HEAD = 32  # leading bytes of a line that are searched for; a quote may be cut off after them
+PREFIX_BYTES = 32  # leading bytes of a line that are searched for; a quote may be cut off after them
 MAX_LINES = 100_000
 BLANKS = lazy_compile(rb"\s+")
-CUT = lazy_compile(rb" ?(?:\xe2\x80\xa6|\.\.\.|\xe2\x80\x9d|[\"\n]|$)")
+END_OF_QUOTE = lazy_compile(rb" ?(?:\xe2\x80\xa6|\.\.\.|\xe2\x80\x9d|[\"\n]|$)")
 
 
 class QuotedLines:
@@ -50,33 +50,35 @@ class QuotedLines:
         if secrets := [secret for secret in self._lines.get(line, ()) if secret.begin < length]:
             self.learn(line, 0, length, secrets)
 
-    def as_a_whole(self, text: bytes) -> list[Secret]:
+    def secrets_of_line(self, text: bytes) -> list[Secret]:
         """Return the secrets of a text that is one of the lines."""
         return [secret.moved(len(text) - len(text.lstrip())) for secret in self._lines.get(text.strip(), ())]
 
     def within(self, text: bytes) -> Iterator[Secret]:
         """Yield the secrets of the lines that a text quotes, whole or cut off."""
         for _, begin, _ in self._finder()(text) if self._lines else ():
-            quote = text[begin : begin + 64 * HEAD]
+            quote = text[begin : begin + 64 * PREFIX_BYTES]
             after = bisect_left(self._sorted, quote)
             for line in self._sorted[max(0, after - 2) : after + 1]:
                 length = len(commonprefix([line, quote]))  # noqa: RUF071 - of bytes, not of paths
-                is_whole = length == min(len(line), len(quote)) and not quote[length : length + 1].isalnum()
-                if (is_whole and _is_searched(line)) or (length >= HEAD and CUT.match(quote, length)):
+                quotes_whole_line = length == min(len(line), len(quote)) and not quote[length : length + 1].isalnum()
+                if (quotes_whole_line and _is_searchable(line)) or (
+                    length >= PREFIX_BYTES and END_OF_QUOTE.match(quote, length)
+                ):
                     end = len(line) if text.startswith(line, begin) else length
-                    inside = (secret for secret in self._lines[line] if secret.begin < end)
-                    yield from (secret._replace(end=min(secret.end, end)).moved(begin) for secret in inside)
+                    quoted_secrets = (secret for secret in self._lines[line] if secret.begin < end)
+                    yield from (secret._replace(end=min(secret.end, end)).moved(begin) for secret in quoted_secrets)
 
     def _finder(self) -> Callable[[bytes], Iterable[Match]]:
         with self._lock:
             if self._find is None or len(self._sorted) != len(self._lines):
                 self._sorted = sorted(self._lines)
-                heads = sorted({line[:HEAD] for line in self._sorted if _is_searched(line)})
+                heads = sorted({line[:PREFIX_BYTES] for line in self._sorted if _is_searchable(line)})
                 self._find = literal_finder(heads) if heads else lambda _text: ()
             return self._find
 
 
-def _is_searched(line: bytes) -> bool:
+def _is_searchable(line: bytes) -> bool:
     return len(line) >= MIN_LINE_LENGTH or line.startswith(b'"')
 
 
@@ -86,5 +88,5 @@ def _joined(pieces: Sequence[bytes], secrets: Sequence[Secret]) -> tuple[bytes, 
     for before, value, secret in zip(pieces[::2], pieces[1::2], secrets, strict=False):
         begin = end + len(before)
         end = begin + len(value)
-        spans.append(secret._replace(begin=begin, end=end, starts=0))
+        spans.append(secret._replace(begin=begin, end=end, context_begin=0))
     return b"".join(pieces), tuple(spans)

@@ -10,7 +10,7 @@ from collectors.redaction.settings.file_values import FileValues
 from collectors.redaction.settings.shapes import KnownNames
 from ha_report.files.safe_regex import lazy_compile
 
-_PACKED = lazy_compile(r"\.(?:gz|bz2|xz|zst)$")
+_COMPRESSION_SUFFIX = lazy_compile(r"\.(?:gz|bz2|xz|zst)$")
 _CONFIGURATION = lazy_compile(
     r"(?:.*/)?(?:service_config\.txt|[^/]*\.(?:conf|cfg|cnf|cf|ini|ya?ml|toml|properties|env|ora|php|ldif)(?:\.ext)?"
     r"|etc/(?:default|sysconfig|cron\.d|nginx|apache2|httpd)/.+|etc/(?:crontab|environment)|var/spool/cron/.+"
@@ -42,7 +42,7 @@ def has_configuration(name: str, head: bytes) -> bool:
 
 
 def _is_configuration(path: str) -> bool:
-    path = _PACKED.sub("", path)
+    path = _COMPRESSION_SUFFIX.sub("", path)
     return bool(_CONFIGURATION.fullmatch(path)) and not _CLUSTER_FILE.fullmatch(path)
 
 
@@ -60,7 +60,7 @@ class Sections:
         for heading in (_SECTION if self._is_supportconfig else _HEADING).finditer(text):
             if self._current:
                 yield self._current, begin, heading.start()
-            is_read = not self._is_supportconfig or _is_configuration(heading["path"] or "")
-            self._current, begin = FileValues(self._known) if is_read else None, heading.end()
+            is_configuration = not self._is_supportconfig or _is_configuration(heading["path"] or "")
+            self._current, begin = FileValues(self._known) if is_configuration else None, heading.end()
         if self._current:
             yield self._current, begin, len(text)

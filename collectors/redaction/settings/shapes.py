@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from collections.abc import Set as AbstractSet
 from typing import NamedTuple
 
-from collectors.redaction.host_names import OTHER_ENDINGS, SURE_ENDINGS
+from collectors.redaction.host_names import AMBIGUOUS_TLDS, CERTAIN_TLDS
 from collectors.redaction.settings.keywords import SWITCHES, is_keyword
 from collectors.redaction.settings.names import SECRET_KINDS, SettingKind, setting_kind
 from ha_report.files.masked_values import MASKED
@@ -44,7 +44,7 @@ _TOKEN = lazy_compile(r"(?=.*\d[A-Za-z]+\d)\w{12,}")
 _RANDOM = lazy_compile(rf"{_TOKEN.pattern}|[A-Za-z]+\d{{4,}}")
 _UUID = lazy_compile(r"[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}")
 _VARIABLE = lazy_compile(r"\$[A-Z_]{2,40}\d?|\$\{[A-Za-z_][\w.]{0,60}\}")
-_SIGNS = lazy_compile(
+_SHORT_TOKEN = lazy_compile(
     r"[%$\\]?[A-Za-z0-9]?|(?:%[>-]?\d?[A-Za-z]|\\[nrt])+|-[A-Za-z0-9]|-X(?:m[sxn]|ss)\d{1,6}[kKmMgG]?"
 )
 _LONG_OPTION = lazy_compile(r"--[a-z]{2,20}\d?(?:[-_.][a-z]{1,20}\d?){0,8}")
@@ -64,7 +64,7 @@ _LOGIN = lazy_compile(
     r"(?<![\w/.-])(?:admin|administrator|root|user|guest|monitor|operator|test)[:%][^/]|^(?:[^:/]*:){3}[^/]*$"
 )
 _SHORTEST_PASSWORD = 8
-_MAX_SIGNS = 4  # a longer run of symbols may be a password
+_MAX_SYMBOLS = 4  # a longer run of symbols may be a password
 _MAX_WORD_LENGTH = 1000  # longer words are masked whole
 
 
@@ -80,7 +80,7 @@ def has_token(name: str) -> bool:
     return bool(_UUID.search(name)) or any(map(_TOKEN.fullmatch, _SEGMENT.findall(name)))
 
 
-def is_no_secret(value: str) -> bool:
+def is_switch_or_reference(value: str) -> bool:
     """Return whether a secret setting's value is just a switch, a file path, a variable or a mask."""
     path = value.removeprefix("<").removeprefix("file:")
     is_file = (
@@ -105,39 +105,39 @@ def private_parts(word: str, kind: SettingKind, known: KnownNames) -> Iterator[S
         if not (is_harmless(url["path"], path_kind, known) or is_harmless(url["path"][1:], path_kind, known)):
             yield url.start("path") + 1, url.end("path")
     elif not is_harmless(word, kind, known):
-        yield from _around_nodes(word, known)
+        yield from _spans_around_nodes(word, known)
 
 
-def _around_nodes(word: str, known: KnownNames) -> Iterator[Span]:
+def _spans_around_nodes(word: str, known: KnownNames) -> Iterator[Span]:
     """Yield the spans of a word around node names and addresses, which stay visible so that nodes can be compared."""
-    kept = [found.span() for found in _IPV4.finditer(word)]
+    visible_spans = [match.span() for match in _IPV4.finditer(word)]
     for node in known.nodes:
         begin = word.lower().find(node)
         end = begin + len(node)
         if begin >= 0 and not word[:begin][-1:].isalnum() and not word[end : end + 1].isalnum():
-            kept.append((begin, end))
-    done = 0
-    for begin, end in (*sorted(kept), (len(word), len(word))):
-        first, last = done + (done > 0), begin - (begin < len(word))  # keep the adjacent separator too
-        if first < last and (not kept or not is_harmless(word[first:last], SettingKind.UNKNOWN, known)):
+            visible_spans.append((begin, end))
+    previous_end = 0
+    for begin, end in (*sorted(visible_spans), (len(word), len(word))):
+        first, last = previous_end + (previous_end > 0), begin - (begin < len(word))  # keep the adjacent separator too
+        if first < last and (not visible_spans or not is_harmless(word[first:last], SettingKind.UNKNOWN, known)):
             yield first, last
-        done = max(done, end)
+        previous_end = max(previous_end, end)
 
 
 def is_harmless(word: str, kind: SettingKind, known: KnownNames) -> bool:
     """Return whether a word, which may be a list or have a prefix, has only harmless parts."""
-    if _is_simple(word, kind, known) or _is_address(word):
+    if _is_harmless_atom(word, kind, known) or _is_address(word):
         return True
     rest = MASKED.sub("", word)
     if not any(map(str.isalnum, rest)):
-        return len(rest) <= _MAX_SIGNS or len(set(rest)) == 1
+        return len(rest) <= _MAX_SYMBOLS or len(set(rest)) == 1
     atoms = _ATOM.findall(rest)
     if _LOGIN.search(rest) or any("/" not in atom and setting_kind(atom) in SECRET_KINDS for atom in atoms[:-1]):
         return False
     if kind is SettingKind.WORD and not _is_list_or_endpoint(rest):
         kind = SettingKind.UNKNOWN
     letters = sum(len(atom) == 1 for atom in atoms)
-    return letters <= _MAX_SIGNS and all(_is_simple(atom, kind, known) for atom in atoms)
+    return letters <= _MAX_SYMBOLS and all(_is_harmless_atom(atom, kind, known) for atom in atoms)
 
 
 def _is_list_or_endpoint(word: str) -> bool:
@@ -146,7 +146,7 @@ def _is_list_or_endpoint(word: str) -> bool:
     return "/" not in word and all(not colon or (port.isdigit() and ":" not in host) for host, colon, port in items)
 
 
-def _is_simple(word: str, kind: SettingKind, known: KnownNames) -> bool:
+def _is_harmless_atom(word: str, kind: SettingKind, known: KnownNames) -> bool:
     if number := _NUMBER.fullmatch(word):
         return kind is SettingKind.AMOUNT or bool(number["unit"]) or _is_port_or_round(int(number["whole"] or 0))
     if _PATH.fullmatch(word):
@@ -157,13 +157,15 @@ def _is_simple(word: str, kind: SettingKind, known: KnownNames) -> bool:
             or is_keyword(word)
             or len(word) <= 2  # noqa: PLR2004 - / or /*
         )
-    if known.has(word) or any(shape.fullmatch(word) for shape in (_IPV4, _SIGNS, _VARIABLE, _LONG_OPTION, _WELL_KNOWN)):
+    if known.has(word) or any(
+        shape.fullmatch(word) for shape in (_IPV4, _SHORT_TOKEN, _VARIABLE, _LONG_OPTION, _WELL_KNOWN)
+    ):
         return True
     if _IDENTIFIER.fullmatch(word) and is_keyword(word):
         return True
     is_relative_path = kind is SettingKind.PATH and "/" in word and _IDENTIFIER.fullmatch(word)
-    is_named = is_relative_path or (kind is SettingKind.WORD and _ONE_WORD.fullmatch(word))
-    return bool(is_named or _FILE.fullmatch(word) or _is_host(word, known)) and _has_no_random_part(word)
+    fits_setting_kind = is_relative_path or (kind is SettingKind.WORD and _ONE_WORD.fullmatch(word))
+    return bool(fits_setting_kind or _FILE.fullmatch(word) or _is_host(word, known)) and _has_no_random_part(word)
 
 
 def _is_port_or_round(number: int) -> bool:
@@ -181,14 +183,14 @@ def _has_no_random_part(word: str) -> bool:
 def _is_host(word: str, known: KnownNames) -> bool:
     host = _HOST.fullmatch(word)
     return bool(
-        host and (host["ending"].encode() in (*SURE_ENDINGS, *OTHER_ENDINGS) or known.has(word.partition(".")[0]))
+        host and (host["ending"].encode() in (*CERTAIN_TLDS, *AMBIGUOUS_TLDS) or known.has(word.partition(".")[0]))
     )
 
 
 def _is_address(word: str) -> bool:
-    if found := _IPV6.fullmatch(word):
+    if match := _IPV6.fullmatch(word):
         try:
-            return bool(ipaddress.IPv6Address(found["address"]).version)
+            return bool(ipaddress.IPv6Address(match["address"]).version)
         except ValueError:
             return bool(_MAC.fullmatch(word))
     return False

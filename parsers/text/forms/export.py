@@ -141,9 +141,8 @@ class _Spool:
     def group(self, number: int) -> list[tuple[int, str, str]]:
         """Return the line number and both readings of each line of a group."""
         self._file.seek(self._group_offsets[number])
-        lines: list[tuple[int, str, str]] = marshal.loads(
-            self._file.read(self._group_offsets[number + 1] - self._group_offsets[number])
-        )  # noqa: S302 - written above
+        data = self._file.read(self._group_offsets[number + 1] - self._group_offsets[number])
+        lines: list[tuple[int, str, str]] = marshal.loads(data)  # noqa: S302 - written above
         return lines
 
 

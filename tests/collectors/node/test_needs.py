@@ -99,7 +99,7 @@ def test_a_checksum_shows_a_difference_and_nothing_else(node):
     assert checksum("") is None
     secret.write_text("hunter3")
     assert first[str(secret)].checksum != checksum(KEY)
-    assert Redactor().text(text) == text
+    assert Redactor().mask_text(text) == text
 
 
 @pytest.mark.parametrize("shell", ALL_SHELLS)
@@ -247,7 +247,7 @@ def test_the_meta_data_of_real_agents_is_read(shell, node):
     assert ("monitor", 20_000, 10_000, None) in address.actions
     assert "passwd" in [row.name for row in fencing.parameters if not row.required]
     assert not any(row.required for row in fencing.parameters)
-    assert Redactor().text(text) == text
+    assert Redactor().mask_text(text) == text
 
 
 @needs_root

@@ -88,7 +88,7 @@ def test_the_cib_on_disk_comes_if_cibadmin_hangs(run, tmp_path):
 def test_what_is_finished_is_sent_while_an_item_hangs_and_the_node_says_what_it_waits_for(shell, env):
     with start(shell, taking(Item("hang.txt", HANGS, limit_s=600), Item("cib.xml", "echo cib")), env) as process:
         wire = stream.PipeReader(process.stdout.fileno())
-        greeting, begun = stream.greeting(wire, 120)
+        greeting, begun = stream.read_greeting(wire, 120)
         first = next(stream.stream_members(stream.Frames(wire, greeting.compressor, begun, 120)))
         assert first.name == "cib.xml"
         assert b"ha-report-waits: hang.txt\n" in process.stderr
@@ -145,8 +145,8 @@ def test_what_was_skipped_on_a_slow_node_is_a_note_and_no_failure():
     node = NodeRecord("node01", "complete", items=[ItemRecord("verify.txt", "skipped", problem=bundle_format.SPARED)])
     manifest = bundle_format.Manifest("1", None, None, None, None, nodes=[node])
     assert manifest.missing() == []
-    assert manifest.spared()[0].startswith("node01: skipped verify.txt, as the node is slow")
-    assert node.lacking() == node.items
+    assert manifest.skipped_item_messages()[0].startswith("node01: skipped verify.txt, as the node is slow")
+    assert node.items_to_retry() == node.items
 
 
 def test_a_retry_that_gets_less_of_a_log_keeps_what_came_first(tmp_path):
@@ -155,7 +155,7 @@ def test_a_retry_that_gets_less_of_a_log_keeps_what_came_first(tmp_path):
         (tmp_path / folder / "a").mkdir(parents=True)
         (tmp_path / folder / "a/journal.log").write_text(text)
         records.append([NodeRecord("a", "partial", items=[ItemRecord("journal.log", "timed-out", bytes=len(text))])])
-    [record] = retry_merge.merged(*records, tmp_path / "came", tmp_path / "bundle")
+    [record] = retry_merge.merge_retry(*records, tmp_path / "came", tmp_path / "bundle")
     assert ((tmp_path / "bundle/a/journal.log").read_text(), record.items[0].bytes) == ("older\nnewest\n", 13)
 
 

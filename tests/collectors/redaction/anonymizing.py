@@ -7,4 +7,4 @@ def anonymous(text):
     pseudonyms = Pseudonyms()
     pseudonyms.learn("file", text.encode())
     pseudonyms.learn_anywhere(text.encode())
-    return pseudonyms.replaced(text.encode()).decode()
+    return pseudonyms.pseudonymise(text.encode()).decode()

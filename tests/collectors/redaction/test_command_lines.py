@@ -45,17 +45,17 @@ OTHERS = [
 
 @pytest.mark.parametrize("example", [*(place.format(command) for place in PLACES for command in COMMANDS), *OTHERS])
 def test_only_harmless_arguments_stay(example):
-    masked = Redactor().text(re.sub("[«»]", "", example))
+    masked = Redactor().mask_text(re.sub("[«»]", "", example))
     assert without_numbers(masked) == re.sub("«.*?»", "******", example).replace("****** ******", "******")
 
 
 def test_the_units_of_two_nodes_can_be_told_equal_or_different():
     redactor = Redactor()
-    first, same, other = (redactor.text(f"ExecStart=/opt/shop --password {word}\n") for word in ("ab", "ab", "cd"))
+    first, same, other = (redactor.mask_text(f"ExecStart=/opt/shop --password {word}\n") for word in ("ab", "ab", "cd"))
     assert first == same != other
 
 
 def test_an_argument_that_looks_like_a_password_is_masked_in_other_files_too():
     redactor = Redactor()
-    redactor.text("ExecStart=/opt/shop MapleRaven4562 sunflower\n")
-    assert redactor.text("refused MapleRaven4562 of sunflower") == "refused ****** of sunflower"
+    redactor.mask_text("ExecStart=/opt/shop MapleRaven4562 sunflower\n")
+    assert redactor.mask_text("refused MapleRaven4562 of sunflower") == "refused ****** of sunflower"

@@ -10,7 +10,7 @@ HEAD = "Nov 23 02:01:35 node01 app[1]: "
 
 
 def masks_exactly(example):
-    assert Redactor().text(re.sub("[«»]", "", example)) == re.sub("«.*?»", "******", example)
+    assert Redactor().mask_text(re.sub("[«»]", "", example)) == re.sub("«.*?»", "******", example)
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from collections import Counter
 
 import pytest
 
-from collectors.redaction.detect import Secret, SecretFinder, embedded_secrets, masked
+from collectors.redaction.detect import Secret, SecretFinder, apply_masks, embedded_secrets
 from collectors.redaction.encodings import base64_of, decodings, encoded_forms
 from collectors.redaction.hold_until_masked import reader
 from collectors.redaction.mask_file import OVERLAP_BYTES, Redactor
@@ -116,31 +116,31 @@ def test_a_value_keeps_the_name_under_which_it_was_found_first_and_a_short_one_i
 def test_a_secret_is_masked_in_all_texts_after_the_one_that_names_it():
     redactor = Redactor()
     texts = ["tried Kx7.pQ2z", "passwd=Kx7.pQ2z", "tried Kx7.pQ2z"]
-    assert [redactor.text(text) for text in texts] == ["tried Kx7.pQ2z", "passwd=******", "tried ******"]
+    assert [redactor.mask_text(text) for text in texts] == ["tried Kx7.pQ2z", "passwd=******", "tried ******"]
 
 
 def test_a_binary_key_is_known_as_a_whole_also_if_its_bytes_are_all_ascii():
     key, redactor = b"K\0x 7\x01p Q\x022 z", Redactor()
-    assert list(redactor.mask_found("authkey", io.BytesIO(key).read, Counter())) == [b"******\n"]
-    assert redactor.text(f"read {key.hex()}") == "read ******"
+    assert list(redactor.first_pass("authkey", io.BytesIO(key).read, Counter())) == [b"******\n"]
+    assert redactor.mask_text(f"read {key.hex()}") == "read ******"
 
 
 def test_secrets_are_masked_in_whatever_order_they_were_found():
     text, secrets = b"a Kx7 b pQ2z c", [Secret(8, 12, "token", True, 8), Secret(2, 5, "passwd", True, 2)]
-    assert masked(text, secrets, Counter()) == b"a ****** b ****** c"
-    assert masked(text, secrets, Counter(), binary=True) == b"a *** b **** c"
+    assert apply_masks(text, secrets, Counter()) == b"a ****** b ****** c"
+    assert apply_masks(text, secrets, Counter(), binary=True) == b"a *** b **** c"
 
 
 def test_a_key_is_masked_where_a_file_would_be_cut_into_blocks_inside_it():
     begin, end = "-----BEGIN RSA PRIVATE KEY-----", "-----END RSA PRIVATE KEY-----\n"
     behind = LINE * (OVERLAP_BYTES // len(LINE) - 4)
     text = LINE + begin + "\nZk2Lw9sBv4TnEo0RZk2Lw9sBv4TnEo0R" * 20 + "\n" + end + behind
-    blocks = Redactor().mask_found("messages", io.BytesIO(text.encode()).read, Counter())
+    blocks = Redactor().first_pass("messages", io.BytesIO(text.encode()).read, Counter())
     assert b"".join(blocks).decode().removesuffix(behind) == f"{LINE}{begin}******{end}"
 
 
 def test_blocks_are_whole_lines_if_that_is_asked_for():
     data = LINE.encode() * (2 * OVERLAP_BYTES // len(LINE) + 10)
-    blocks = list(Redactor().mask_known("log", reader(iter([data[:-20], data[-20:]])), Counter(), by_line=True))
+    blocks = list(Redactor().second_pass("log", reader(iter([data[:-20], data[-20:]])), Counter(), by_line=True))
     assert b"".join(blocks) == data
     assert {block[-1:] for block in blocks if block} == {b"\n"}

@@ -20,7 +20,7 @@ HELD = re.compile(r"«(.*?)»", re.DOTALL)
 
 
 def first_pass(text, name="messages", patterns=()):
-    blocks = Redactor(patterns).mask_found(name, io.BytesIO(text.encode()).read, Counter())
+    blocks = Redactor(patterns).first_pass(name, io.BytesIO(text.encode()).read, Counter())
     return without_numbers(b"".join(blocks).decode())
 
 

@@ -33,7 +33,7 @@ def redactor(*secrets):
     known = Redactor()
     for secret in secrets:
         list(
-            known.mask_found(
+            known.first_pass(
                 "cib.xml", io.BytesIO(f'<nvpair name="passwd" value={quoteattr(secret)}/>'.encode()).read, Counter()
             )
         )
@@ -41,11 +41,11 @@ def redactor(*secrets):
 
 
 def second_pass(known, data):
-    return b"".join(known.mask_known("log", io.BytesIO(data).read, Counter()))
+    return b"".join(known.second_pass("log", io.BytesIO(data).read, Counter()))
 
 
 def both_passes(known, data, name="messages"):
-    return second_pass(known, b"".join(known.mask_found(name, io.BytesIO(data).read, Counter())))
+    return second_pass(known, b"".join(known.first_pass(name, io.BytesIO(data).read, Counter())))
 
 
 def spelled(secret):
@@ -101,7 +101,7 @@ def test_a_common_or_short_value_is_masked_only_where_it_is_named(common):
 def test_names_of_the_cluster_are_no_secrets_elsewhere():
     known = Redactor()
     cib = b'<cib><node uname="kyoto7"/><primitive id="vip_web"/><nvpair name="passwd" value="kyoto7"/><nvpair name="token" value="vip_web"/></cib>'
-    assert b'"kyoto7"/>' in b"".join(known.mask_found("cib.xml", io.BytesIO(cib).read, Counter()))
+    assert b'"kyoto7"/>' in b"".join(known.first_pass("cib.xml", io.BytesIO(cib).read, Counter()))
     line = b"Nov 23 02:01:35 kyoto7 crmd: vip_web started\n"
     assert second_pass(known, line) == line
 
@@ -135,7 +135,7 @@ def test_a_key_across_the_ends_of_blocks_is_masked_as_a_whole():
 def test_of_a_secret_file_every_spelling_of_its_contents_is_known():
     known = Redactor()
     key = bytes(range(128, 256))
-    assert b"".join(known.mask_found("corosync/authkey", io.BytesIO(key).read, Counter())) == b"******\n"
+    assert b"".join(known.first_pass("corosync/authkey", io.BytesIO(key).read, Counter())) == b"******\n"
     assert second_pass(known, b"key " + base64.b64encode(key)) == b"key ******"
     assert second_pass(known, b"key " + key.hex().encode()) == b"key ******"
 
@@ -158,7 +158,7 @@ def test_any_value_of_a_cib_is_masked_wherever_it_stands(secret, before):
     )  # the path of a secret is none
     hypothesis.assume(not PLACEHOLDER.fullmatch(secret.encode()))  # such as "undefined"
     known = redactor(secret)
-    hypothesis.assume(known.known.bounded(secret.encode()) is not None)
+    hypothesis.assume(known.known.needs_word_boundaries(secret.encode()) is not None)
     for text in (secret.encode(), quote(secret, safe="").encode(), json.dumps(secret)[1:-1].encode()):
         assert text not in second_pass(known, b"x " + text + b" y")
     coded = base64.b64encode(before + secret.encode() + b"zz")

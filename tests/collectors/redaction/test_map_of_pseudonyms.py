@@ -11,7 +11,7 @@ from collectors.redaction.pseudonyms import Pseudonyms
 @pytest.mark.parametrize("address", ["2001:db8:17::5", "9a:0c:31:5b:1a:02", "9A-0C-31-5B-1A-02", "192.168.100.101"])
 def test_an_address_of_any_kind_is_replaced(address):
     addresses = Addresses(b"key")
-    replaced = addresses.replaced(f"from {address} again".encode())
+    replaced = addresses.pseudonymise(f"from {address} again".encode())
     assert replaced == b"from %b again" % addresses.known[address.encode()]
     assert address.encode() not in replaced
 
@@ -20,7 +20,7 @@ def test_names_that_every_machine_has_stay():
     pseudonyms = Pseudonyms()
     pseudonyms.learn("hosts", b"127.0.0.1 localhost\n10.0.0.1 backup kyoto\n")
     pseudonyms.learn("resolv.conf", b"search lan corp.example.org\n")
-    assert pseudonyms.replaced(b"localhost backup kyoto lan corp.example.org") == (
+    assert pseudonyms.pseudonymise(b"localhost backup kyoto lan corp.example.org") == (
         b"localhost backup host1 lan domain1.example"
     )
 
@@ -30,13 +30,13 @@ def test_a_host_whose_name_begins_with_that_of_another_has_its_own_pseudonym():
     names = [b"kyoto" + b"-b" * count for count in range(8)]
     for name in names:
         pseudonyms.learn_host(name)
-    assert pseudonyms.replaced(b" ".join(names)) == b"host1 host2 host3 host4 host5 host6 host7 host8"
+    assert pseudonyms.pseudonymise(b" ".join(names)) == b"host1 host2 host3 host4 host5 host6 host7 host8"
 
 
 def test_the_map_lists_in_order_what_was_replaced_and_nothing_that_stayed():
     pseudonyms = Pseudonyms(Addresses(b"key"))
     pseudonyms.learn("hosts", b"10.1.2.3 osaka kyoto\n")
-    replaced = pseudonyms.replaced(b"10.1.2.3 127.0.0.1").decode().split()[0]
+    replaced = pseudonyms.pseudonymise(b"10.1.2.3 127.0.0.1").decode().split()[0]
     listed = json.loads(pseudonyms.as_json())
     assert list(listed["hosts"].items()) == [("kyoto", "host2"), ("osaka", "host1")]
     assert listed["addresses"] == {"10.1.2.3": replaced}

@@ -24,7 +24,7 @@ def addresses(*boundaries):
 
 
 def mapped(found, address):
-    return ipaddress.ip_address(found.replaced(str(address).encode()).decode())
+    return ipaddress.ip_address(found.pseudonymise(str(address).encode()).decode())
 
 
 @hypothesis.given(st.ip_addresses(v=4), st.integers(0, 2**12 - 1), st.sampled_from([8, 16, 20, 22, 24, 26, 28]))
@@ -47,7 +47,7 @@ def test_two_addresses_never_become_one(several):
 
 @pytest.mark.parametrize("kept", ["127.0.0.1", "255.255.255.0", "224.0.0.18", "239.192.1.5", "169.254.1.1", "::1", "ff02::1", "1.1.24-5", "Version 2.1.5.1.2", "02:01:35", "ocf::heartbeat:IPaddr2", "ff:ff:ff:ff:ff:ff"])  # fmt: skip
 def test_what_names_nobody_stays(kept):
-    assert addresses().replaced(f"x {kept} y".encode()) == f"x {kept} y".encode()
+    assert addresses().pseudonymise(f"x {kept} y".encode()) == f"x {kept} y".encode()
 
 
 def test_hosts_and_users_are_the_same_everywhere():
@@ -57,7 +57,7 @@ def test_hosts_and_users_are_the_same_everywhere():
     found.learn_anywhere(
         b"sshd[1]: Accepted publickey for tanaka from 10.1.2.9 port 22 ssh2\nsession opened for user root\n"
     )
-    replaced = found.replaced(
+    replaced = found.pseudonymise(
         b"Nov 23 kyoto-db01 sshd: tanaka on osaka.corp.example.org, fence-kyoto-db01, root, kyoto-db012\n"
     )
     assert replaced == b"Nov 23 host1 sshd: user1 on host2.domain1.example, fence-host1, root, kyoto-db012\n"

@@ -43,10 +43,10 @@ def cleaned(files):
     """Return the files of one bundle after both passes."""
     redactor = Redactor()
     held = {
-        name: b"".join(redactor.mask_found(name, io.BytesIO(text.encode()).read, Counter()))
+        name: b"".join(redactor.first_pass(name, io.BytesIO(text.encode()).read, Counter()))
         for name, text in files.items()
     }
-    return [b"".join(redactor.mask_known(name, io.BytesIO(held[name]).read, Counter())).decode() for name in files]
+    return [b"".join(redactor.second_pass(name, io.BytesIO(held[name]).read, Counter())).decode() for name in files]
 
 
 def masked(text, name="node01/service_config.txt"):

@@ -39,7 +39,7 @@ def marked(example, mask=r"\1"):
 
 @pytest.mark.parametrize("example", COMMANDS)
 def test_a_command_reads_the_same_before_and_after_it_is_masked(example):
-    assert Redactor().text(LINE.format(marked(example))) == LINE.format(marked(example, "******"))
+    assert Redactor().mask_text(LINE.format(marked(example))) == LINE.format(marked(example, "******"))
     for command in (marked(example), marked(example, "******"), marked(example, "...")):
         assert without_private_arguments(command).replace("******", "...") == marked(example, "...")
 
@@ -54,12 +54,12 @@ def test_a_command_reads_the_same_before_and_after_it_is_masked(example):
     ],
 )
 def test_other_forms_of_the_line_are_masked(example):
-    assert Redactor().text(marked(example)) == marked(example, "******")
+    assert Redactor().mask_text(marked(example)) == marked(example, "******")
 
 
 def test_a_journal_in_json_keeps_its_syntax():
     entry = {"MESSAGE": 'alice : USER=root ; COMMAND=/opt/shop "Kx7pQ2z"', "_PID": "7"}
-    masked = json.loads(Redactor().text(json.dumps(entry)))
+    masked = json.loads(Redactor().mask_text(json.dumps(entry)))
     assert masked == entry | {"MESSAGE": "alice : USER=root ; COMMAND=/opt/shop ******"}
 
 

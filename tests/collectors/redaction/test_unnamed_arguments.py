@@ -56,7 +56,7 @@ SECRETS = ["sunflower", "48151623", "blue-harbor-lamp", "Tr0ub4dor!3"]
 
 
 def assert_masked_as_marked(example):
-    masked = Redactor().text(re.sub("[«»]", "", example))
+    masked = Redactor().mask_text(re.sub("[«»]", "", example))
     assert without_numbers(masked) == re.sub("«.*?»", "******", example)
 
 
@@ -88,5 +88,5 @@ def test_the_arguments_of_a_resource_are_in_no_bundle_and_no_output(tmp_path, ar
 
 
 def test_a_resource_keeps_its_name_if_that_is_also_an_argument():
-    masked = Redactor().text('<primitive id="frobnicate"><nvpair name="args" value="frobnicate"/>')
+    masked = Redactor().mask_text('<primitive id="frobnicate"><nvpair name="args" value="frobnicate"/>')
     assert without_numbers(masked) == '<primitive id="frobnicate"><nvpair name="args" value="******"/>'

@@ -94,7 +94,7 @@ def test_lines_of_no_known_format_are_called_dated_only_if_they_have_a_time(line
 
 
 def test_lines_around_events_are_not_kept_unless_that_is_asked_for():
-    assert not log_of(f"Nov 23 02:01:35 node02 crmd[7]:  notice: {RESULT}").places.kept
+    assert not log_of(f"Nov 23 02:01:35 node02 crmd[7]:  notice: {RESULT}").line_offsets.kept
 
 
 @pytest.mark.parametrize(("kind", "expected"), [("operation-result", True), ("node-state", False)])

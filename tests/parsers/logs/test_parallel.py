@@ -37,7 +37,7 @@ def reading_of(path, jobs):
 
 def content(log):
     """Return everything in a parsed log that must not depend on how the file was read."""
-    differing = ("formats", "places", "clock", "unrequested")
+    differing = ("formats", "line_offsets", "clock", "unrequested")
     columns = {name: value for name, value in vars(log).items() if name not in differing}
     headers = [dataclasses.astuple(header) for header in log.headers]
     return columns | {"headers": headers, "clock": (log.clock.offsets, log.clock.latest_us)}
@@ -78,12 +78,12 @@ def test_a_new_year_in_an_earlier_part_is_known(tmp_path, year):
 def test_lines_of_all_parts_can_be_quoted(tmp_path):
     path = tmp_path / "log"
     make("detail", 3_000_000, path)
-    places = reading_of(path, 3).places
+    places = reading_of(path, 3).line_offsets
     lines = path.read_bytes().splitlines()
     for begin, before in places.checkpoints:
         assert path.read_bytes()[begin:].splitlines()[:1] == lines[before : before + 1]
     assert len(places.checkpoints) > 3
-    assert places.checkpoints == reading_of(path, 1).places.checkpoints
+    assert places.checkpoints == reading_of(path, 1).line_offsets.checkpoints
 
 
 @pytest.mark.parametrize("jobs", [1, 4])
