@@ -1,7 +1,6 @@
 """Turns the faults found in a node's collected data into hypotheses for a trouble."""
 
 import posixpath
-from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from itertools import chain
 
@@ -39,6 +38,7 @@ from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, messages_of
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import parameters_of
+from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import cluster_nodes, resource_location
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
@@ -179,19 +179,26 @@ def _other_nodes_parts(cause: Fault, others: Mapping[str, Fault]) -> Iterator[Pa
 
 
 def _merged_fix_steps(faults: Mapping[str, Fault]) -> Iterator[str]:
-    """Yield the steps of the fixes, merging nodes that need the same commands."""
-    nodes_by_commands: dict[tuple[str, ...], list[str]] = defaultdict(list)
-    for node, fault in faults.items():
-        key = fault.culprit, *filter(is_command, fault.fix)
-        nodes_by_commands[key].append(node)
-    for first, *others in nodes_by_commands.values():
-        for step in faults[first].fix:
-            if others and isinstance(step, Command):
-                yield step.on(None)
-            elif others and isinstance(step, Phrase) and step.template and "node" in step.words:
-                yield Phrase(step.template, **{**step.words, "node": listed([first, *others])})
-            else:
-                yield step
+    """Yield the fixes. Nodes share a step if they need the same commands, or if only their commands differ."""
+    fixes = {node: fault.fix for node, fault in faults.items()}
+    nodes_by_commands = grouped(fixes, lambda node: tuple(filter(is_command, fixes[node])))
+    sentences = {_for_nodes(step, [*fixes]) for fix in fixes.values() for step in fix if not is_command(step)}
+    if len(nodes_by_commands) > 1 and len(sentences) == 1:
+        yield from (*sentences, *(step for fix in fixes.values() for step in fix if is_command(step)))
+        return
+    for nodes in nodes_by_commands.values():
+        yield from (_for_nodes(step, nodes) for step in fixes[nodes[0]])
+
+
+def _for_nodes(step: str, nodes: list[str]) -> str:
+    """Return a step that was made for one of `nodes` as a step for all of them."""
+    if len(nodes) == 1:
+        return step
+    if isinstance(step, Command):
+        return step.on(None)
+    if isinstance(step, Phrase) and step.template and "node" in step.words:
+        return Phrase(step.template, **{**step.words, "node": listed(nodes)})
+    return step
 
 
 def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:

@@ -101,6 +101,9 @@ def _cut_to_reason(words: str, room: int) -> str:
     """Shorten a message: drop leading clauses while the rest still gives a reason, then truncate it."""
     while len(words) > room:
         head, _, rest = words.partition(": ")
+        if "/" in head and head in rest and not _SECRET_LABEL.search(head):  # the message repeats its path
+            words = rest
+            continue
         has_subject = "/" in head and clarity(words[:room]) >= Clarity.EVENT
         if (
             has_subject

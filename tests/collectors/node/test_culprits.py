@@ -45,14 +45,15 @@ def test_changes_in_a_data_folder_are_listed_without_names(node):
     assert node.sh(f"echo {node.root}/data | changed_data").startswith(f"{second}\t/data\n")
 
 
-def test_the_jobs_of_the_window_are_described_after_a_failure(node):
+@pytest.mark.parametrize("description", [" - Tidy", ""])
+def test_the_jobs_of_the_window_are_described_after_a_failure(node, description):
     node.configure(status=FAILED, datadir=node.root / "data")
     node.write("data/a", "x")
     script = node.write("tidy", f"#!/bin/sh\ngzip {node.root}/data/*\n")
     (node.root / "run/systemd/system").mkdir(parents=True, exist_ok=True)
     fakes = f"""
         df() {{ :; }}; held_locks() {{ :; }}
-        journalctl() {{ echo 'Starting tidy.service - Tidy...'; }}
+        journalctl() {{ echo 'Starting tidy.service{description}...'; }}
         systemctl() {{ echo Type=oneshot; echo 'ExecStart={{ path={script} ; argv[]={script} }}'; }}
     """
     said = node.sh(f"{fakes}\nculprits")

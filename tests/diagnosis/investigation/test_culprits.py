@@ -3,7 +3,7 @@
 import pytest
 
 from reports.findings.labelled_parts import labelled_parts
-from tests.diagnosis.investigation.two_nodes import SOCKETS, examiner, mounts, paths
+from tests.diagnosis.investigation.two_nodes import ADDRESSES, LINK, SOCKETS, examiner, mounts, paths
 from tests.diagnosis.investigation.two_units import EXITED, failed_start, first_of, line, opener
 
 NO_FILE = "cannot open /data/books/a: No such file or directory"
@@ -85,3 +85,61 @@ def test_with_an_unknown_cause_the_first_step_is_about_what_changed(tmp_path):
 )
 def test_a_message_is_sorted_into_its_class(tmp_path, words, headline):
     assert headline in first_of(opener(tmp_path)(exits(words))).title
+
+
+@pytest.mark.parametrize(
+    ("reason", "summary"),
+    [
+        ("Unable to balance the ledger", "cannot initialize - see log file for details"),
+        ("till 7 already exists", "exiting (due to fatal error)"),
+        ("till 7 already exists", "FATAL loading the tills: failure"),
+    ],
+)
+def test_a_summary_yields_to_the_reason_before_it(tmp_path, reason, summary):
+    assert reason in first_of(opener(tmp_path)(line(28, f"ledgerd[7]: {reason}") + exits(summary))).title
+
+
+@pytest.mark.parametrize("has_address", [False, True])
+def test_a_name_that_does_not_resolve_can_be_an_interface_without_an_address(tmp_path, has_address):
+    bare = "3: till0: <BROADCAST,UP,LOWER_UP> mtu 1500 state UP\n    link/ether 02:00:00:00:00:01\n"
+    configured = f"{bare}    inet 10.4.0.1/24 scope global till0\n"
+    addresses = ADDRESSES.format(1) + configured, ADDRESSES.format(2) + (configured if has_address else bare)
+    finding = examiner(tmp_path)('could not resolve hostname "till0"', ip_addr=addresses, ip_route=(LINK, LINK))
+    assert ("the interface till0 has no address" in finding.title) is not has_address
+
+
+def test_a_file_that_a_job_cut_off_is_the_cause_even_after_an_attempt_at_a_repair(tmp_path):
+    status = (
+        "# ha-report: paths\n-rw-r--r--\tuid=0(root)\tgid=0(root)\t1795399590\t1795399590\t{}\t/etc/books/rates.db\n"
+    )
+    job = (
+        "systemd[1]: Starting publish.service...",
+        "publish[5]: write error: No space left on device",
+        "publish[5]: published rates.db",
+        "systemd[1]: Finished publish.service.",
+    )
+    log = "".join(line(10, text) for text in job) + exits("parse error in /etc/books/rates.db")
+    opened = opener(tmp_path)(log, paths_txt=status.format("4096\taaaaaa-1111111111111111"))
+    (tmp_path / "node01/paths.txt").write_text(status.format("6000\taaaaaa-2222222222222222"))
+    finding = first_of(opened)
+    assert "which has 4096 bytes (node01: 6000)" in finding.title
+    assert "In that run, publish.service logged: write error" in finding.cause
+
+
+def test_an_error_about_a_file_is_not_blamed_on_the_line_that_names_it(tmp_path):
+    log = line(10, "usermod[5]: add 'backup' to group 'books'") + exits(
+        "/etc/books/a.key is not secure: its group has guests"
+    )
+    settings = "# ha-report: service-config\n==> /etc/books/books.conf\nKeyFile /etc/books/a.key\n\n"
+    finding = first_of(
+        opener(tmp_path)(log, service_config_txt=settings, paths_txt=paths("/etc/books/a.key -rw-r----- books"))
+    )
+    assert "KeyFile" not in finding.cause
+    assert "after usermod ran" in finding.title
+
+
+def test_nodes_whose_commands_differ_share_one_step(tmp_path):
+    locks = [f"# ha-report: culprits\n==> locks\n{pid} export /srv/a.db\n" for pid in (11, 22)]
+    finding = examiner(tmp_path)("/srv/a.db: database is locked", culprits=locks)
+    assert finding.remedy[0].startswith("On node02 and node01, let export finish")
+    assert [(step.node, step[-2:]) for step in finding.remedy[1:3]] == [("node02", "22"), ("node01", "11")]
