@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.cluster_config.scheduler_listing import agents_listed_by_scheduler
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -269,7 +270,11 @@ def agent_of(incident: Incident, name: str, reported: str | None = None) -> str 
     agent_in_status = next(
         (instance.agent for instance in states_of(incident, base_name(name)) if instance.agent), None
     )
-    return agent_in_status or _agents_in_logs(incident).get(base_name(name))
+    return (
+        agent_in_status
+        or _agents_in_logs(incident).get(base_name(name))
+        or agents_listed_by_scheduler(incident).get(base_name(name))
+    )
 
 
 @per_incident
