@@ -58,7 +58,7 @@ def _losses_from_log(incident: Incident, changes: list[Event]) -> Iterator[Fact]
                     sources=distinct_sources(event),
                 )
         if loss:
-            yield _with_end_from_status(incident, loss)
+            yield _with_unlogged_end(incident, loss)
 
 
 def _is_initial_value(change: Event) -> bool:
@@ -71,7 +71,7 @@ def _with_end(loss: Fact, change: Event) -> Fact:
     return loss._replace(end=Bounds(change.time_us, change.time_us if is_connected else None))
 
 
-def _with_end_from_status(incident: Incident, loss: Fact) -> Fact:
+def _with_unlogged_end(incident: Incident, loss: Fact) -> Fact:
     """End a loss if a later status shows the attribute above 0, or if its node has left, which erases the attribute."""
     status, value = last_status(incident), incident.attributes.get(loss.node or "", {}).get(loss.detail or "", "0")
     if status and value != "0" and (status.time_us or 0) > order_of(loss) + ATTRIBUTE_TO_STOP:

@@ -8,6 +8,7 @@ agents/mpath/fence_mpath.py of fence-agents, which remove a node's key from the 
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import (
+    cluster_daemons,
     fencing_history,
     node_command,
     start_cluster,
@@ -28,7 +29,6 @@ from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import Boot
 from ha_report.incident.nodes.fence_devices import STORAGE_AGENTS, device_for
 from ha_report.incident.nodes.fencing import Fencing, fencing_succeeded
-from ha_report.incident.nodes.token_timeout import DEFAULT_TOKEN_MS
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
@@ -88,11 +88,11 @@ def _steps_to_delay_corosync(incident: Incident) -> Iterator[str]:
     if token is None:
         yield Phrase(
             "Delay the start of corosync (ExecStartPre=/bin/sleep) by more than token plus consensus in corosync.conf,"
-            " so that the other nodes first declare the node lost. With the default timeouts:"
+            " so that the other nodes first declare the node lost. Look them up:"
         )
-        token = DEFAULT_TOKEN_MS
-    else:
-        yield Phrase("Delay the start of corosync, so that the other nodes first declare the node lost:")
+        yield cluster_daemons.COROSYNC_TIMES
+        return
+    yield Phrase("Delay the start of corosync, so that the other nodes first declare the node lost:")
     seconds = round((token + (corosync_number(incident, "totem.consensus") or 1.2 * token)) / 1000) + _MARGIN_S
     longer = [f"TimeoutStartSec={2 * seconds}"] if seconds + _MARGIN_S > _START_TIMEOUT_S else []
     for setting in (f"ExecStartPre=/bin/sleep {seconds}", *longer):
