@@ -50,7 +50,9 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
         elif columns or _ROW.match(text):
             rows = _parse_ps_row(text, columns)
         processes += [
-            RunningProcess(name, int(pid) if pid else None, host, Source(file, number), is_stopped)
+            RunningProcess(
+                name, int(pid) if pid else None, host, Source(file, number), is_stopped, _parent_pid(text, columns)
+            )
             for command, pid, is_stopped in rows
             if (name := _program_name(command))
         ]
@@ -70,6 +72,11 @@ def _parse_ps_row(text: str, columns: list[str]) -> list[_Row]:
         command = text.split(None, len(columns) - 1)[-1] if len(words) >= len(columns) else ""
     state = dict(zip(columns, words, strict=False)).get("STAT")
     return [(command, words[pid_column], state[0] in "Tt" if state else None)]
+
+
+def _parent_pid(text: str, columns: list[str]) -> int | None:
+    parent = dict(zip(columns, text.split(), strict=False)).get("PPID", "")
+    return int(parent) if _PID.fullmatch(parent) else None
 
 
 def _program_name(command: str) -> str | None:

@@ -121,7 +121,7 @@ def _logged_activities(incident: Incident, node: str, end_us: int) -> Iterator[A
             continue
         program, words = match["program"], match["words"]
         unit_end = _UNIT_END.match(words) if program == "systemd" else None
-        if unit_end and (job := latest_by_name.get(_program_stem(unit_end["unit"]))) and job.end_us is None:
+        if unit_end and (job := latest_by_name.get(program_stem(unit_end["unit"]))) and job.end_us is None:
             job.end_us = time_us
         elif activity := _activity_started_by(program, words, time_us, line):
             if (
@@ -129,13 +129,14 @@ def _logged_activities(incident: Incident, node: str, end_us: int) -> Iterator[A
                 and not _ROUTINE_PROGRAM.match(activity.name)
                 and incident.fields_of(line.text).node in (None, node)
             ):
-                latest_by_name[_program_stem(activity.name)] = activity
+                latest_by_name[program_stem(activity.name)] = activity
                 yield activity
-        elif (writer := latest_by_name.get(_program_stem(program))) and time_us <= (writer.end_us or time_us) + SECOND:
+        elif (writer := latest_by_name.get(program_stem(program))) and time_us <= (writer.end_us or time_us) + SECOND:
             writer.texts.append((clause_of(words), Source(line.file, line.line)))
 
 
-def _program_stem(name: str) -> str:
+def program_stem(name: str) -> str:
+    """Return the name of a unit or file without its instance and suffix."""
     return name.partition("@")[0].partition(".")[0]
 
 

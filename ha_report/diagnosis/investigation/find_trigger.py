@@ -24,6 +24,7 @@ from ha_report.diagnosis.investigation.error_classes import (
 )
 from ha_report.diagnosis.investigation.faults.paths import missing_link_target
 from ha_report.diagnosis.investigation.preceding_events import onset_of
+from ha_report.diagnosis.investigation.responsible_jobs import jobs_at_each_exit, jobs_holding_lock, jobs_replacing_file
 from ha_report.diagnosis.investigation.service_endings import service_end, was_ended_from_outside
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import COMMAND, PACKAGE
@@ -37,9 +38,7 @@ from ha_report.incident.nodes.node_lookups import listener_on
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
-from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.time_tolerances import TRIGGER_TO_EXIT
-from ha_report.incident.troubles.from_failures import trouble_of_failure
 from ha_report.incident.troubles.model import Trouble
 from ha_report.numerals import whole_number
 from ha_report.times import SECOND
@@ -52,7 +51,6 @@ _WRITES = lazy_compile(
     r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
 )
 _NO_LOCAL_SERVER = lazy_compile(r"(?i)(?:127\.0\.0\.1|localhost|::1|sock).{0,200}(?:refused|no such file)")
-_COMPARED_EXITS = 3
 _HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
 
 
@@ -91,6 +89,7 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
     else:
         finders = [
             _find_port_holders,
+            _find_lock_holders,
             _find_mentions_of_subject,
             _find_edits_of_subject,
             _find_activity_at_edit,
@@ -105,6 +104,7 @@ def trigger_of(incident: Incident, trouble: Trouble, words: str, faulty: str | N
             _find_data_changes,
             _find_service_file_changes,
             _find_jobs_naming_file,
+            _find_jobs_replacing_file,
             _find_jobs_at_each_exit,
         ]
     for find in finders if search.activities else ():
@@ -184,6 +184,11 @@ def _find_port_holders(search: _Search) -> Iterator[Trigger]:
             is_named = has_name(lines, str(holder.port)) and (holder.process or "") in lines
             if not activity.is_stop and (f"[{holder.pid}]: " in lines or is_named):
                 yield Trigger(activity)
+
+
+def _find_lock_holders(search: _Search) -> Iterator[Trigger]:
+    for path in search.subjects if Error.LOCKED in search.message.errors else ():
+        yield from map(Trigger, jobs_holding_lock(search.incident, search.node, path, search.activities))
 
 
 def _is_about(text: str, subject: str) -> bool:
@@ -283,11 +288,7 @@ def _find_unfinished_jobs(search: _Search) -> Iterator[Trigger]:
     """Yield the jobs that mention the service and were still running when an operation timed out or hit a lock."""
     is_waiting = Error.LOCKED in search.message.errors or (search.trouble.timed_out and not search.message.errors)
     for trigger in _candidates_from_texts(search) if is_waiting else ():
-        stems = (posixpath.basename(subject).partition(".")[0] for subject in search.subjects)
-        is_related = _names_service(search, trigger.words) or any(
-            has_name(trigger.words, stem) for stem in stems if stem
-        )
-        if trigger.activity.is_job and trigger.activity.end_us is None and is_related:
+        if trigger.activity.is_job and trigger.activity.end_us is None and _names_service(search, trigger.words):
             yield trigger
 
 
@@ -375,19 +376,11 @@ def _find_jobs_naming_file(search: _Search) -> Iterator[Trigger]:
 
 def _find_jobs_at_each_exit(search: _Search) -> Iterator[Trigger]:
     """Yield the jobs that had just begun at each of several exits for which a running service gave no reason."""
-    if search.trouble.operation != "monitor" or search.message.errors:
-        return
-    failed = failures_of_resource(search.incident, search.trouble.resource or "")[-_COMPARED_EXITS:]
-    troubles = [trouble_of_failure(search.incident, failure) for failure in failed if failure != search.trouble.failure]
-    at_other_exits = [{job.name for job in _jobs_at_exit(search.incident, trouble)} for trouble in troubles]
-    for job in _jobs_at_exit(search.incident, search.trouble) if at_other_exits else ():
-        if all(job.name in names for names in at_other_exits):
-            yield Trigger(job, ended_service=True)
+    if search.trouble.operation == "monitor" and not search.message.errors:
+        yield from (Trigger(job, ended_service=True) for job in jobs_at_each_exit(search.incident, search.trouble))
 
 
-def _jobs_at_exit(incident: Incident, trouble: Trouble) -> list[Activity]:
-    end = service_end(incident, trouble)
-    if end is None:
-        return []
-    activities = activities_before(incident, trouble.node or "", trouble.time_us or 0)
-    return [job for job in activities if job.change is None and 0 <= end.time_us - job.begin_us <= TRIGGER_TO_EXIT]
+def _find_jobs_replacing_file(search: _Search) -> Iterator[Trigger]:
+    for path in search.subjects:
+        for job in jobs_replacing_file(search.incident, search.node, path, search.activities):
+            yield Trigger(job, changed_files=posixpath.dirname(path))

@@ -257,6 +257,7 @@ class RunningProcess(NamedTuple):
     host: str | None  # as the shell's prompt names it; None without a prompt
     source: Source
     is_stopped: bool | None = None  # by a signal or a debugger; None: the list has no states
+    parent_pid: int | None = None
 
 
 class BlockingRule(NamedTuple):

@@ -41,8 +41,11 @@ def paths(*rows):
 def examiner(tmp_path):
     """Return the first finding on books, which ran on node01 and fails on node02; each file has a text for each node."""
 
-    def examined(said, parameters="color=red", more_log=("", ""), others="", **files):
-        logs = result(1, "node01", "start", "ok") + result(4, "node01", "stop", "ok"), failed_start("node02", said)
+    def examined(said, parameters="color=red", more_log=("", ""), others="", earlier_log="", **files):
+        logs = (
+            result(1, "node01", "start", "ok") + result(4, "node01", "stop", "ok"),
+            earlier_log + failed_start("node02", said),
+        )
         files = {"ip_addr.txt": (ADDRESSES.format(1), ADDRESSES.format(2))} | {
             name if name == "hosts" else f"{name}.txt": texts for name, texts in files.items()
         }

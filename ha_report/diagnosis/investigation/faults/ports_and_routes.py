@@ -13,7 +13,7 @@ from ha_report.incident.cluster_config.lookups import configurations, resource_o
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.lines.named_things import Error, Message
-from ha_report.incident.model.configuration import ListeningPort, Route
+from ha_report.incident.model.configuration import ConfiguredResource, ListeningPort, Route
 from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.node_lookups import host_entry, listener_on, listeners_on, sysctl_of
 from ha_report.incident.nodes.node_network import Ip, NodeNetwork, ip_of, network_at, route_to, routes_to_others
@@ -187,8 +187,18 @@ def _interfaces_without_address(inquiry: Inquiry, network: NodeNetwork) -> Itera
                 )
 
 
+def _resource_with_address(inquiry: Inquiry, ip: Ip) -> ConfiguredResource | None:
+    names = dict.fromkeys(
+        resource.id for configuration in configurations(inquiry.incident) for resource in configuration.resources
+    )
+    latest = filter(None, (resource_of(inquiry.incident, name) for name in names))
+    return next((resource for resource in latest if ip_of(resource.parameters.get("ip")) == ip), None)
+
+
 def _wrong_host_entry(inquiry: Inquiry, ip: Ip) -> Fault | None:
     """Report the entry of /etc/hosts that turns a name in the service's configuration into an address of no node."""
+    if _resource_with_address(inquiry, ip) or any(has_name(line.text, str(ip)) for line in service_lines(inquiry)):
+        return None
     entries = (entry for entry in system_of(inquiry.incident, inquiry.node).hosts if ip_of(entry.address) == ip)
     for entry in entries:
         for name in entry.names:
@@ -204,8 +214,10 @@ def _wrong_host_entry(inquiry: Inquiry, ip: Ip) -> Fault | None:
 def _nonlocal_address_fault(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> Fault | None:
     """Report why a service cannot listen on an address."""
     incident, name = inquiry.incident, f"net.ipv{ip.version}.ip_nonlocal_bind"
-    if network.find_address(str(ip)) or inquiry.node != inquiry.trouble.node:
+    if network.find_address(str(ip)):
         return None
+    if inquiry.node != inquiry.trouble.node:
+        return _wrong_host_entry(inquiry, ip)
     words = {"address": str(ip), "node": inquiry.node, "name": name, "resource": inquiry.resource}
     local_setting = sysctl_of(incident, inquiry.node, name)
     for peer in inquiry.peers:
@@ -223,14 +235,9 @@ def _nonlocal_address_fault(inquiry: Inquiry, network: NodeNetwork, ip: Ip) -> F
             return Fault(
                 CERTAIN, name, title, (inquiry.difference(differs, local_setting.source, peer_setting.source),), fix
             )
-    names = dict.fromkeys(
-        resource.id for configuration in configurations(incident) for resource in configuration.resources
-    )
-    latest = filter(None, (resource_of(incident, name) for name in names))
-    owner = next((resource for resource in latest if ip_of(resource.parameters.get("ip")) == ip), None)
+    owner = _resource_with_address(inquiry, ip)
     title = Phrase("it cannot listen on {address}, as the node does not have that address", **words)
-    is_literal = any(has_name(line.text, str(ip)) for line in service_lines(inquiry))
-    if owner is None and not is_literal and (wrong_entry := _wrong_host_entry(inquiry, ip)):
+    if wrong_entry := _wrong_host_entry(inquiry, ip):
         return wrong_entry
     if owner is None:
         fact = Phrase("No interface of {node} has {address}, and no resource of the cluster adds it.", **words)

@@ -8,15 +8,14 @@ from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.cluster_config.service_names import matches_program_name
-from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.lines.named_things import Error
-from ha_report.incident.model.core import Source, has_name
+from ha_report.incident.model.core import has_name
+from ha_report.incident.nodes.lock_holders import held_locks
 from ha_report.incident.nodes.service_needs import needs_of
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
-_LOCK = lazy_compile(r"(\d+) +(\S+) +(/.*)")
 _PORTS = lazy_compile(r"\bdports? ")
 
 
@@ -48,18 +47,17 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
         needs = needs_of(inquiry.incident, inquiry.node, inquiry.resource, "names", "writes")
         paths = [*(need.word(0) for need in needs), *inquiry.parameters.values()]
         paths = [path for path in paths if posixpath.dirname(path) not in ("/", "/var")]
-    for line in gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get("locks", ()) if paths else ():
-        lock = _LOCK.fullmatch(line.text.strip())
-        if lock and (lock[3] in paths or posixpath.dirname(lock[3]) in paths):
-            words = {"pid": lock[1], "process": lock[2], "path": lock[3], "node": inquiry.node}
-            fact = Phrase("{process} (pid {pid}) still held it on {node} when the files were gathered.", **words)
+    for lock in held_locks(inquiry.incident, inquiry.node) if paths else ():
+        if lock.path in paths or posixpath.dirname(lock.path) in paths:
+            words = {"process": lock.program, "path": lock.path, "node": inquiry.node}
+            fact = Phrase("{process} still held it on {node} when the files were gathered.", **words)
             step = Phrase("On {node}, let {process} finish, or stop it. Do not delete the lock while it runs:", **words)
             yield Fault(
                 CERTAIN if is_proved else LIKELY,
-                lock[3],
+                lock.path,
                 Phrase("{process} holds the lock on {path}", **words),
-                (inquiry.fact(fact, Source(line.file, line.line)),),
-                inquiry.on_node(step, system.PROCESS.fill(pid=lock[1])),
+                (inquiry.fact(fact, lock.source),),
+                inquiry.on_node(step, system.PROCESS.fill(pid=str(lock.pid))),
             )
 
 
