@@ -1,6 +1,7 @@
 """Lists the cluster configuration and the software versions as table rows."""
 
 from collections.abc import Iterable, Iterator
+from itertools import chain
 
 from ha_report.incident.cluster_config.lookups import configurations, properties_of
 from ha_report.incident.incident import Incident
@@ -10,11 +11,20 @@ from reports.text.formatting import operation_text
 
 
 def settings_of(incident: Incident) -> tuple[ConfigurationRow, ...]:
-    """Return each setting with its value from the latest file that has it."""
+    """Return each setting with its value from the latest file that has it, unless a later CIB shows that it was deleted.
+
+    A resource that was deleted as a whole keeps its last settings, since findings may be about it.
+    """
     latest: dict[tuple[str, str | None, str], ConfigurationRow] = {}
+    known: set[str] = set()  # the resources of the later files
+    has_later_cib = False
     for configuration in configurations(incident):
-        for setting in settings_in(configuration):
+        deleted = (resource for resource in configuration.resources if resource.id not in known)
+        for setting in chain(*map(resource_settings, deleted)) if has_later_cib else settings_in(configuration):
             latest.setdefault((setting.kind, setting.subject, setting.name), setting)
+        known.update(resource.id for resource in configuration.resources)
+        if configuration.source_format == "cib" and configuration.properties and configuration.is_whole:
+            has_later_cib = True
     properties = properties_of(incident)  # an earlier file may have one that was deleted since
     current = (setting for setting in latest.values() if setting.kind != "property" or setting.name in properties)
     return tuple(sorted(current, key=table_sort_key))

@@ -1,3 +1,5 @@
+from dataclasses import replace
+
 from ha_report.incident.incident import FileFacts
 from ha_report.incident.model.configuration import Configuration, ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.incident.model.core import Source
@@ -68,3 +70,13 @@ def test_a_property_that_only_an_earlier_cib_has_is_left_out():
         for name in ("maintenance-mode", "stonith-enabled")
     )
     assert [setting.name for setting in settings(earlier, latest)] == ["stonith-enabled"]
+
+
+def test_deleted_settings_and_constraints_are_left_out_but_a_deleted_resource_stays():
+    ban = Constraint("ban", "location", "-INFINITY", "location ban r_ip -inf: node02", ("r_ip",), "node02", at(9))
+    earlier = Configuration("cib", (replace(R_IP, meta={"target-role": "Stopped"}), replace(R_IP, id="r_old")), (ban,))
+    latest = Configuration("cib", (R_IP,), properties={"stonith-enabled": "true"})
+    rows = settings(earlier, latest)
+    assert {row.name for row in rows}.isdisjoint({"target-role", "ban"})
+    assert {row.subject for row in rows} == {"r_ip", "r_old"}
+    assert "ban" in {row.name for row in settings(earlier, replace(latest, is_cut_off=True))}
