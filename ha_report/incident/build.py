@@ -16,6 +16,7 @@ from ha_report.incident.operations.assign_agent_lines import attribute_agent_lin
 from ha_report.incident.operations.execution import recovery_times
 from ha_report.incident.operations.merge_records import failed_operations
 from ha_report.incident.requested_window import empty_window_caveats
+from ha_report.incident.time_tolerances import ONE_GATHERING
 from ha_report.times import microseconds
 
 _SCHEDULERS = {"pengine", "pacemaker-schedulerd"}
@@ -107,9 +108,17 @@ def _snapshot_sort_key(snapshot: Snapshot) -> tuple[bool, int, int, str]:
 
 
 def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
-    """Return the fail counts of the latest snapshot that shows any state."""
+    """Return the fail counts of the latest snapshot that shows any state.
+
+    Unless asked, `pcs status` and crm_mon list failures without their counts; a status gathered with them is used then.
+    """
     candidates = [snapshot for snapshot in snapshots if snapshot.nodes or snapshot.fail_counts]
-    return candidates[-1].fail_counts if candidates else []
+    for snapshot in reversed(candidates):
+        if (candidates[-1].time_us or 0) - (snapshot.time_us or 0) > ONE_GATHERING:
+            break
+        if snapshot.fail_counts or snapshot.format != "crm_mon-text" or not snapshot.operations:
+            return snapshot.fail_counts
+    return []
 
 
 def zone_of(readings: Readings) -> timezone:

@@ -118,7 +118,8 @@ def _paths(incident: Incident, node: str) -> _Rows:
 def _checksums(incident: Incident, node: str) -> _Rows:
     for path, status in statuses_of(incident, node).items():
         if status.checksum and has_fixed_content(path):
-            yield path, Phrase("checksum {digits}", digits=status.checksum[:_CHECKSUM_DIGITS]), status.source
+            digest = status.checksum.rpartition("-")[2]  # without the id of the key, which all nodes share
+            yield path, Phrase("checksum {digits}", digits=digest[:_CHECKSUM_DIGITS]), status.source
 
 
 def _accounts(incident: Incident, node: str) -> _Rows:

@@ -41,7 +41,7 @@ def test_each_difference_has_a_label_and_the_value_on_each_node(tmp_path):
         table = differences_table(differences_of(incident))
     assert table.nodes == ("blue", "red")
     assert [f"{row.label} {row.name}: {row.values[0].text}, {row.values[1].text}" for row in table.rows] == [
-        "content of a file /etc/shop.conf: checksum a-2222, checksum a-1111",
+        "content of a file /etc/shop.conf: checksum 2222, checksum 1111",
         "account shop: uid 901, uid 900",
         "agent systemd:shop: missing, present",
         "kernel setting net.ipv4.ip_nonlocal_bind: 0, 1",
