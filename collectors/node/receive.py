@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from collectors.node import collected_items, stream
+from collectors.node.journal_text import plain_entries
 from collectors.redaction import compressed_files
 from collectors.redaction.hold_until_masked import BlockStore, HeldFile, reader
 from collectors.redaction.mask_file import Redactor
@@ -53,15 +54,15 @@ class LogPieces:
             return
         for block in blocks:
             *entries, self.oldest_entry = _ENTRY_BEGINS.split(self.oldest_entry + block)
-            self._hold(iter([b"".join(reversed(entries))]))
+            self._hold(iter([plain_entries(entries[::-1])]))
             if len(self.oldest_entry) > _MAX_ENTRY_BYTES:
-                self._hold(iter([self.oldest_entry]))
+                self._hold(iter([plain_entries([self.oldest_entry])]))
                 self.oldest_entry = b""
 
     def contents(self, *, is_whole: bool) -> Iterator[bytes]:
         """Yield the log from its start; unless it is whole, without the line or entry that was cut."""
         if is_whole:
-            yield self.oldest_entry
+            yield plain_entries([self.oldest_entry])
         is_cut = not is_whole and not self.is_reversed
         for piece in reversed(self.newest_first):
             for block in piece.take():

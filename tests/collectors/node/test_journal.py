@@ -28,7 +28,8 @@ for count, second in enumerate(seconds):
         sys.stdout.flush()
         time.sleep(600)
     at = time.strftime("%Y-%m-%dT%H:%M:%S+0000", time.gmtime(second))
-    print(at, "node01 corosync[1]:", second, "x" * 960, *(["\\n  and more"] if second % 10 == 0 else []))
+    print(at, "node01 corosync[1]:", second, "x" * 960, "eth0\\r:" if "--all" in options else "blob",
+          *(["\\n  and more"] if second % 10 == 0 else []))
 """
 
 
@@ -90,3 +91,8 @@ def test_of_a_journal_that_hangs_the_newest_entries_come(journal):
     came = entries(lines)
     assert came == list(range(came[0], BEGIN + 9000))
     assert (len(came) > 900, status) == (True, "timed-out")
+
+
+def test_a_message_with_a_carriage_return_comes_as_text(journal):
+    lines, _ = journal(["dash"], 3)
+    assert sum("eth0␍:" in line for line in lines) == 3
