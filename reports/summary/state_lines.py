@@ -13,6 +13,8 @@ from ha_report.incident.facts.lasting_facts import (
     ongoing_facts_of_services,
 )
 from ha_report.incident.facts.model import Fact, FactKind, order_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.final_status import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.history.time_bounds import Bounds
@@ -73,7 +75,7 @@ def state_lines_of(
         needs_no_action = not (has_reminder or state.members.standby)
         text = Phrase("Nothing is down, nothing to do") if needs_no_action else nothing_down_text(state, is_sure=True)
         nothing = StateLine("good", text, None, _running_fact_ids(incident))
-        interrupted = recovered_lines(incident, state, Phrase("Interrupted"))
+        interrupted = recovered_lines(incident, state, Phrase("Interrupted"), with_restarts=True)
         return (nothing, *disabled_lines(incident, state), *interrupted, *as_of_lines(incident, state))
     return (
         *outage_lines(incident, state.outages),
@@ -262,10 +264,12 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
     return text
 
 
-def recovered_lines(incident: Incident, state: ServiceState, label: str) -> Iterator[StateLine]:
+def recovered_lines(
+    incident: Incident, state: ServiceState, label: str, *, with_restarts: bool = False
+) -> Iterator[StateLine]:
     """Yield the services that were down and run again; requested interruptions get a separate line."""
     unplanned: dict[str, list[Interruption]] = {}
-    requested: dict[str, list[Interruption]] = {}
+    requested = _restarts(incident) if with_restarts else {}
     for recovery in state.recoveries:
         for interruption in _interruptions_of(incident, recovery.name):
             is_requested = all(fact.how == "request" for fact in interruption.outages)
@@ -278,6 +282,17 @@ def recovered_lines(incident: Incident, state: ServiceState, label: str) -> Iter
             for fact in interruption.outages
         ):
             yield StateLine("plain", heading, _interruptions_text(incident, by_name), facts)
+
+
+def _restarts(incident: Incident) -> dict[str, list[Interruption]]:
+    """Return the interruptions of resources that ran, were disabled, and ran again once they were enabled."""
+    starts = {(run.resource, run.begin) for run in facts_of(incident, FactKind.RAN)}
+    outages = (
+        fact
+        for fact in facts_of(incident, FactKind.DOWN)
+        if fact.how == DISABLED and fact.node and fact.begin.earliest_us and (fact.resource, fact.end) in starts
+    )
+    return {name: interruptions(facts) for name, facts in grouped(outages, lambda fact: fact.resource or "").items()}
 
 
 def _interruptions_text(incident: Incident, by_name: Mapping[str, Sequence[Interruption]]) -> str:
