@@ -17,7 +17,7 @@ _COMPARED_PROPERTY = lazy_compile(
 )
 _OTHER_PROPERTIES = (
     r"Id|Description|LoadState|LoadError|ActiveState|FragmentPath|Condition(?:Result|Timestamp)|Requi(?:res|site)|BindsTo|PartOf|After"
-    r"|Conflicts|DynamicUser|(?:Working|Root|State|Runtime|Logs|Cache)Directory|PIDFile|EnvironmentFiles?|SyslogIdentifier"
+    r"|SubState|Conflicts|DynamicUser|(?:Working|Root|State|Runtime|Logs|Cache)Directory|PIDFile|EnvironmentFiles?|SyslogIdentifier"
     r"|Exec(?:Condition|StartPre|Start|StartPost|Stop)|(?:Watchdog|RuntimeMax)USec|LimitNOFILESoft|AmbientCapabilities"
 )
 _PROPERTY = lazy_compile(rf"({_COMPARED_PROPERTY.pattern}|{_OTHER_PROPERTIES})=(.*)")

@@ -220,6 +220,13 @@ def stop(incident: Incident, resource: str) -> tuple[Command, ...]:
     )
 
 
+def restart(incident: Incident, resource: str, node: str) -> tuple[Command, ...]:
+    """Return the commands with which the cluster restarts a resource that it shows as running on a node."""
+    if not has_pacemaker(incident, 1, 1, 13):
+        return *stop(incident, resource), *start(incident, resource)
+    return (Command(f"crm_resource --restart --resource {quote(resource)} --node {quote(node)}", "interrupts"),)
+
+
 def _for_shell(incident: Incident, crm: str, pcs: str, crm_resource: str, effect: Effect) -> Command:
     """Return the command for the cluster's shell; if that is not known, for Pacemaker's own tool."""
     possible_shells = shells(incident)

@@ -14,6 +14,7 @@ from ha_report.incident.history.run_intervals import RunInterval, all_run_interv
 from ha_report.incident.history.unobserved_runs import is_observed
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.incident.time_tolerances import PROMPT_START
 from ha_report.times import utc
 
@@ -118,11 +119,20 @@ def _gaps_by_resource(incident: Incident) -> dict[str, list[Downtime]]:
         name: [
             part
             for gap in _gaps_between_runs(incident, name)
-            for part in _split_by_intent(incident, gap, history.disabled_spans.get(name, ()))
+            for part in _split_by_intent(incident, gap, _intended_stops(incident, name))
         ]
         for name in history.periods
         if is_user_service(incident, name)
     }
+
+
+def _intended_stops(incident: Incident, name: str) -> Sequence[Span]:
+    """Return when a resource was disabled or removed, without attempts to restart a unit that had failed to start."""
+    spans = history_of(incident).disabled_spans.get(name, ())
+    for failed in unnoticed_failed_starts(incident).values():
+        if failed.resource == name:
+            spans = [span for span in spans if span.lasts or not failed.covers(span.begin_us)]
+    return spans
 
 
 def _gaps_between_runs(incident: Incident, name: str) -> Iterator[Downtime]:

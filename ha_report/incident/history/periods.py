@@ -43,6 +43,7 @@ from ha_report.incident.history.stop_causes import StopCauses
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.signs_of_life import last_sign_of_life, silent_since
+from ha_report.incident.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
     COLLECTION_DURATION,
@@ -175,6 +176,7 @@ class _PeriodRecorder:
         self._times, self._causes, self._clones = times, causes, multi_node_resources(incident)
         self._status_files = {snapshot.file for snapshot in incident.snapshots}
         self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
+        self._failed_starts = unnoticed_failed_starts(incident)
         self._removed: set[str] = set()
         self._membership: dict[str, Membership] = {}
 
@@ -321,6 +323,9 @@ class _PeriodRecorder:
 
     def _observe(self, observation: Observation) -> None:
         name, node = observation.resource, observation.node
+        failed_start = self._failed_starts.get((name, node))
+        if failed_start and observation.state in RUNNING_STATES and failed_start.covers(observation.time_us):
+            observation = observation._replace(state=State.STOPPED, role=None, cause=PeriodCause.FAILURE)
         if observation.state == State.STOPPED and name in self._removed:
             observation = observation._replace(state=State.NOT_CONFIGURED)
         periods = self.periods.setdefault(name, {}).setdefault(node, [])

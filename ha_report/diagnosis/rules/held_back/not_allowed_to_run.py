@@ -55,6 +55,7 @@ from ha_report.incident.model.core import Evidence, base_name
 from ha_report.incident.nodes.conflicting_memberships import lacks_quorum_by_split
 from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping
+from ha_report.incident.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Depth, Finding, Topic
 from ha_report.incident.wording.phrases import abbreviated_list, listed
@@ -122,6 +123,7 @@ def _stopped_without_failure(incident: Incident) -> list[str]:
     """Return the resources that are known to be down without a failure that explains it, fence devices last."""
     failed = {failure.resource for failure in failures(incident) if not failure.is_probe}
     failed = {name for name in failed if is_blocked_by_lost_quorum(incident) or not is_held_by_setting(incident, name)}
+    failed.update(name for name, _ in unnoticed_failed_starts(incident))
     names = [name for name in stopped_everywhere(incident) if name not in failed and is_down_now(incident, name)]
     unintended = (name for name in names if name not in stopped_as_configured(incident))
     return sorted(unintended, key=lambda name: not is_user_service(incident, name))
