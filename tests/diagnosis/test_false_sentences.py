@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.long, pytest.mark.field]
         ("samples/false-sentences/later-link-of-another-node.log", "up again between 02:00:00", "01:59:50"),
         (
             "whole/crmreport-corosync-restart-not-fenced/in",
-            "was stopped at 15:43:55 while Pacemaker was running, and the fence",
+            "was stopped at 06:43:55 while Pacemaker was running, and the fence",
             "until it is repaired",
         ),
         ("recorded/05/in", "db is banned from node02", "cannot open its link"),
