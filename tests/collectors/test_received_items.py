@@ -31,7 +31,7 @@ def receive(tmp_path):
             receiver.end()
             if written:
                 receiver.write_files(only)
-            gathering.close(receiver, only, written=written)
+            gathering.update_record(receiver, only, written=written)
         return receiver.record
 
     return take
