@@ -110,9 +110,15 @@ def node_lines(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[Stat
         kinds = FactKind.MEMBER, FactKind.FAILED, FactKind.FENCING_REQUESTED
         reasons = (fact for name in unclean for fact in facts_of_node(incident, name, *kinds)[-1:])
         yield StateLine("bad", Phrase("Node to be fenced"), list_text(unclean), ids_of(reasons))
+    splits = facts_at_end(incident, FactKind.SPLIT)
+    on_a_side = [node.name for node in nodes if any(node.name in side for split in splits for side in split.sides)]
+    if separated := [name for name in on_a_side if not ongoing_facts_of_nodes(incident, [name], FactKind.ABSENT)]:
+        yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(separated), ids_of(splits))
     for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
         names = (
-            node.name for node in nodes if node.is_confirmed_down is is_confirmed_down and node.name not in unclean
+            node.name
+            for node in nodes
+            if node.is_confirmed_down is is_confirmed_down and node.name not in (*unclean, *separated)
         )
         if facts := {name: ongoing_facts_of_nodes(incident, [name], FactKind.ABSENT) for name in names}:
             yield _line_with_start_times(incident, "bad", label, facts)
