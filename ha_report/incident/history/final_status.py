@@ -17,6 +17,7 @@ from ha_report.incident.model.core import NodeState, ResourceState, base_name
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
 from ha_report.incident.nodes.partitions import partitions
+from ha_report.incident.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.incident.time_tolerances import ONE_GATHERING
 
 _PING = "ping"  # a host outside the cluster that Heartbeat watches
@@ -96,6 +97,7 @@ def _updated_rows(
     """Yield the rows of a resource: those of the status that still hold, and one for each other node that runs it."""
     last = history_of(incident).last(name)
     kept = [row for row in old_rows if row.runs and _is_unchanged_since(last.get(row.node or ""), since_us)]
+    kept = [row for row in kept if (name, row.node) not in unnoticed_failed_starts(incident)]
     added = [
         old_rows[0]._replace(
             id=name,
