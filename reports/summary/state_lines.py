@@ -113,7 +113,8 @@ def node_lines(incident: Incident, nodes: Sequence[NodeOutage]) -> Iterator[Stat
     splits = facts_at_end(incident, FactKind.SPLIT)
     on_a_side = [node.name for node in nodes if any(node.name in side for split in splits for side in split.sides)]
     if separated := [name for name in on_a_side if not ongoing_facts_of_nodes(incident, [name], FactKind.ABSENT)]:
-        yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(separated), ids_of(splits))
+        on_any_side = sorted({name for split in splits for side in split.sides for name in side})
+        yield StateLine("bad", Phrase("Nodes in separate partitions"), list_text(on_any_side), ids_of(splits))
     for label, is_confirmed_down in ((Phrase("Node down"), True), (Phrase("Node lost"), False)):
         names = (
             node.name

@@ -1,7 +1,7 @@
 """The times and the facts of the state lines."""
 
 from reports.content.build_report import build_report
-from tests.incident.excerpts import lost, result, row, start, status, stop
+from tests.incident.excerpts import lost, result, row, split, start, status, stop
 from tests.incident.facts.fact_references import without_facts
 
 
@@ -62,3 +62,8 @@ def test_a_member_that_is_unclean_is_to_be_fenced_and_not_lost(read):
     nodes = "Node blue: UNCLEAN (online)\nOnline: [ red ]"
     lines = state_lines(read(files={"crm_mon.txt": status(row("web", "FAILED blue"), nodes=nodes)}))
     assert [line for line in lines if line.startswith("Node")] == ["Node to be fenced: blue"]
+
+
+def test_neither_of_two_equal_sides_of_a_split_is_called_lost(read):
+    lines = state_lines(read(start(0), split(100), start(110, node="blue"), start(120, "db")))
+    assert [line for line in lines if line.startswith("Node")] == ["Nodes in separate partitions: blue and red"]
