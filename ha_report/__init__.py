@@ -1,6 +1,6 @@
 """ha-report: says what failed in a Pacemaker cluster, where, why, and what to do about it."""
 
-__version__ = "0.2.0"  # the latest release, for a bare checkout
+__version__ = "0.3.0"  # the latest release, for a bare checkout
 try:
     from ha_report._version import __version__ as _built  # written when a wheel is built, and by an editable install
 except ModuleNotFoundError:
