@@ -17,7 +17,7 @@ from ha_report.errors import UserError
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import Change
 from ha_report.incident.facts.model import Fact
-from ha_report.incident.facts.of_runs import dated_gaps, dated_run_intervals
+from ha_report.incident.facts.of_runs import corrected_downtimes, corrected_run_intervals
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.model import ResourcePeriod
 from ha_report.incident.history.periods import history_of
@@ -102,13 +102,17 @@ class Loaded:
     @cached_property
     def placement(self) -> pd.DataFrame:
         """One row for each time that a resource ran on a node; `to` is NaT if it still ran there at the end."""
-        rows = [(run.resource, run.node, run.role, run.begin, run.end) for run in dated_run_intervals(self.incident)]
+        rows = [
+            (run.resource, run.node, run.role, run.begin, run.end) for run in corrected_run_intervals(self.incident)
+        ]
         return _with_time_columns(pd.DataFrame(rows, columns=["resource", "node", "role", "from", "to"]), "from", "to")
 
     @cached_property
     def downtime(self) -> pd.DataFrame:
         """One row for each time that a resource ran nowhere; `seconds` is NaN if it did not come back."""
-        rows = [(gap.resource, gap.begin, gap.end) for gap in dated_gaps(self.incident, downtime(self.incident))]
+        rows = [
+            (gap.resource, gap.begin, gap.end) for gap in corrected_downtimes(self.incident, downtime(self.incident))
+        ]
         frame = _with_time_columns(pd.DataFrame(rows, columns=["resource", "from", "to"]), "from", "to")
         frame["seconds"] = (frame["to"] - frame["from"]).dt.total_seconds()
         return frame

@@ -60,7 +60,7 @@ VALUE_ON_NEXT_LINE = lazy_compile(
     rb"""["']?[ \t]*\r?\n[ \t]+value:[ \t]*["']?(?P<value>[^\s"']{1,4096})"""
 )  # name: PASSWORD, value: x
 SET_TO = lazy_compile(rb"['\]] to ['\[](?P<value>[^\n]{1,400}?)['\]](?=\s|$)")  # Tomcat: property 'keystorePass' to 'x'
-STATEMENT = lazy_compile(
+VALUE_IN_PROSE = lazy_compile(
     rb"""[ \t](?:is|was|string|set to|changed to)[: \t]{1,8}["'`]?(?P<value>[^\s"'`]{4,400}[^\s"'`,.;:)])"""
 )
 DIRECTIVE = lazy_compile(
@@ -87,7 +87,7 @@ PARAMETER = lazy_compile(
 BEFORE_SECRET = lazy_compile(
     rb"(?:(?:with|using)(?:[ \t]the)?|\buser[ \t]+\S+|(?:set|add)-header|Header[ \t]+(?:always )?(?:set|add)|\bhdr)[ \t]+$"
 )
-QUOTED_AFTER = lazy_compile(rb"(?i)(?:\bby|\buser|\bwith|\{|:)[ \t]+(?:\S+[ \t]+)?$")
+PREFIX_ALLOWING_QUOTED_VALUE = lazy_compile(rb"(?i)(?:\bby|\buser|\bwith|\{|:)[ \t]+(?:\S+[ \t]+)?$")
 
 # ---- values
 
@@ -299,7 +299,7 @@ def _value_in_pair(text: bytes, begin: int, end: int) -> list[ValueSpan]:
 
 def _directive_values(text: bytes, before: bytes, name: bytes, end: int) -> list[ValueSpan]:
     """Return the value of `name value`, as drbd.conf, snmpd.conf, netrc and SQL have it, and of `name is value`."""
-    statement = STATEMENT.match(text, end)
+    statement = VALUE_IN_PROSE.match(text, end)
     if statement and not statement["value"].isalpha():
         return [ValueSpan(*statement.span("value"), is_certain=False)]
     if OWN_LINE.search(before[-80:] if b"\n" in before[-80:] else before) and (rest := REST_OF_LINE.match(text, end)):
@@ -313,7 +313,11 @@ def _directive_values(text: bytes, before: bytes, name: bytes, end: int) -> list
     group = next(quoting for quoting in ("dq", "sq", "bare") if match[quoting] is not None)
     ends_statement = STATEMENT_END.match(text, match.end(group)) is not None
     is_setting = _is_at_line_start(before) or AFTER_LOGIN.search(before) or PARAMETER.search(before)
-    if is_setting or ends_statement or (group != "bare" and (QUOTED_AFTER.search(before) or b"passw" in name.lower())):
+    if (
+        is_setting
+        or ends_statement
+        or (group != "bare" and (PREFIX_ALLOWING_QUOTED_VALUE.search(before) or b"passw" in name.lower()))
+    ):
         return [ValueSpan(*match.span(group), is_certain=group != "bare" or ends_statement)]
     return []
 

@@ -20,7 +20,7 @@ from ha_report.fleet.tables import (
     VersionRow,
 )
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, known_nodes
-from ha_report.incident.facts.of_runs import dated_gaps
+from ha_report.incident.facts.of_runs import corrected_downtimes
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import StackFacts
@@ -111,7 +111,9 @@ def bundle_row(incident: Incident, findings: Sequence[Finding], contents: Bundle
     """Return the row of the bundle itself; the caller fills in `source`."""
     severities = [finding.severity for finding in findings]
     gaps = [
-        (gap.end_us - gap.begin_us) / 1e6 for gap in dated_gaps(incident, downtime(incident)) if gap.end_us is not None
+        (gap.end_us - gap.begin_us) / 1e6
+        for gap in corrected_downtimes(incident, downtime(incident))
+        if gap.end_us is not None
     ]
     return BundleRow(
         bundle=contents.sha256,

@@ -86,7 +86,7 @@ def _read_line(line: PcsLine, reader: _PcsReader) -> bool:
             reader.builder.nodes |= {name: {} for name in line.text.split() if name not in reader.builder.nodes}
             return True
         case "attributes":
-            return _read_attributes(line, reader)
+            return _read_node_attributes(line, reader)
         case _:
             return reader.section == "not kept"
 
@@ -237,7 +237,7 @@ def _old_style_pair(text: str) -> tuple[str, str] | None:
     return (match["name"], match["value"]) if match else None
 
 
-def _read_attributes(line: PcsLine, reader: _PcsReader) -> bool:
+def _read_node_attributes(line: PcsLine, reader: _PcsReader) -> bool:
     """Read `node01: standby=on`."""
     name, _, rest = line.text.partition(":")
     reader.builder.nodes.setdefault(name, {}).update(pairs(rest))

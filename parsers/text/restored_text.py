@@ -57,7 +57,7 @@ _BLOCK = 1 << 18
 
 
 @dataclass(eq=False)
-class OriginalSize:
+class ReadProgress:
     """How much of a file was read."""
 
     bytes: int = 0
@@ -71,7 +71,7 @@ class RestoredText(NamedTuple):
     path: Path
     lines: LineMap  # to the original file
     forms: tuple[str, ...]  # the names of the forms that were undone
-    size: OriginalSize
+    size: ReadProgress
     export: ExportFacts
 
 
@@ -88,7 +88,7 @@ def restore(path: Path, head: bytes, into: Path) -> RestoredText | None:
         return None
     into.mkdir(parents=True)
     text = RestoredText(
-        into / path.name, LineMap(), tuple(form.name for form in forms), OriginalSize(nuls), ExportFacts()
+        into / path.name, LineMap(), tuple(form.name for form in forms), ReadProgress(nuls), ExportFacts()
     )
     try:
         _write(path, encoding, forms, text)
@@ -121,7 +121,7 @@ def forms_of(head: bytes, encoding: str | None, size: int) -> Sequence[Form | Ex
     """Return the forms of a text that begins with `head`, in the order in which they are undone."""
     text = head.decode(encoding or "utf-8", "replace" if encoding else "surrogateescape")
     forms: list[Form | Export] = []
-    candidates = [form for form in FORMS if form.any_size or size <= MAX_PASTE_BYTES]
+    candidates = [form for form in FORMS if form.applies_to_large_files or size <= MAX_PASTE_BYTES]
     while form := next((form for form in candidates if form not in forms and form.detect(text)), None):
         forms.append(form)
         text = joined(_undo_form(form, numbered(text), ExportFacts()))
@@ -148,7 +148,7 @@ def _write(path: Path, encoding: str | None, forms: Sequence[Form | Export], tex
                 text.lines.add(number)
 
 
-def _blocks(file: BufferedIOBase, size: OriginalSize) -> Iterator[bytes]:
+def _blocks(file: BufferedIOBase, size: ReadProgress) -> Iterator[bytes]:
     """Yield the contents of a file, up to its end or damage."""
     try:
         while block := file.read1(_BLOCK):
@@ -158,7 +158,7 @@ def _blocks(file: BufferedIOBase, size: OriginalSize) -> Iterator[bytes]:
         size.damage = str(problem)
 
 
-def _numbered(lines: Iterator[str], size: OriginalSize) -> Iterator[NumberedLine]:
+def _numbered(lines: Iterator[str], size: ReadProgress) -> Iterator[NumberedLine]:
     for text in lines:
         size.lines += 1
         yield size.lines, text

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.limits import notes_on_limits
-from ha_report.incident.facts.of_runs import dated_gaps, dated_run_intervals
+from ha_report.incident.facts.of_runs import corrected_downtimes, corrected_run_intervals
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model.core import NodeState, Source
@@ -59,9 +59,9 @@ def build_report(
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
     report.events, report.placement_answers = event_table_of(incident), answers
     report.placement = tuple(
-        Placement(run.resource, run.node, run.role, run.begin, run.end) for run in dated_run_intervals(incident)
+        Placement(run.resource, run.node, run.role, run.begin, run.end) for run in corrected_run_intervals(incident)
     )
-    report.downtime, report.facts = tuple(dated_gaps(incident, downtime(incident))), all_facts(incident)
+    report.downtime, report.facts = tuple(corrected_downtimes(incident, downtime(incident))), all_facts(incident)
     report.settings, report.changes = settings_of(incident), changes_of(incident)
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
     report.older_failures = older_failures(incident, findings, report.verdict)

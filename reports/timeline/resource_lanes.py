@@ -13,7 +13,7 @@ from operator import attrgetter
 from typing import Any, NamedTuple
 
 from ha_report.incident.cluster_config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
-from ha_report.incident.facts.of_runs import dated_gaps, dated_run_intervals
+from ha_report.incident.facts.of_runs import corrected_downtimes, corrected_run_intervals
 from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods
@@ -52,7 +52,7 @@ class Container(NamedTuple):
 def resource_lanes(incident: Incident, data: LaneData) -> list[Lane]:
     """Return a lane for each resource that ran or failed; members of a group or clone are folded into its lane."""
     runs: dict[str, list[RunInterval]] = defaultdict(list)
-    for run in dated_run_intervals(incident):
+    for run in corrected_run_intervals(incident):
         if run.begin_us <= data.end_us:
             runs[run.resource].append(run)
     members: dict[Container, list[str]] = defaultdict(list)
@@ -260,7 +260,7 @@ def outage_bars(incident: Incident, lines: Lines, end_us: int) -> dict[str, list
             bars[name].append(Bar(instant(begin_us), instant(min(until_us or end_us, end_us)), state, **more))
 
     for name in history_of(incident).periods.keys() - multi_node_resources(incident):
-        for gap in dated_gaps(incident, gaps_of(incident, name)):
+        for gap in corrected_downtimes(incident, gaps_of(incident, name)):
             add(name, gap.begin_us, gap.end_us, gap.kind)
     for first, second in concurrent_runs(incident):
         until_us = min(first.end_us or end_us, second.end_us or end_us)

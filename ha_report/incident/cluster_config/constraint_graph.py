@@ -18,7 +18,7 @@ MOVE_CONSTRAINT_PREFIXES = ("cli-ban-", "cli-prefer-", "cli-standby-")  # of the
 DRBD_CONSTRAINT_PREFIX = "drbd-fence-by-handler"  # of the ids that crm-fence-peer.sh of drbd-utils creates
 MINUS_INFINITY = ("-INFINITY", "-1000000")
 _OPTIONAL_SCORES = ("Optional", "Serialize", "0")
-_STOPS_OR_UNORDERED = lazy_compile(r":(?:stop|demote)\b|\b(?:stop|demote) |(?:^| )[\[(] ")
+_STOP_DEMOTE_OR_UNORDERED_SET = lazy_compile(r":(?:stop|demote)\b|\b(?:stop|demote) |(?:^| )[\[(] ")
 _ROLE = lazy_compile(r"(?i)(?:Master|Promoted|Slave)\b")
 _PROMOTED_ROLE = lazy_compile(r"(?i)role[=:]? ?['\"]?(?:Master|Promoted)")
 _PROMOTES = lazy_compile(r":promote\b|\bpromote (?:resource )?\S+ then")
@@ -84,7 +84,7 @@ def _edges_of(constraint: Constraint) -> Iterator[ConstraintEdge]:
                 kind, first, second, constraint, score == "INFINITY" and not is_resource_set, bool(_ROLE.search(text))
             )
         elif constraint.kind == "order" and not score.startswith("-"):
-            is_mandatory = score not in _OPTIONAL_SCORES and not _STOPS_OR_UNORDERED.search(text)
+            is_mandatory = score not in _OPTIONAL_SCORES and not _STOP_DEMOTE_OR_UNORDERED_SET.search(text)
             yield ConstraintEdge("order", second, first, constraint, is_mandatory, bool(_PROMOTES.search(text)))
             if is_resource_set:  # its members need not be in sequence
                 yield ConstraintEdge("order", first, second, constraint, is_mandatory=False)

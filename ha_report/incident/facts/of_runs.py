@@ -141,9 +141,9 @@ def _end_bounds(
     """Return when a run ended: after it was last known to run, and before it was first known not to."""
     if not following:
         return None
-    earliest_us = _last_known_us(incident, last, following[0])
+    earliest_us = _last_known_running_us(incident, last, following[0])
     for period in following:
-        if absence := _absence_that_began(incident, period):
+        if absence := _node_absence_causing(incident, period):
             is_first = period is following[0]
             halt = absence.halt
             return within(
@@ -157,7 +157,7 @@ def _end_bounds(
     return Bounds(earliest_us, None)
 
 
-def _absence_that_began(incident: Incident, period: ResourcePeriod) -> Absence | None:
+def _node_absence_causing(incident: Incident, period: ResourcePeriod) -> Absence | None:
     """Return the absence of its node with which a period began.  After a failed stop, its cause is still the failure."""
     if period.cause == PeriodCause.LOST_NODE:
         return absence_at(incident, period.node, period.begin_us or 0)
@@ -185,7 +185,7 @@ def _found_stopped_us(following: Sequence[ResourcePeriod]) -> int | None:
     return settled.begin_us if settled and settled.state in INACTIVE_STATES else None
 
 
-def _last_known_us(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> int | None:
+def _last_known_running_us(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> int | None:
     """Return until when a resource certainly ran, judging by what ended its last healthy period."""
     if after.state == State.UNKNOWN or not after.is_exact or after.operation is None:
         return _last_monitored_us(incident, last, last.end_us if after.state == State.UNKNOWN else last.confirmed_us)
@@ -347,7 +347,7 @@ def _unit_exit_sources(incident: Incident) -> set[Source]:
     return {Source(event.file, event.line) for event in events_of(incident, "unit-failed", "unit-stopped")}
 
 
-def dated_run_intervals(incident: Incident) -> list[RunInterval]:
+def corrected_run_intervals(incident: Incident) -> list[RunInterval]:
     """Return the history's run intervals, each with an end that lies within the bounds of its fact."""
     ends = _corrected_ends(incident)
     return [
@@ -356,8 +356,8 @@ def dated_run_intervals(incident: Incident) -> list[RunInterval]:
     ]
 
 
-def dated_gaps(incident: Incident, gaps: Sequence[Downtime]) -> Sequence[Downtime]:
-    """Return the history's downtimes, each beginning where `dated_run_intervals` ends the run before it."""
+def corrected_downtimes(incident: Incident, gaps: Sequence[Downtime]) -> Sequence[Downtime]:
+    """Return the history's downtimes, each beginning where `corrected_run_intervals` ends the run before it."""
     ends = _corrected_ends(incident)
     if not ends:
         return gaps

@@ -17,12 +17,12 @@ def apply_migration_success(cluster: ClusterModel, resource: Resource, node: Nod
     source, target = entry.attrib.get("migrate_source"), entry.attrib.get("migrate_target")
     if source is None or target is None or source.lower() != node.name.lower():
         return
-    source_changed = _has_newer_action(cluster, resource, source, entry)
+    source_has_newer_action = _has_newer_action(cluster, resource, source, entry)
     arrival = _find_history_entry(cluster, resource, target, "migrate_from", source)
-    if arrival is not None and source_changed:
+    if arrival is not None and source_has_newer_action:
         return
-    target_changed = _has_newer_state(cluster, resource, target, entry, arrival)
-    if source_changed and target_changed:
+    target_has_newer_state = _has_newer_state(cluster, resource, target, entry, arrival)
+    if source_has_newer_action and target_has_newer_state:
         return
     rc, status = (
         (_result_code(arrival, "rc-code"), _result_code(arrival, "op-status")) if arrival is not None else (0, -1)
@@ -32,7 +32,13 @@ def apply_migration_success(cluster: ClusterModel, resource: Resource, node: Nod
         return
     resource.role = Role.STARTED
     _apply_incomplete_migration(
-        cluster, resource, source, target, source_changed=source_changed, target_changed=target_changed, status=status
+        cluster,
+        resource,
+        source,
+        target,
+        source_has_newer_action=source_has_newer_action,
+        target_has_newer_state=target_has_newer_state,
+        status=status,
     )
 
 
@@ -42,17 +48,17 @@ def _apply_incomplete_migration(
     source: str,
     target: str,
     *,
-    source_changed: bool,
-    target_changed: bool,
+    source_has_newer_action: bool,
+    target_has_newer_state: bool,
     status: int,
 ) -> None:
     target_node, source_node = cluster.node(target), cluster.node(source)
     is_target_online = target_node is not None and target_node.online
-    is_active_on_target = not target_changed and is_target_online
+    is_active_on_target = not target_has_newer_state and is_target_online
     if status == -1 and is_target_online and _is_unknown_on(cluster, resource, target):
         return  # the target has not been probed yet
     if not is_active_on_target or target_node is None:
-        resource.failed = resource.failed or status != -1 or not source_changed
+        resource.failed = resource.failed or status != -1 or not source_has_newer_action
         return
     add_active(cluster, resource, target_node)
     if status == -1 and source_node is not None and source_node.online:

@@ -40,7 +40,7 @@ class Export(NamedTuple):
     name: str
     detect: Callable[[str], bool]  # whether the beginning of a text has this form
     entries: Callable[[Lines], Iterable[Entry]]
-    any_size: bool = True
+    applies_to_large_files: bool = True
     from_viewer: bool = True  # order and zone are the viewer's, not those in which the lines were written
 
 

@@ -129,8 +129,8 @@ def _is_unix(head: str) -> bool:
 
 
 JOURNAL_FORMS = (
-    Form("journal-json", _is_json, _from_json, any_size=True),
-    Form("journal-export", _is_export, _from_export, any_size=True),
-    Form("journal-verbose", _is_verbose, _from_verbose, any_size=True),
-    Form("journal-short-unix", _is_unix, per_line(_with_iso_time), any_size=True),
+    Form("journal-json", _is_json, _from_json, applies_to_large_files=True),
+    Form("journal-export", _is_export, _from_export, applies_to_large_files=True),
+    Form("journal-verbose", _is_verbose, _from_verbose, applies_to_large_files=True),
+    Form("journal-short-unix", _is_unix, per_line(_with_iso_time), applies_to_large_files=True),
 )

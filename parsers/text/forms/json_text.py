@@ -171,7 +171,12 @@ def _is_output(event: Any) -> bool:
 
 
 JSON_FORMS = (
-    Form("a recording of a terminal", lambda head: _RECORDING.match(head) is not None, _from_recording, any_size=True),
+    Form(
+        "a recording of a terminal",
+        lambda head: _RECORDING.match(head) is not None,
+        _from_recording,
+        applies_to_large_files=True,
+    ),
     Export(
         "JSON of a log viewer",
         lambda head: head.lstrip().startswith("{") and _json_entry(1, head.lstrip().partition("\n")[0]) is not None,

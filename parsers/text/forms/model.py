@@ -13,7 +13,7 @@ class Form(NamedTuple):
     name: str  # for people, as in "saved as NAME"
     detect: Callable[[str], bool]  # whether the beginning of a text has this form
     undo: Callable[[Lines], Iterator[NumberedLine]]
-    any_size: bool = False  # also for files that are too large to be pasted
+    applies_to_large_files: bool = False  # also for files that are too large to be pasted
 
 
 def numbered(text: str) -> Iterator[NumberedLine]:

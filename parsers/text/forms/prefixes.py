@@ -102,7 +102,9 @@ def _without_prefix(lines: Lines) -> Iterator[NumberedLine]:
     return ((number, strip_prefix(text)) for number, text in all_lines) if strip_prefix else all_lines
 
 
-PREFIXED = Form("lines with a prefix", lambda head: _prefix_stripper(head) is not None, _without_prefix, any_size=True)
+PREFIXED = Form(
+    "lines with a prefix", lambda head: _prefix_stripper(head) is not None, _without_prefix, applies_to_large_files=True
+)
 
 
 def _is_indented(head: str) -> bool:

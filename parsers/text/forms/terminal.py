@@ -77,9 +77,11 @@ ESCAPE_SEQUENCES = Form(
     "a terminal's record",
     lambda head: "\x1b" in head or any(spelling in head for spelling in _CSI_SPELLINGS),
     _without_sequences,
-    any_size=True,
+    applies_to_large_files=True,
 )
-BARE_COLOURS = Form("a terminal's record", _has_bare_colours, per_line(_without_bare_colours), any_size=True)
+BARE_COLOURS = Form(
+    "a terminal's record", _has_bare_colours, per_line(_without_bare_colours), applies_to_large_files=True
+)
 MAC_LINE_ENDINGS = Form("text with Mac line endings", _ends_lines_with_returns, _with_returns_as_newlines)
 REDRAWN = Form(
     "a terminal's record",

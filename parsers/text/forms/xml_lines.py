@@ -76,6 +76,6 @@ def _extract_document(lines: Lines) -> Iterator[NumberedLine]:
             return
 
 
-ONE_LINE_XML = Form("XML without line breaks", _lacks_line_breaks, _with_line_breaks, any_size=True)
+ONE_LINE_XML = Form("XML without line breaks", _lacks_line_breaks, _with_line_breaks, applies_to_large_files=True)
 WRAPPED_XML = Form("XML wrapped at a fixed width", lambda head: _wrap_width(head) is not None, _unwrap)
-XML_IN_TEXT = Form("XML embedded in other text", _is_embedded_xml, _extract_document, any_size=True)
+XML_IN_TEXT = Form("XML embedded in other text", _is_embedded_xml, _extract_document, applies_to_large_files=True)

@@ -28,22 +28,22 @@ _FUNDAMENTAL_KINDS = ("no-agent", "unit-masked", "no-account")
 @per_incident
 def spare_faults(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:
     """Return one fault for each object, beginning with those that make the start certain to fail."""
-    configured_faults, inquiry = start_faults(incident, resource, node), inquiry_into(incident, resource, node)
+    faults_at_start, inquiry = start_faults(incident, resource, node), inquiry_into(incident, resource, node)
     if inquiry is None or not runs_elsewhere(inquiry):
-        return configured_faults
+        return faults_at_start
     faults: list[Fault | None] = [*network_faults(inquiry), *system_faults(inquiry)]
     if are_needs_tested(incident, resource, inquiry.peers[0], node):
-        configured_faults = tuple(
-            fault for fault in configured_faults if fault.rc or fault.kind not in _KINDS_DECIDED_BY_TESTS
+        faults_at_start = tuple(
+            fault for fault in faults_at_start if fault.rc or fault.kind not in _KINDS_DECIDED_BY_TESTS
         )
         faults = [*_unmet_need_faults(inquiry), *faults]
     missing_paths = uncertain_if_provided(inquiry, [fault for fault in faults if fault and fault.kind == "no-path"])
     return _without_consequences(
-        (*missing_paths, *(fault for fault in faults if fault and fault.kind != "no-path"), *configured_faults)
+        (*missing_paths, *(fault for fault in faults if fault and fault.kind != "no-path"), *faults_at_start)
     )
 
 
-def need_faults_of_failure(inquiry: Inquiry) -> Iterator[Fault]:
+def unmet_needs_on_failed_node(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the unmet needs on the node of a failure, by comparison with a node on which it has not failed."""
     if not are_needs_tested(inquiry.incident, inquiry.resource, inquiry.peers[0], inquiry.node):
         return

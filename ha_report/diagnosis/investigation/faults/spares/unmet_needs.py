@@ -14,9 +14,9 @@ from ha_report.incident.nodes.node_system import system_of
 def unmet_need_faults(inquiry: Inquiry) -> Iterator[Fault]:
     """Report the needs that the node of a failure does not meet, also if no message points to them."""
     if inquiry.peers and system_of(inquiry.incident, inquiry.node).needs:
-        from ha_report.diagnosis.investigation.faults.spares.all_faults import need_faults_of_failure  # noqa: PLC0415
+        from ha_report.diagnosis.investigation.faults.spares.all_faults import unmet_needs_on_failed_node  # noqa: PLC0415
 
-        yield from need_faults_of_failure(inquiry)
+        yield from unmet_needs_on_failed_node(inquiry)
 
 
 def start_obstacles(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:
