@@ -13,6 +13,7 @@ from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLI
 from ha_report.incident.changes.model import FILE
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import is_complaint
 from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.results.finding import Aspect, Finding, Part
@@ -102,7 +103,10 @@ def _job_error_parts(incident: Incident, trigger: Trigger) -> list[Part]:
     job = trigger.parent or trigger.activity
     for text, source in job.texts[1:] if job.is_job else ():
         if (
-            text != trigger.words and is_complaint(text) and not isinstance(text, Phrase)
+            text != trigger.words
+            and is_complaint(text)
+            and clarity(text) >= Clarity.TROUBLE
+            and not isinstance(text, Phrase)
         ):  # a Phrase describes its script
             sentence = Phrase("In that run, {name} logged: {words}.", name=job.name, words=text)
             return [Part(Aspect.CHANGED, sentence, quotes(incident, [source]))]
