@@ -38,11 +38,11 @@ def compressing(file: BinaryIO, compression: str | None) -> AbstractContextManag
     return cast("AbstractContextManager[BinaryIO]", _WRITERS[compression](file))
 
 
-def pack(dest: Path, archive: Path) -> None:
-    """Write the archive of the bundle `dest`, the manifest first; an incomplete one is removed."""
+def pack(bundle: Path, archive: Path) -> None:
+    """Write the archive of the folder `bundle`, the manifest first; an incomplete one is removed."""
     try:
         with _open_tar(atomic_file(archive), _COMPRESSION_BY_SUFFIX.get(archive.suffix)) as tar:
-            _add_paths(tar, dest.iterdir(), f"{dest.name}/")
+            _add_paths(tar, bundle.iterdir(), f"{bundle.name}/")
     except OSError as error:
         raise write_error(archive, error) from error
 

@@ -90,7 +90,7 @@ class Prober:
 
 
 class OffsetSearch:
-    """Finds where in a log times begin, by bisection; each probe narrows the next searches."""
+    """Finds the byte offset at which a log reaches a time, by bisection; each probe narrows the next searches."""
 
     def __init__(self, prober: Prober, probes: Sequence[Probe], end: int, instant: Callable[[LineTime], int]) -> None:
         self._prober, self._end, self._instant = prober, end, instant

@@ -105,7 +105,7 @@ def highlight_words(text: str, words: tuple[str, ...]) -> Markup:
 
 @lru_cache(maxsize=64)
 def _any_of_pattern(words: tuple[str, ...]) -> re.Pattern[str]:
-    """Return an expression for each of `words`, up to the end of the word in which it ends."""
+    """Return a regex that matches any of `words`, plus any word characters that follow."""
     return re.compile("(" + "|".join(rf"{re.escape(word)}\w*" for word in words) + ")")
 
 

@@ -43,7 +43,7 @@ def links_down_us(incident: Incident, time_us: int) -> int:
 
 
 def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> Suspect | None:
-    """Return the last thing that was done on one of the nodes, shortly before the links went down."""
+    """Return the last package change or disruptive command on one of the nodes, shortly before the links went down."""
     down_us, names = links_down_us(incident, time_us), set(nodes)
     recent = (
         change

@@ -296,7 +296,7 @@ def agent_type(agent: str | None) -> str | None:
 
 
 def known_nodes(incident: Incident) -> list[str]:
-    """Return the names of the cluster's nodes in snapshots, configuration and logs."""
+    """Return the names of the cluster's nodes in snapshots, configuration and logs, except those that corosync.conf lacks."""
     names = [node.name for node in incident.nodes]
     for configuration in _current_configurations(incident):
         names += configuration.nodes

@@ -158,7 +158,7 @@ def _end_bounds(
 
 
 def _node_absence_causing(incident: Incident, period: ResourcePeriod) -> Absence | None:
-    """Return the absence of its node with which a period began.  After a failed stop, its cause is still the failure."""
+    """Return the node absence that began `period`, even if the period's cause is a failed stop."""
     if period.cause == PeriodCause.LOST_NODE:
         return absence_at(incident, period.node, period.begin_us or 0)
     absence = None if period.operation else absence_at(incident, period.node, period.begin_us or 0)
@@ -306,7 +306,7 @@ def _lines_of_starts(incident: Incident, resource: str) -> list[Event]:
 
 @per_incident
 def killed_starts(incident: Incident, resource: str) -> TimeIndex[tuple[ResourcePeriod, Bounds]]:
-    """Return the starts that failed as their unit was killed while it ran, each with the time within which it ran."""
+    """Return the starts that failed because the systemd unit was killed, each with the span from request to kill."""
     starts = []
     by_node = history_of(incident).periods.get(resource, {}) if events_of(incident, "unit-failed") else {}
     for periods in by_node.values():

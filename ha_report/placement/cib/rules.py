@@ -89,7 +89,7 @@ def _comparison_type(element: Element, operation: str, actual: str | None, refer
 
 
 def misleading_type(element: Element, rule_input: RuleInput) -> tuple[str, str] | None:
-    """Return the type by which an expression orders two numerals, and a likelier one that gives the opposite result."""
+    """Return the comparison type that is used and the one probably intended, or None if they give the same result."""
     operation = (element.attrib.get("operation") or "").lower()
     actual = rule_input.node_attributes.get(expand_submatches(element.attrib.get("attribute", ""), rule_input.groups))
     reference = _reference_value(element, rule_input)

@@ -26,7 +26,7 @@ from ha_report.translation import Phrase
 
 
 def node_ban_reasons(placement: SchedulerResult, resource: Resource, node: Node) -> Iterator[Reason]:
-    """Yield what keeps a resource from a node, whatever the other resources do; the most lasting reason first."""
+    """Yield what keeps a resource from a node, including a lack of capacity; the most lasting reason first."""
     cluster = placement.cluster
     yield from _location_reasons(cluster, resource, node)
     yield from _discovery_reasons(cluster, resource, node)

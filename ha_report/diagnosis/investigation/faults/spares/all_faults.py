@@ -27,7 +27,7 @@ _FUNDAMENTAL_KINDS = ("no-agent", "unit-masked", "no-account")
 
 @per_incident
 def spare_faults(incident: Incident, resource: str, node: str) -> tuple[Fault, ...]:
-    """Return one fault for each object, beginning with those that make the start certain to fail."""
+    """Return what would keep a resource from running on a node: one fault for each culprit, the certain ones first."""
     faults_at_start, inquiry = start_faults(incident, resource, node), inquiry_into(incident, resource, node)
     if inquiry is None or not runs_elsewhere(inquiry):
         return faults_at_start
