@@ -206,7 +206,8 @@ def _masked_facts(incident: Incident) -> tuple[WordedFact, ...]:
 def _fact_row(fact: Fact, text: str) -> dict[str, object]:
     bounds = map(utc, (*fact.begin, *(fact.end or (None, None))))
     words = {"kind": fact.kind.value, "detail": fact.detail and str(fact.detail), "text": str(text)}
-    return _as_dict(fact) | dict(zip(_TIME_BOUNDS, bounds, strict=True)) | words | {"lasts": fact.lasts}
+    derived = {"lasts": fact.lasts, "count": fact.occurrences}
+    return _as_dict(fact) | dict(zip(_TIME_BOUNDS, bounds, strict=True)) | words | derived
 
 
 def _period_row(period: ResourcePeriod) -> tuple[object, ...]:
