@@ -79,6 +79,7 @@ AGENT_AFTER_RESULT = 15 * SECOND  # and the fencer may log its output only after
 # Resources
 
 ROUND_TRIP = 3 * SECOND  # too short for a resource to move to a node without a log, and back
+RESTART_PAUSE = 5 * SECOND  # a resource that is enabled this soon after its stop is being restarted
 PROMPT_START = 120 * SECOND  # from enabling a resource to the end of its start
 LONGEST_OPERATION = 3600 * SECOND  # from the request for an operation to its result
 CHANGE_TO_DECISION = 3 * SECOND  # from a change of the configuration to the scheduler's decision

@@ -26,6 +26,13 @@ def test_tables_are_frames_with_times_in_utc(loaded):
     assert str(loaded.placement["from"].dtype) == str(loaded.downtime["to"].dtype) == "datetime64[us, UTC]"
 
 
+def test_the_table_of_facts_has_the_failure_with_its_count_and_bounds(loaded):
+    [failed] = loaded.facts.query("kind == 'failed'").to_dict("records")
+    assert (failed["resource"], failed["node"], failed["count"]) == ("r_ip", "node02", 1)
+    assert failed["begin_earliest"] <= failed["begin_latest"]
+    assert str(loaded.facts["begin_latest"].dtype) == "datetime64[us, UTC]"
+
+
 def test_a_failed_operation_has_its_lines(loaded):
     [failed] = loaded.failed_operations.to_dict("records")
     assert (failed["resource"], failed["operation"], failed["rc"]) == ("r_ip", "start", 1)
@@ -102,3 +109,9 @@ def test_a_notebook_shows_a_summary_of_the_incident(loaded):
     assert shown.startswith("<Incident ")
     assert f"{len(loaded.events)} events" in shown
     assert len(shown) < 200
+
+
+@pytest.mark.field
+def test_the_downtime_of_a_failed_restart_begins_with_its_stop(field):
+    downtime = ha_report.load(*(field / "services/kea-password-rotated/in").iterdir()).downtime
+    assert f"{downtime.set_index('resource').loc['dhcp', 'from']:%T}" == "12:19:15"

@@ -15,7 +15,7 @@ from ha_report.incident.history.unobserved_runs import is_observed
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source, base_name
 from ha_report.incident.nodes.unnoticed_failed_starts import unnoticed_failed_starts
-from ha_report.incident.time_tolerances import PROMPT_START
+from ha_report.incident.time_tolerances import PROMPT_START, RESTART_PAUSE
 from ha_report.times import utc
 
 DOWN, UNSURE = "down", "unsure"
@@ -213,9 +213,11 @@ def _split_by_intent(incident: Incident, gap: Downtime, disabled_spans: Sequence
         since_us = begin_us if has_caused_gap else span.begin_us
         if since_us >= END_OF_TIME - 1:
             break
+        has_failed = span.end_us < end_us and _failed_starts(incident, gap.resource).touches(span.end_us, end_us)
+        if has_failed and since_us <= begin_us and span.end_us - begin_us <= RESTART_PAUSE:
+            continue  # a restart that failed: the outage began with its stop
         if since_us > begin_us:
             yield gap._replace(begin_us=begin_us, end_us=since_us, ended_by=span.source)
-        has_failed = span.end_us < end_us and _failed_starts(incident, gap.resource).touches(span.end_us, end_us)
         has_started_promptly = gap.end_us is not None and end_us - span.end_us <= PROMPT_START and not has_failed
         is_last_part = span.end_us >= end_us or has_started_promptly
         until_us = gap.end_us if is_last_part else span.end_us
