@@ -116,7 +116,7 @@ def test_a_stop_waits_for_a_running_resource_that_is_not_managed(tmp_path):
     [calm] = findings(tmp_path, *UNMANAGED.splitlines())
     [blocked] = findings(tmp_path, *UNMANAGED.splitlines(), waits)
     assert (calm.severity, blocked.severity) == ("warning", "error")
-    assert blocked.title == "node01 cannot finish shutting down: vip is running there and is not managed"
+    assert blocked.title == "node01 cannot finish shutting down: vip is not managed"
     assert "such as fs" in blocked.cause
 
 

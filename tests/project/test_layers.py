@@ -34,7 +34,7 @@ LAYERS = (
 )
 # The same inside the diagnosis; each folder of rules stands by itself.
 DIAGNOSIS = (
-    ("advice", "findings.fact_sentences", "claims.subjects"),
+    ("advice", "findings.fact_sentences", "findings.state_clauses", "claims.subjects"),
     ("rule_definition",),
     ("investigation",),
     ("findings.remedy_from_explanation",),
@@ -195,6 +195,33 @@ def test_rules_leave_times_and_impact_to_the_facts():
 )
 def test_a_rule_with_a_history_of_its_own_is_found(source):
     assert len([*own_history_in(source)]) == 1
+
+
+# A clause that opens with the state of a resource or node.  findings/state_clauses.py has these, backed by facts.
+STATE_CLAUSE = re.compile(
+    r"(?:^|[:;] |but )(?:No instance of \{\w+\} is promoted|\{(?:nodes?|names?|resources?)\} (?:runs? on"
+    r"|(?:is|are) (?:stopped|down|not started|not running|running (?:on|there)|offline|online|in standby|in maintenance)))"
+)
+# No fact says that a service is dead while the cluster shows it as started, or that one instance of a clone is stopped.
+STATES_WITHOUT_A_FACT = {"exited_units.py": 1, "standby_and_maintenance.py": 1, "missing_resources.py": 1}
+
+
+def own_states_in(source):
+    """Return the titles, and parts of titles, that word a state.  Unlike sentences and steps, they end without a mark."""
+    texts = (str(node.value) for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Constant))
+    return [text for text in texts if STATE_CLAUSE.search(text) and not text.endswith((".", ":"))]
+
+
+def test_titles_leave_states_to_the_facts():
+    paths = (ROOT / "ha_report/diagnosis/rules").rglob("*.py")
+    assert Counter(path.name for path in paths for _ in own_states_in(path.read_text())) == STATES_WITHOUT_A_FACT
+
+
+@pytest.mark.parametrize(
+    "title", ["{name} is offline", "Nothing runs: {names} are stopped", "{resource} runs on {node}"]
+)
+def test_a_title_with_a_state_of_its_own_is_found(title):
+    assert own_states_in(f"title = Phrase({title!r})") == [title]
 
 
 def test_tolerances_in_time_stand_in_one_module():

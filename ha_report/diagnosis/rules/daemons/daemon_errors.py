@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from ha_report.diagnosis.findings.fact_sentences import end_parts
 from ha_report.diagnosis.findings.from_explanation import investigate_draft
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.state_clauses import online_clause
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.investigation.deciding_line import concurrent_error
 from ha_report.diagnosis.investigation.network_cards import card_fault
@@ -66,7 +67,11 @@ def _adjust_for_membership(incident: Incident, problem: DaemonProblem, finding: 
     has_stayed = down == DAEMON_DOWN and (member.begin_us or END_OF_TIME) < (first.time_us or 0)
     if has_stayed or finding.severity != "error":
         words = {"program": first.program, "node": problem.node}
-        title = Phrase("{program|A daemon} on {node} reported a problem, but {node} is online", **words)
+        title = Phrase(
+            "{program|A daemon} on {node} reported a problem, but {state}",
+            state=online_clause(incident, member.node),
+            **words,
+        )
         return finding._replace(severity="notice", title=title, cause="", remedy=(), verify=())
     is_back = (member.begin_us or 0) > (problem.last_us or 0)
     return finding._replace(claim=finding.claim._replace(over_us=member.begin_us if is_back else None))

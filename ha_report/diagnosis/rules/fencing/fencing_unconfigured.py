@@ -19,8 +19,9 @@ from ha_report.diagnosis.advice import (
     show_resource,
     turn_on_fencing,
 )
-from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline, ids_of, with_reason
 from ha_report.diagnosis.findings.from_failures import merge_evidence
+from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.fencing.lock_manager import lock_manager_findings
 from ha_report.incident.cluster_config.lookups import (
@@ -55,7 +56,7 @@ from ha_report.incident.nodes.fence_devices import (
 from ha_report.incident.nodes.fencing import Fencing, fencings
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
-from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import describe_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
@@ -256,11 +257,8 @@ def _nothing_starts_finding(incident: Incident, stopped: list[str], proof: tuple
     source = property_source(incident, "fencing-enabled", "stonith-enabled")
     return Finding(
         confidence=LIKELY,
-        title=Phrase.counted(
-            "{resources} is not started: fencing is on, and no fence device is configured",
-            "{resources} are not started: fencing is on, and no fence device is configured",
-            len(stopped),
-            resources=abbreviated_list(stopped),
+        title=with_reason(
+            not_started_clause(incident, stopped), Phrase("fencing is on, and no fence device is configured")
         ),
         cause=Phrase(
             "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is"

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
+from ha_report.diagnosis.findings.state_clauses import offline_clause, standby_clause
 from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding, stop_all_evidence
 from ha_report.incident.cluster_config.lookups import is_user_service, known_nodes, property_source, stack_facts
@@ -212,11 +213,9 @@ def all_standby_findings(incident: Incident, stopped: list[str]) -> Iterator[Fin
     standby = [node.name for node in up]
     offline_nodes = [node.name for node in incident.nodes if node not in up and "offline" in (node.state or "").lower()]
     outside = [node for node in offline_nodes if outside_cluster(incident, node)]
-    why = Phrase.counted("{nodes} is in standby", "{nodes} are in standby", len(standby), nodes=listed(standby))
+    why = standby_clause(incident, standby)
     if offline_nodes:
-        offline = Phrase.counted(
-            "{nodes} is offline", "{nodes} are offline", len(offline_nodes), nodes=listed(offline_nodes)
-        )
+        offline = offline_clause(incident, offline_nodes)
         why = Phrase("{standby} and {offline}", standby=why, offline=offline)
     lines: tuple[Evidence, ...] = tuple(
         line for node in [*standby, *offline_nodes] for line in status_line_of(incident, node)

@@ -12,6 +12,8 @@ from ha_report.diagnosis.advice import (
     show_configuration,
     show_scores,
 )
+from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.state_clauses import not_started_clause, stopped_clause
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, is_held_by_setting, outage_chains
 from ha_report.diagnosis.rule_definition import rule
@@ -58,7 +60,7 @@ from ha_report.incident.nodes.ping_attributes import nodes_without_ping
 from ha_report.incident.nodes.unnoticed_failed_starts import unnoticed_failed_starts
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Depth, Finding, Topic
-from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, POSSIBLE
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
@@ -98,7 +100,7 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
             disabled.append(_disabled_finding(incident, root, setting, dependents))
         else:
             others += [root, *(edge.dependent for edge in dependents)]
-    findings += _merge_notices(disabled)
+    findings += _merge_notices(incident, disabled)
     yield from _intended_stop_findings(incident)
     yield from unmanaged_running_findings(incident)
     yield from missing_replica_findings(incident)
@@ -138,11 +140,9 @@ def _intended_stop_findings(incident: Incident) -> Iterator[Finding]:
         yield Finding(
             severity="notice",
             confidence=CERTAIN,
-            title=Phrase.counted(
-                "{names} is stopped as configured: {why}",
-                "{names} are stopped as configured: {why}",
-                len(names),
-                names=listed(names, 3),
+            title=Phrase(
+                "{state} as configured: {why}",
+                state=stopped_clause(incident, names, listed(names, 3)),
                 why=next(iter(root_clauses([root])), root.text),
             ),
             cause=Phrase("The constraint is {id}.", id=root.element) if root.element else "",
@@ -151,7 +151,7 @@ def _intended_stop_findings(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def _merge_notices(disabled: list[Finding]) -> list[Finding]:
+def _merge_notices(incident: Incident, disabled: list[Finding]) -> list[Finding]:
     """Merge the notices about disabled resources into one, leaving errors separate."""
     notices = [finding for finding in disabled if finding.severity == "notice"]
     if len(notices) <= 1:
@@ -159,7 +159,7 @@ def _merge_notices(disabled: list[Finding]) -> list[Finding]:
     names = tuple(name for finding in notices for name in finding.claim.resources)
     commands = (step for finding in notices for step in finding.remedy[1:])
     combined = notices[0]._replace(
-        title=Phrase("{names} are stopped because target-role is Stopped", names=abbreviated_list(names)),
+        title=Phrase("{state} because target-role is Stopped", state=stopped_clause(incident, names)),
         cause=Phrase("An administrator stopped them; nothing failed."),
         evidence=tuple(line for finding in notices for line in finding.evidence),
         claim=Claim(resources=names),
@@ -196,13 +196,7 @@ def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, edg
     return Finding(
         severity="notice",
         confidence=CERTAIN,
-        title=Phrase.counted(
-            "{names} is stopped because {why}",
-            "{names} are stopped because {why}",
-            len(names),
-            names=abbreviated_list(names),
-            why=setting.why,
-        ),
+        title=Phrase("{state} because {why}", state=stopped_clause(incident, names), why=setting.why),
         cause=Phrase("An administrator stopped it; nothing failed."),
         resource=name,
         evidence=evidence,
@@ -223,13 +217,9 @@ def _unexplained_stop_findings(incident: Incident, stopped: list[str]) -> Iterat
         yield _waiting_for_fencing_finding(incident, stopped, unclean)
         return
     are_all_stopped = {base_name(instance.id) for instance in incident.resources} == set(stopped)
-    summary = (
-        Phrase("Nothing is running: {resources} are stopped", resources=abbreviated_list(stopped))
-        if are_all_stopped and len(stopped) > 1
-        else Phrase.counted(
-            "{resources} is stopped", "{resources} are stopped", len(stopped), resources=abbreviated_list(stopped)
-        )
-    )
+    summary = stopped_clause(incident, stopped)
+    if are_all_stopped and len(stopped) > 1:
+        summary = Phrase("Nothing is running: {state}", state=summary)
     cause, lines = _status_hint(incident, stopped[0])
     yield Finding(
         severity="error" if are_all_stopped else "warning",
@@ -291,7 +281,7 @@ def _no_eligible_node_findings(incident: Incident, name: str) -> Iterator[Findin
     yield Finding(
         severity="warning",
         confidence=LIKELY if related_constraints else POSSIBLE,
-        title=Phrase("{name} is not started: no node is eligible to run it", name=name),
+        title=with_reason(not_started_clause(incident, [name]), Phrase("no node is eligible to run it")),
         cause=Phrase(
             "Nothing failed. These constraints refer to it: {constraints}.",
             constraints=listed(constraint.id or constraint.text for constraint in related_constraints),

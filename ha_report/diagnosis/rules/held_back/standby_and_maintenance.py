@@ -6,7 +6,8 @@ Sources: Pacemaker Explained, on standby, maintenance-mode and is-managed-defaul
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cleanup, node_command, set_property
-from ha_report.diagnosis.findings.fact_sentences import ids_of
+from ha_report.diagnosis.findings.fact_sentences import ids_of, with_reason
+from ha_report.diagnosis.findings.state_clauses import maintenance_clause, not_started_clause, standby_clause
 from ha_report.diagnosis.impact.spare_nodes import active_nodes
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.incident.cluster_config.lookups import FALSE, TRUE, properties_of, property_source
@@ -21,7 +22,7 @@ from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.unmonitored_services import DeadService, dead_services
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
-from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import describe_state
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.times import utc
@@ -38,7 +39,7 @@ def standby_findings(incident: Incident) -> Iterator[Finding]:
 def _standby_finding(incident: Incident, node: str, *, by_failure: bool) -> Finding:
     facts = [fact for fact in facts_of_node(incident, node, FactKind.STANDBY) if fact.lasts]
     statement = describe_state(facts) if facts else None
-    state = statement.text if statement else Phrase("{node} is in standby", node=node)
+    state = statement.text if statement else standby_clause(incident, [node])
     return Finding(
         severity="notice",
         confidence=CERTAIN,
@@ -114,20 +115,12 @@ def maintenance_findings(incident: Incident, stopped: list[str]) -> Iterator[Fin
     source = property_source(incident, "maintenance-mode", "is-managed-default")
     down = stopped if is_cluster_wide or is_unmanaged_by_default else []
     if down:
-        title = Phrase.counted(
-            "{resources} is down and is not being restarted: the whole cluster is in maintenance",
-            "{resources} are down and are not being restarted: the whole cluster is in maintenance",
-            len(down),
-            resources=abbreviated_list(down),
-        )
+        title = with_reason(not_started_clause(incident, down), Phrase("the whole cluster is in maintenance"))
     elif is_cluster_wide or is_unmanaged_by_default:
         title = Phrase("The whole cluster is in maintenance: nothing is started, stopped or recovered there")
     else:
-        title = Phrase.counted(
-            "{nodes} is in maintenance: nothing is started, stopped or recovered there",
-            "{nodes} are in maintenance: nothing is started, stopped or recovered there",
-            len(nodes),
-            nodes=listed(nodes),
+        title = Phrase(
+            "{state}: nothing is started, stopped or recovered there", state=maintenance_clause(incident, nodes)
         )
     yield Finding(
         severity="error" if down else "notice",

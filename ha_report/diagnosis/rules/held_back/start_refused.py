@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 
 from ha_report.diagnosis.advice import watch
+from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.state_clauses import not_started_clause
 from ha_report.incident.cluster_config.lookups import TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.downtime import downtime
@@ -13,7 +15,6 @@ from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CERTAIN, Confidence
 from ha_report.times import utc
-from ha_report.translation import Phrase
 
 LONGEST_HEADLINE = 140
 
@@ -40,7 +41,7 @@ def not_started_finding(
     """Return the finding "vip and app are not started: ..."."""
     return Finding(
         confidence=confidence,
-        title=_headline(names, why),
+        title=_headline(incident, names, why),
         cause=cause,
         resource=names[0],
         claim=Claim(resources=tuple(names), includes_quorum=lacks_quorum),
@@ -52,16 +53,10 @@ def not_started_finding(
     )
 
 
-def _headline(names: Sequence[str], why: str) -> str:
+def _headline(incident: Incident, names: Sequence[str], why: str) -> str:
     """Return the title, with as many of the names as fit."""
     titles = [
-        Phrase.counted(
-            "{resources} is not started: {why}",
-            "{resources} are not started: {why}",
-            len(names),
-            resources=resources,
-            why=why,
-        )
+        with_reason(not_started_clause(incident, names, resources), why)
         for resources in (abbreviated_list(names), listed(names, 3), listed(names, 1))
     ]
     return next((title for title in titles if len(title) <= LONGEST_HEADLINE), min(titles, key=len))

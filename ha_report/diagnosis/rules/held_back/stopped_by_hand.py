@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import manage, start, watch
+from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rules.held_back.start_refused import is_cluster_in_maintenance
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import FALSE, parents_of, resource_of, states_of
@@ -96,7 +97,7 @@ def unmanaged_running_findings(incident: Incident) -> Iterator[Finding]:
     if not states or (len(states) == len([state for state in incident.resources if state.runs]) and not stopping):
         return
     names = list(dict.fromkeys(base_name(state.id) for state in states))
-    nodes = listed(dict.fromkeys(state.node or "" for state in states))
+    nodes = list(dict.fromkeys(state.node or "" for state in states))
     blocked_members = _earlier_in_groups(incident, names)
     waits = Phrase(
         "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster waits forever.",
@@ -106,17 +107,16 @@ def unmanaged_running_findings(incident: Incident) -> Iterator[Finding]:
         severity="error" if stopping else "warning",
         confidence=LIKELY,
         title=Phrase(
-            "{nodes} cannot finish shutting down: {resources} is running there and is not managed",
-            nodes=nodes,
+            "{nodes} cannot finish shutting down: {resources} is not managed",
+            nodes=listed(nodes),
             resources=listed(names),
         )
         if stopping
         else Phrase.counted(
-            "{resources} runs on {nodes} and is not managed: the cluster neither stops nor recovers it",
-            "{resources} run on {nodes} and are not managed: the cluster neither stops nor recovers them",
+            "{state} and is not managed: the cluster neither stops nor recovers it",
+            "{state} and are not managed: the cluster neither stops nor recovers them",
             len(names),
-            resources=listed(names),
-            nodes=nodes,
+            state=running_clause(incident, names, nodes),
         ),
         cause=Phrase.joined(
             [Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."), waits]

@@ -7,6 +7,8 @@ import re
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
+from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.state_clauses import not_started_clause, stopped_clause, unpromoted_clause
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
@@ -61,7 +63,7 @@ def _forbidden_promotion_findings(incident: Incident, stopped: list[str]) -> Ite
             other for other in stopped if _is_colocated_with_promoted(incident, other, instances[0].parent or name)
         ]
         why = next(iter(root_clauses(blocking.roots[:1]) and root_clauses(blocking.roots)), blocking.roots[0].text)
-        title = Phrase("No instance of {clone} is promoted: {why}", clone=name, why=why)
+        title = with_reason(unpromoted_clause(incident, name), why)
         full_title = title + _dependents_suffix(dependents)
         is_intended = blocking.roots[0].kind == "not-to-be-promoted" and not dependents
         yield Finding(
@@ -134,13 +136,11 @@ def _unpromoted_clone_findings(incident: Incident, stopped: list[str]) -> Iterat
             constraint for constraint in constraints(incident, "colocation") if clone_id in constraint.resources
         ]
         title = Phrase(
-            "No instance of {clone} is promoted, although it is running on {nodes}",
-            clone=_clone_label(clone_id, name),
+            "{state}, although it is running on {nodes}",
+            state=unpromoted_clause(incident, name, _clone_label(clone_id, name)),
             nodes=where,
         )
-        stopped_suffix = Phrase.counted(
-            "; {resources} is stopped", "; {resources} are stopped", len(unrelated), resources=listed(unrelated)
-        )
+        stopped_suffix = Phrase("; {state}", state=stopped_clause(incident, unrelated, listed(unrelated)))
         cause = Phrase(
             "The cluster promotes an instance only on a node where it has a promotion score. The"
             " agent sets this score (master-{resource}) once the instance can be promoted. A location constraint"
@@ -249,10 +249,10 @@ def _missing_ticket_findings(incident: Incident, stopped: list[str]) -> Iterator
             severity="warning",  # the other site of a geo cluster has no ticket, either
             confidence=LIKELY,
             title=Phrase.counted(
-                "{resources} is not started: it needs the ticket {ticket}",
-                "{resources} are not started: they need the ticket {ticket}",
+                "{state}: it needs the ticket {ticket}",
+                "{state}: they need the ticket {ticket}",
                 len(names),
-                resources=listed(names),
+                state=not_started_clause(incident, names, listed(names)),
                 ticket=ticket,
             ),
             cause=Phrase(

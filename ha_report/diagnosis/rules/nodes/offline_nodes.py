@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, cluster_daemons, confirm_off, fence_devices_now, fencing_history
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, headline, ids_of
+from ha_report.diagnosis.findings.state_clauses import offline_clause
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.episodes import lasting_absence
@@ -137,7 +138,7 @@ def _offline_finding(incident: Incident, node: NodeState) -> Finding:
     finding = Finding(
         severity="warning",
         confidence=LIKELY if lost else POSSIBLE,
-        title=headline(incident, loss) if lost else Phrase("{name} is offline", name=name),
+        title=headline(incident, loss) if lost else offline_clause(incident, [name]),
         parts=() if stopped or unclean_leaves else (Part(Aspect.OPEN, unknown),),
         claim=Claim(
             depth=depth,

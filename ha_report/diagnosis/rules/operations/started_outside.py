@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import check, reprobe_command, system, watch
+from ha_report.diagnosis.findings.state_clauses import running_clause
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of, states_of
@@ -89,9 +90,8 @@ def _as_blocked_finding(incident: Incident, finding: Finding, resource: str, nod
     """Return the finding about a resource that still runs twice, as the cluster was told not to recover from that."""
     return finding._replace(
         title=Phrase(
-            "{resource} runs on {nodes} at once, and the cluster leaves it that way (multiple-active=block)",
-            resource=resource,
-            nodes=listed(nodes),
+            "{state} at once, and the cluster leaves it that way (multiple-active=block)",
+            state=running_clause(incident, [resource], nodes),
         ),
         cause=Phrase("It was started outside the cluster on {node}.", node=finding.node),
         parts=(

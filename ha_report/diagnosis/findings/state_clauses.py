@@ -1,0 +1,87 @@
+"""Gives a title its clause on the present state of resources or nodes.
+
+A state is asserted only if a fact shows it for each of them at the end of the files.  Otherwise the clause says no more
+than how the cluster lists them, or what it refuses to do.  A `label` is printed in place of the list of names.
+"""
+
+from collections.abc import Sequence
+
+from ha_report.incident.facts.all_facts import facts_of_node
+from ha_report.incident.facts.lasting_facts import ongoing_facts_of_services
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.incident import Incident
+from ha_report.incident.wording.phrases import abbreviated_list, listed
+from ha_report.translation import Phrase
+
+
+def stopped_clause(incident: Incident, names: Sequence[str], label: str | None = None) -> Phrase:
+    """Return "web is stopped"."""
+    label = label or abbreviated_list(names)
+    if not _holds_for_resources(incident, names, FactKind.DOWN):
+        return _listed_as(label, "Stopped")
+    return Phrase.counted("{resources} is stopped", "{resources} are stopped", len(names), resources=label)
+
+
+def not_started_clause(incident: Incident, names: Sequence[str], label: str | None = None) -> Phrase:
+    """Return "web is not started", for resources that the cluster refuses to start."""
+    label = label or abbreviated_list(names)
+    if not _holds_for_resources(incident, names, FactKind.DOWN):
+        return Phrase("{resources} cannot be started", resources=label)
+    return Phrase.counted("{resources} is not started", "{resources} are not started", len(names), resources=label)
+
+
+def unpromoted_clause(incident: Incident, name: str, label: str | None = None) -> Phrase:
+    """Return "No instance of db is promoted"."""
+    if not _holds_for_resources(incident, [name], FactKind.NOT_PROMOTED):
+        return Phrase("No instance of {clone} is shown as promoted", clone=label or name)
+    return Phrase("No instance of {clone} is promoted", clone=label or name)
+
+
+def running_clause(incident: Incident, names: Sequence[str], nodes: Sequence[str]) -> Phrase:
+    """Return "web runs on red"."""
+    hosts = {run.node for run in ongoing_facts_of_services(incident, names, FactKind.RAN)}
+    if not (hosts.issuperset(nodes) and _holds_for_resources(incident, names, FactKind.RAN)):
+        return _listed_as(listed(names), "Started") + Phrase(" on {nodes}", nodes=listed(nodes))
+    words = {"resources": listed(names), "node": listed(nodes)}
+    return Phrase.counted("{resources} runs on {node|a node}", "{resources} run on {node|a node}", len(names), **words)
+
+
+def offline_clause(incident: Incident, nodes: Sequence[str]) -> Phrase:
+    """Return "red is offline"."""
+    if not _holds_for_nodes(incident, nodes, FactKind.ABSENT):
+        return _listed_as(listed(nodes), "offline")
+    return Phrase.counted("{nodes} is offline", "{nodes} are offline", len(nodes), nodes=listed(nodes))
+
+
+def online_clause(incident: Incident, node: str) -> Phrase:
+    """Return "red is online"."""
+    if not _holds_for_nodes(incident, [node], FactKind.MEMBER):
+        return _listed_as(node, "online")
+    return Phrase("{node} is online", node=node)
+
+
+def standby_clause(incident: Incident, nodes: Sequence[str]) -> Phrase:
+    """Return "red is in standby"."""
+    if not _holds_for_nodes(incident, nodes, FactKind.STANDBY):
+        return _listed_as(listed(nodes), "standby")
+    return Phrase.counted("{nodes} is in standby", "{nodes} are in standby", len(nodes), nodes=listed(nodes))
+
+
+def maintenance_clause(incident: Incident, nodes: Sequence[str]) -> Phrase:
+    """Return "red is in maintenance"."""
+    if not _holds_for_nodes(incident, nodes, FactKind.MAINTENANCE):
+        return _listed_as(listed(nodes), "maintenance")
+    return Phrase.counted("{nodes} is in maintenance", "{nodes} are in maintenance", len(nodes), nodes=listed(nodes))
+
+
+def _holds_for_resources(incident: Incident, names: Sequence[str], kind: FactKind) -> bool:
+    return all(ongoing_facts_of_services(incident, [name], kind) for name in names)
+
+
+def _holds_for_nodes(incident: Incident, nodes: Sequence[str], kind: FactKind) -> bool:
+    return all(any(fact.lasts for fact in facts_of_node(incident, node, kind)) for node in nodes)
+
+
+def _listed_as(names: str, state: str) -> Phrase:
+    """Quote Pacemaker's word for a state, which is not translated."""
+    return Phrase('{names} last had the status "{state}"', names=names, state=state)

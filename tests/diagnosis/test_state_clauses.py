@@ -1,0 +1,41 @@
+"""A title asserts a state only if a fact shows it."""
+
+import pytest
+
+from ha_report.diagnosis.findings import state_clauses
+from tests.support.incidents import incident_of
+
+STATUS = """\
+Cluster Summary:
+  * Current DC: red (version 2.1.9) - partition with quorum
+  * Last updated: Mon May  4 10:00:00 2026
+Node List:
+  * Node green: standby
+  * Node white: maintenance
+  * Online: [ red ]
+  * OFFLINE: [ blue ]
+Full List of Resources:
+  * web	(ocf:heartbeat:apache):	 Stopped
+"""
+
+
+@pytest.mark.parametrize(
+    ("clause", "name", "with_fact", "without_fact"),
+    [
+        (state_clauses.stopped_clause, "web", "web is stopped", 'web and other last had the status "Stopped"'),
+        (state_clauses.not_started_clause, "web", "web is not started", "web and other cannot be started"),
+        (state_clauses.offline_clause, "blue", "blue is offline", 'blue and other last had the status "offline"'),
+        (state_clauses.standby_clause, "green", "green is in standby", 'green and other last had the status "standby"'),
+        (
+            state_clauses.maintenance_clause,
+            "white",
+            "white is in maintenance",
+            'white and other last had the status "maintenance"',
+        ),
+    ],
+)
+def test_a_state_needs_a_fact_for_each_name(tmp_path, clause, name, with_fact, without_fact):
+    (tmp_path / "status.txt").write_text(STATUS)
+    with incident_of(tmp_path) as incident:
+        assert clause(incident, [name]) == with_fact
+        assert clause(incident, [name, "other"]) == without_fact
