@@ -5,8 +5,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from operator import itemgetter
 from typing import NamedTuple
 
+from ha_report.incident.facts.lasting_facts import ongoing_facts_of_nodes
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.history.last_state import current_away_periods, is_node_up
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import FailCount, NodeState, ResourceState, base_name
+from ha_report.incident.model.core import ACTIVE_NODE_STATES, FailCount, NodeState, ResourceState, base_name
 from ha_report.incident.time_tolerances import ONE_GATHERING
 from ha_report.numerals import natural_sort_key
 from reports.summary.summary_data import FailureGroup
@@ -46,7 +49,8 @@ def node_names(incident: Incident) -> list[str]:
 
 def node_cards(incident: Incident, failure_groups: Sequence[FailureGroup]) -> tuple[NodeCard, ...]:
     """Return a card for each node."""
-    node_states, status_files = {node.name: node for node in incident.nodes}, last_status_files(incident)
+    node_states = {node.name: _with_final_state(incident, node) for node in incident.nodes}
+    status_files = last_status_files(incident)
 
     def card(name: str) -> NodeCard:
         failures = tuple(group for group in failure_groups if group.first.node == name)
@@ -61,6 +65,18 @@ def node_cards(incident: Incident, failure_groups: Sequence[FailureGroup]) -> tu
         )
 
     return tuple(map(card, node_names(incident)))
+
+
+def _with_final_state(incident: Incident, node: NodeState) -> NodeState:
+    """Return a node as the state lines count it: it may have joined or left while the files were gathered."""
+    state, is_up = (node.state or "").lower(), is_node_up(incident, node.name)
+    is_away = bool(current_away_periods(incident, node.name))
+    if "offline" in state and is_up and not is_away:
+        modes = ongoing_facts_of_nodes(incident, [node.name], FactKind.STANDBY, FactKind.MAINTENANCE)
+        return node._replace(state=modes[-1].kind.value if modes else "online")
+    if state.startswith(ACTIVE_NODE_STATES) and is_up is False and is_away:
+        return node._replace(state="offline", roles=tuple(role for role in node.roles if role != "DC"))
+    return node
 
 
 def last_status_files(incident: Incident) -> frozenset[str]:

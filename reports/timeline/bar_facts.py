@@ -1,12 +1,14 @@
 """Links each bar of the timeline to the facts that it shows."""
 
 from collections.abc import Sequence
+from functools import partial
 
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.incident.facts.all_facts import facts_of, facts_of_node, facts_of_resource
 from ha_report.incident.facts.interruptions import interruptions
 from ha_report.incident.facts.model import Fact, FactKind
-from ha_report.incident.incident import Incident
+from ha_report.incident.history.run_intervals import RunInterval, run_intervals_of
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.times import microseconds
 from reports.content.report_data import Bar, Lane
 
@@ -14,7 +16,8 @@ _KINDS_BY_STATE: dict[str, tuple[FactKind, ...]] = {
     **dict.fromkeys(("down", "unsure", "disabled", "removed"), (FactKind.DOWN, FactKind.UNSEEN)),
     **dict.fromkeys(("started", "unpromoted", "part", "apart", "clone"), (FactKind.RAN,)),
     **dict.fromkeys(("promoted", "promoted-twice"), (FactKind.PROMOTED,)),
-    **dict.fromkeys(("lost", "fenced", "cut-off", "shutdown", "booted", "offline", "unclean"), (FactKind.ABSENT,)),
+    **dict.fromkeys(("lost", "fenced", "shutdown", "booted", "offline", "unclean"), (FactKind.ABSENT,)),
+    "cut-off": (FactKind.ABSENT, FactKind.MEMBER),  # of two equal sides, neither is absent
     "twice": (FactKind.RAN_TWICE,),
     "online": (FactKind.MEMBER,),
     "standby": (FactKind.STANDBY,),
@@ -27,7 +30,8 @@ def with_facts(incident: Incident, lane: Lane, *, only_outages: bool) -> Lane:
     """Return a lane with fact ids on its bars; "possibly running", log gaps and merged bars get none."""
     states = {bar.state for bar in lane.bars}.intersection(["down"] if only_outages else _KINDS_BY_STATE)
     indexes = {
-        state: TimeIndex(_facts_of_lane(incident, lane, _KINDS_BY_STATE[state]), _drawn_span) for state in states
+        state: TimeIndex(_facts_of_lane(incident, lane, _KINDS_BY_STATE[state]), partial(_drawn_span, incident))
+        for state in states
     }
     return lane._replace(
         bars=tuple(_bar_with_facts(bar, indexes[bar.state]) if bar.state in states else bar for bar in lane.bars),
@@ -44,17 +48,28 @@ def _facts_of_lane(incident: Incident, lane: Lane, kinds: tuple[FactKind, ...]) 
     return [fact for name in names for fact in facts_of_resource(incident, name, *kinds)]
 
 
-def _drawn_span(fact: Fact) -> tuple[int, int]:
+def _drawn_span(incident: Incident, fact: Fact) -> tuple[int, int]:
     """Return the widest time span of a fact; if its earliest start is unknown, use the latest, to exclude earlier bars."""
     if fact.kind is FactKind.DOWN and fact.lasts:  # if its start is unknown, no earlier run is known either
         return fact.span
     begin_us = fact.begin.earliest_us or fact.begin.latest_us or 0
-    return begin_us, (fact.end and fact.end.time_us) or END_OF_TIME
+    end_us = (fact.end and fact.end.time_us) or END_OF_TIME
+    if fact.kind is FactKind.RAN and fact.resource and fact.end and fact.end.latest_us is None:
+        runs = _run_index(incident, fact.resource).overlapping(end_us, end_us)  # drawn beyond their last proof
+        end_us = max((run.end_us or END_OF_TIME for run in runs if run.node == fact.node), default=end_us)
+    return begin_us, end_us
+
+
+@per_incident
+def _run_index(incident: Incident, resource: str) -> TimeIndex[RunInterval]:
+    return TimeIndex(run_intervals_of(incident, resource), lambda run: (run.begin_us, run.end_us or END_OF_TIME))
 
 
 def _bar_with_facts(bar: Bar, index: TimeIndex[Fact]) -> Bar:
     begin_us, end_us = microseconds(bar.begin), microseconds(bar.end)
     near = index.overlapping(begin_us + 1, end_us - 1) or index.overlapping(begin_us, end_us)
+    if bar.state == "unclean" and begin_us < end_us:  # a node is unclean before it first joins, too
+        near = [fact for fact in near if fact.span[0] < end_us]
     on_node = [fact for fact in near if bar.node is None or fact.node in (None, bar.node)]
     facts = [fact for fact in on_node if (fact.time_us or 0) < end_us] or on_node
     if bar.state == "down" and all(fact.kind is FactKind.UNSEEN for fact in facts):

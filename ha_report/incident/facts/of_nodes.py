@@ -7,6 +7,7 @@ from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, lo
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.incident.facts.of_failures import failures_with_on_fail
 from ha_report.incident.history.absences import Absence, Onset, absence_at, absences, absences_of, is_view_of_minority
+from ha_report.incident.history.away_periods import is_shown_online
 from ha_report.incident.history.dc_and_modes import dc_times
 from ha_report.incident.history.mode_switches import (
     changes_of_setting,
@@ -99,9 +100,12 @@ def _membership_facts(incident: Incident, node: str) -> Iterator[Fact]:
     doubtful = {period for period, absence in absence_by_period.items() if is_view_of_minority(incident, absence)}
     current: Fact | None = None
     for before, period in zip([None, *periods], periods, strict=False):
+        is_unclean_member = (
+            period is periods[-1] and period.state == Membership.UNCLEAN and is_shown_online(incident, node)
+        )
         if (
             current is None
-            and period.state in (Membership.ONLINE, Membership.CUT_OFF)
+            and (period.state in (Membership.ONLINE, Membership.CUT_OFF) or is_unclean_member)
             and period not in absence_by_period
         ):
             rejoin = absence_by_period[before].end if before in absence_by_period and before else None

@@ -40,7 +40,13 @@ def _is_member(incident: Incident, period: NodePeriod) -> bool:
     if period.state != Membership.CUT_OFF:
         return period.state == Membership.ONLINE
     splits = _partition_index(incident).overlapping(period.begin_us or 0, period.end_us or END_OF_TIME)
-    return not any(period.node in partition.cut_off for partition in splits)
+    return not any(period.node in _absent_nodes(partition) for partition in splits)
+
+
+def _absent_nodes(partition: Partition) -> tuple[str, ...]:
+    """Return the nodes that were cut off.  A log without host names shows no sides, only the one node that it lost."""
+    lost = {departure.node for departure in partition.departures}
+    return tuple(lost) if len(lost) == 1 and not partition.sides else partition.cut_off
 
 
 def _begins_absence(incident: Incident, periods: Sequence[NodePeriod], index: int) -> bool:
@@ -52,13 +58,14 @@ def _begins_absence(incident: Incident, periods: Sequence[NodePeriod], index: in
             and period.source in _cluster_layer_starts(incident)
         )
     if period.state == Membership.UNCLEAN:  # a member is unclean, too, while it waits to be fenced
-        return index == len(periods) - 1 and not _is_shown_online(incident, period.node)
+        return index == len(periods) - 1 and not is_shown_online(incident, period.node)
     if period.state == Membership.BOOTED and index == 0:  # the logs begin with a boot
         return all(later.state != Membership.ONLINE for later in periods)
     return period.state not in _INCONCLUSIVE_STATES
 
 
-def _is_shown_online(incident: Incident, node: str) -> bool:
+def is_shown_online(incident: Incident, node: str) -> bool:
+    """Say whether the last status lists a node as "UNCLEAN (online)": a member that is to be fenced."""
     return any(row.name == node and "(online)" in (row.state or "") for row in incident.nodes)
 
 
