@@ -19,7 +19,7 @@ OPTIONS = ROOT / "tests/data/pacemaker_options.txt"
 INSTALLED = "2.1.5"
 NO_COMMANDS = {
     "has_pacemaker",
-    "is_1_0",
+    "is_pacemaker_1_0",
     "is_command",
     "lines_of",
     "pacemaker_version",

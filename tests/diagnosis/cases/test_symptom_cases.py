@@ -72,9 +72,9 @@ def sentences(row):
 def test_the_words_of_an_agent_that_nothing_names_prove_nothing():
     """Several agents say this; and what but one says another one, unknown here, may say as well."""
     program = symptom_in_messages(None, ["Setup problem: couldn't find command: tomcat"])
-    assert (program.symptom.id, program.proof) == ("agent-no-program", "likely")
+    assert (program.symptom.id, program.confidence) == ("agent-no-program", "likely")
     device = symptom_in_messages(None, ["Couldn't find device [/dev/sdb1]. Expected /dev/??? to exist"])
-    assert (device.symptom.id, device.proof) == ("filesystem-no-device", "likely")
+    assert (device.symptom.id, device.confidence) == ("filesystem-no-device", "likely")
 
 
 SHELL_ERRORS = (

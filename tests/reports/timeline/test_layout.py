@@ -68,7 +68,7 @@ def failed(at, node="node01", times=1):
 
 def test_a_mark_with_a_number_has_room_for_it_before_the_next():
     assert [shown.occurrences for shown in shown_marks([failed(10), failed(11.2)])] == [1, 1]
-    assert [shown.occurrences for shown in shown_marks([failed(10, occurrences=12), failed(11.2)])] == [13, 0]
+    assert [shown.occurrences for shown in shown_marks([failed(10, times=12), failed(11.2)])] == [13, 0]
 
 
 def test_a_graver_mark_draws_in_those_that_it_would_cover():

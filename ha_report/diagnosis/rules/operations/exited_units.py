@@ -55,6 +55,9 @@ def _cause_sentences(incident: Incident, failed: UnnoticedFailedStart) -> Iterat
 def _remedy(incident: Incident, failed: UnnoticedFailedStart) -> tuple[str, ...]:
     return (
         Phrase("On {node}, correct the error that {unit} logged when it started.", node=failed.node, unit=failed.unit),
-        Phrase("Then restart {resource}. A clean-up does not start it:", resource=failed.resource),
+        Phrase(
+            "Then restart {resource}, as a clean-up does not start it. This interrupts whatever depends on it:",
+            resource=failed.resource,
+        ),
         *restart(incident, failed.resource, failed.node),
     )
