@@ -199,8 +199,8 @@ def test_a_rule_with_a_history_of_its_own_is_found(source):
 
 # A clause that opens with the state of a resource or node.  findings/state_clauses.py has these, backed by facts.
 STATE_CLAUSE = re.compile(
-    r"(?:^|[:;] |but )(?:No instance of \{\w+\} is promoted|\{(?:nodes?|names?|resources?)\} (?:runs? on"
-    r"|(?:is|are) (?:stopped|down|not started|not running|running (?:on|there)|offline|online|in standby|in maintenance)))"
+    r"(?:^|[:;] |but )(?:No instance of \{\w+\} is promoted|\{(?:nodes?|names?|resources?)\} (?:runs? on|has no quorum"
+    r"|(?:is|are) (?:stopped|down|not started|not running|running (?:on|there|as)|up but|offline|online|in standby|in maintenance)))"
 )
 # No fact says that a service is dead while the cluster shows it as started, or that one instance of a clone is stopped.
 STATES_WITHOUT_A_FACT = {"exited_units.py": 1, "standby_and_maintenance.py": 1, "missing_resources.py": 1}

@@ -7,7 +7,7 @@ than how the cluster lists them, or what it refuses to do.  A `label` is printed
 from collections.abc import Sequence
 
 from ha_report.incident.facts.all_facts import facts_of_node
-from ha_report.incident.facts.lasting_facts import ongoing_facts_of_services
+from ha_report.incident.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
 from ha_report.incident.wording.phrases import abbreviated_list, listed
@@ -72,6 +72,35 @@ def maintenance_clause(incident: Incident, nodes: Sequence[str]) -> Phrase:
     if not _holds_for_nodes(incident, nodes, FactKind.MAINTENANCE):
         return _listed_as(listed(nodes), "maintenance")
     return Phrase.counted("{nodes} is in maintenance", "{nodes} are in maintenance", len(nodes), nodes=listed(nodes))
+
+
+def outside_clause(incident: Incident, node: str) -> Phrase:
+    """Return "red is up but outside the cluster", for a machine that is known to run."""
+    if not _holds_for_nodes(incident, [node], FactKind.ABSENT):
+        return Phrase("{node} is up, but nothing shows it in the cluster", node=node)
+    return Phrase("{node} is up but outside the cluster", node=node)
+
+
+def split_clause(incident: Incident, nodes: Sequence[str]) -> Phrase:
+    """Return "red and blue are running as separate clusters"."""
+    if not facts_at_end(incident, FactKind.SPLIT):
+        return Phrase("{nodes} last reported separate clusters", nodes=listed(nodes))
+    return Phrase("{nodes} are running as separate clusters", nodes=listed(nodes))
+
+
+def no_quorum_clause(incident: Incident, node: str) -> Phrase:
+    """Return "red has no quorum"."""
+    if not any(node in (fact.node, *fact.others) for fact in facts_at_end(incident, FactKind.NO_QUORUM)):
+        return Phrase("{node} last reported no quorum", node=node)
+    return Phrase("{node} has no quorum", node=node)
+
+
+def despite_running(incident: Incident, state: Phrase, name: str) -> Phrase:
+    """Append "although it is running on red" to the state of a resource, if it is known to run."""
+    nodes = [run.node for run in ongoing_facts_of_services(incident, [name], FactKind.RAN) if run.node]
+    if not nodes:
+        return state
+    return Phrase("{state}, although it is running on {nodes}", state=state, nodes=listed(sorted(set(nodes))))
 
 
 def _holds_for_resources(incident: Incident, names: Sequence[str], kind: FactKind) -> bool:

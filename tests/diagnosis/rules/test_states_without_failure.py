@@ -37,7 +37,7 @@ def test_what_waits_for_a_resource_that_was_stopped_by_hand_is_down_for_it(tmp_p
     configuration = PRIMITIVES.format(db=" meta target-role=Stopped") + "order first Mandatory: db web\n"
     shown = status(resources=WEB.format("Stopped") + DB.format("Stopped"))
     first = findings(tmp_path, crm=configuration, status=shown)[0]
-    assert (first.severity, first.title) == ("error", "web is not started: db, which must run first, is stopped")
+    assert (first.severity, first.title) == ("error", "web is not started: db, which must run first, is disabled")
 
 
 def test_a_resource_that_was_stopped_by_hand_and_that_nothing_waits_for_is_no_error(tmp_path):

@@ -8,7 +8,8 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import LINKS, QUORUM, node_command, set_property, start_cluster, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin
-from ha_report.diagnosis.findings.state_clauses import offline_clause, standby_clause
+from ha_report.diagnosis.findings.fact_sentences import with_reason
+from ha_report.diagnosis.findings.state_clauses import no_quorum_clause, offline_clause, standby_clause
 from ha_report.diagnosis.reason_chain.origins import missing_vote_reasons
 from ha_report.diagnosis.rules.held_back.start_refused import not_started_finding, stop_all_evidence
 from ha_report.incident.cluster_config.lookups import is_user_service, known_nodes, property_source, stack_facts
@@ -130,7 +131,7 @@ def no_quorum_findings(incident: Incident, stopped: list[str], failed: list[str]
             Phrase.joined(_missing_vote_sentences(offline, votes)),
             tuple(_steps_to_regain_quorum(incident, offline, votes)),
         )
-        why, device = _no_quorum_clause(incident), _quorum_device_reasons(incident)
+        why, device = _missing_votes_clause(incident), _quorum_device_reasons(incident)
         cause = Phrase.joined([cause, *(link.text + "." for link in device)])
         remedy += next((link.steps for link in reversed(device) if link.steps), ())
         lines += quotes(incident, [Source(link.file, link.line) for link in device if link.file and link.line])
@@ -158,7 +159,7 @@ def no_quorum_findings(incident: Incident, stopped: list[str], failed: list[str]
         )
 
 
-def _no_quorum_clause(incident: Incident) -> Phrase:
+def _missing_votes_clause(incident: Incident) -> Phrase:
     voters = [reason.node or Phrase("the quorum device") for reason in missing_vote_reasons(incident)]
     if not 0 < len(voters) <= _MAX_VOTERS:
         return Phrase("this partition has no quorum")
@@ -304,7 +305,9 @@ def _waiting_node_findings(incident: Incident) -> Iterator[Finding]:
     for node, event in last.items():
         yield Finding(
             confidence=CAUSE_UNKNOWN,
-            title=Phrase("{node} has no quorum: it is waiting until it has seen all nodes of the cluster", node=node),
+            title=with_reason(
+                no_quorum_clause(incident, node), Phrase("it is waiting until it has seen all nodes of the cluster")
+            ),
             cause=Phrase(
                 "corosync has {votes} of {expected} votes there. At startup it waits until it has seen all nodes once"
                 " (wait_for_all, which two_node: 1 turns on), and the cluster starts nothing. These files do not show"

@@ -179,7 +179,7 @@ def _disabled_finding(incident: Incident, name: str, setting: ManualSetting, edg
         for constraint, dependent in constraints:
             words = {"constraint": constraint.id or constraint.text, "resource": dependent}
             sentences.append(Phrase("The constraint {constraint} keeps {resource} from starting without it.", **words))
-        why, cause = Phrase("{name}, which must run first, is stopped", name=name), Phrase.joined(sentences)
+        why, cause = Phrase("{name}, which must run first, is disabled", name=name), Phrase.joined(sentences)
         evidence += quotes(incident, [constraint.source for constraint, _ in constraints])
         return not_started_finding(
             incident, [edge.dependent for edge in dependents], why, cause, evidence, setting.remedy

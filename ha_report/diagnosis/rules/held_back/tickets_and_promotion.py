@@ -8,7 +8,12 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import SHOW_TICKETS, grant_ticket, show_scores, watch_attributes
 from ha_report.diagnosis.findings.fact_sentences import with_reason
-from ha_report.diagnosis.findings.state_clauses import not_started_clause, stopped_clause, unpromoted_clause
+from ha_report.diagnosis.findings.state_clauses import (
+    despite_running,
+    not_started_clause,
+    stopped_clause,
+    unpromoted_clause,
+)
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
 from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
@@ -125,7 +130,6 @@ def _unpromoted_clone_findings(incident: Incident, stopped: list[str]) -> Iterat
             continue
         dependents = [other for other in stopped if _is_colocated_with_promoted(incident, other, clone_id)]
         unrelated = stopped if not dependents and next(configurations(incident), None) is None else []
-        where = listed(instance.node for instance in instances if instance.node)
         locations = constraints_on(incident, name, "location")
         bans = [
             constraint
@@ -135,11 +139,7 @@ def _unpromoted_clone_findings(incident: Incident, stopped: list[str]) -> Iterat
         colocations = [
             constraint for constraint in constraints(incident, "colocation") if clone_id in constraint.resources
         ]
-        title = Phrase(
-            "{state}, although it is running on {nodes}",
-            state=unpromoted_clause(incident, name, _clone_label(clone_id, name)),
-            nodes=where,
-        )
+        title = despite_running(incident, unpromoted_clause(incident, name, _clone_label(clone_id, name)), name)
         stopped_suffix = Phrase("; {state}", state=stopped_clause(incident, unrelated, listed(unrelated)))
         cause = Phrase(
             "The cluster promotes an instance only on a node where it has a promotion score. The"

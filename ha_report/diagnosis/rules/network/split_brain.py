@@ -19,7 +19,8 @@ from ha_report.diagnosis.advice import (
 )
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice
 from ha_report.diagnosis.advice.tools_and_versions import is_heartbeat
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
+from ha_report.diagnosis.findings.state_clauses import split_clause
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
@@ -204,10 +205,9 @@ def _steps_to_find_fault(incident: Incident) -> Iterator[str]:
 
 def separate_clusters_finding(incident: Incident, separated: SeparatedNodes) -> Finding:
     """Return the finding that the nodes run as separate clusters, with the reason if it is known."""
-    nodes = listed(separated.nodes)
     stopped = stopped_everywhere(incident) if lacks_quorum_by_split(incident) else []
     down = [name for name in stopped if is_user_service(incident, name) and is_down_now(incident, name)]
-    title = Phrase("{nodes} are running as separate clusters: {why}", nodes=nodes, why=_separation_clause(separated))
+    title = with_reason(split_clause(incident, separated.nodes), _separation_clause(separated))
     states = [
         *facts_of(incident, FactKind.NO_QUORUM),
         *(fact for name in down for fact in facts_of_resource(incident, name, FactKind.DOWN)),

@@ -5,9 +5,10 @@ from functools import partial
 
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin, unexplained_reset_steps
-from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of
+from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
 from ha_report.diagnosis.findings.from_explanation import investigate_draft
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.state_clauses import outside_clause
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.shutdown_sentences import (
@@ -171,7 +172,7 @@ def _not_rejoined_finding(incident: Incident, node: str, outside: NodeOutsideClu
     return Finding(
         severity="error" if outside.disabled and down_resources(incident) else "warning",
         confidence=confidence,
-        title=Phrase("{node} is up but outside the cluster: {why}", node=node, why=why),
+        title=with_reason(outside_clause(incident, node), why),
         parts=(
             *(_boot_context_parts(incident, boot, request) if boot else ()),
             *(() if outside.disabled else [Part(Aspect.OPEN, unknown)]),
