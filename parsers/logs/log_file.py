@@ -191,9 +191,10 @@ class _CandidateReader:
         if message is not None:
             failed = message.groups is not None and self._add_record(message, message.groups, moment)
             if self.context is not None:
-                self.context.note(
-                    candidate.number, candidate.begin, _FAILURE_CONTEXT_LINES if failed else CONTEXT_LINES
-                )
+                # If a start or stop fails, the diagnosis also reads the lines around its request.
+                is_request = event.kind == "operation-requested" and event.operation in ("start", "stop")
+                lines = _FAILURE_CONTEXT_LINES if failed or is_request else CONTEXT_LINES
+                self.context.note(candidate.number, candidate.begin, lines)
 
     def _read_line(
         self, text: str, anchors: tuple[int, ...], cache_key: AroundTime | None

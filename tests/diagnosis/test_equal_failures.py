@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from benchmarks.generate import generate
 from benchmarks.growing import Cluster
 from ha_report.diagnosis.engine import diagnosis_of
 from ha_report.diagnosis.findings import equal_failures
@@ -64,3 +65,13 @@ def test_all_are_explained_if_the_first_and_the_latest_have_different_causes(tmp
         tmp_path, 9, {day: ("r_0[77]", "FATAL: cannot write /srv/r_0/state: Read-only file system")}
     )
     assert compared_days(diagnosis) == []
+
+
+def test_failures_that_come_in_pairs_with_two_causes_are_compared_too(tmp_path):
+    """In each round of the generated log, r_quiet is killed in one start and fails silently in another."""
+    generate("syslog", 2 << 20, tmp_path / "log", piece=1 << 20, cluster_lines=1500, a_second=2)
+    with incident_of(tmp_path) as incident:
+        claims = [
+            each for each in diagnosis_of(incident).claims if (each.rule, each.resource) == ("start-failed", "r_quiet")
+        ]
+    assert any(tested.basis == "compared" for each in claims for tested in each.claim.tested)

@@ -81,10 +81,32 @@ def findings_on(
     `conclude` builds the rule's conclusion for a group of failures. `consequences_of` returns the failures that the group
     caused.
     """
-    if first := _reusable_finding(incident, failures, conclude, consequences_of):
-        yield _draft(incident, failures, _repeat_finding(incident, failures, first), consequences_of(failures))
-    else:
+    reusable = _reusable_findings(incident, failures, conclude, consequences_of)
+    for group, first in reusable:
+        yield _draft(incident, group, _repeat_finding(incident, group, first), consequences_of(group))
+    if not reusable:
         yield from _investigate_failures(incident, failures, conclude, consequences_of)
+
+
+def _reusable_findings(
+    incident: Incident,
+    failures: list[Failure],
+    conclude: partial[Finding],
+    consequences_of: Callable[[list[Failure]], Iterable[Failure]],
+) -> list[tuple[list[Failure], Finding]]:
+    """Pair the failures with earlier findings: one for all of them, or one each if each has its own cause.
+
+    The list is empty if the failures must be investigated.
+    """
+    if first := _reusable_finding(incident, failures, conclude, consequences_of):
+        return [(failures, first)]
+    pairs = [
+        ([failure], first)
+        for failure in failures
+        if (first := _reusable_finding(incident, [failure], conclude, consequences_of))
+    ]
+    causes = {cause_key(finding) for _, finding in pairs}
+    return pairs if len(causes) == len(failures) else []
 
 
 def _reusable_finding(

@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 
 from ha_report.files.kept_lines import KeptLines
 from ha_report.incident.build import build
+from ha_report.incident.lines.quotes import NEARBY_LINES
 from parsers.logs.context_lines import CONTEXT_LINES, ContextRecorder
 from parsers.read import read
 from tests.parsers.logs.generated_logs import make
@@ -106,6 +107,8 @@ def test_all_around_an_event_of_a_compressed_log_is_there_without_reading_it_aga
         first, last = max(line - CONTEXT_LINES, 1), line + CONTEXT_LINES
         expected = [quoted.text for quoted in plain.quotes.line_range("log", first, last) if quoted.text]
         assert [quoted.text for quoted in packed.quotes.line_range("log.gz", first, last)] == expected
+    requests = [row.line for row in packed.event_rows if (row.kind, row.operation) == ("operation-requested", "start")]
+    assert packed.quotes.is_cached("log.gz", requests[-1] - NEARBY_LINES, requests[-1] + NEARBY_LINES)
 
 
 def kept_around(blocks, events, most_bytes):
