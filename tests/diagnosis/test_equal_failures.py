@@ -69,7 +69,7 @@ def test_all_are_explained_if_the_first_and_the_latest_have_different_causes(tmp
 
 def test_failures_that_come_in_pairs_with_two_causes_are_compared_too(tmp_path):
     """In each round of the generated log, r_quiet is killed in one start and fails silently in another."""
-    generate("syslog", 2 << 20, tmp_path / "log", piece=1 << 20, cluster_lines=1500, a_second=2)
+    generate("syslog", 16 << 20, tmp_path / "log", piece=1 << 20, cluster_lines=1500, a_second=1)
     with incident_of(tmp_path) as incident:
         claims = [
             each for each in diagnosis_of(incident).claims if (each.rule, each.resource) == ("start-failed", "r_quiet")
