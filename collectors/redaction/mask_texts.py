@@ -4,7 +4,7 @@ The texts are joined for the search for literals, so that only the few with a hi
 """
 
 from bisect import bisect_right
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate
 
@@ -52,6 +52,28 @@ def mask_detected(redactor: Redactor, texts: Sequence[bytes], *, whole_lines: bo
         ]
         redactor.remember(text, secrets)
         result[number] = _mask_text(text, secrets, is_command=is_command)[len(prefix) :]
+    return result
+
+
+def mask_lines(redactor: Redactor, lines: Sequence[bytes]) -> list[bytes]:
+    """Mask consecutive lines as `redact` masks a file, except that a secret of several lines gets a mask in each."""
+    lines = mask_quoted_lines(redactor.settings.lines, lines)
+    lines = mask_across_lines(lines, redactor.find_and_remember(b"\n".join(lines)))
+    return mask_known_values(redactor.known, lines, whole_lines=True)
+
+
+def mask_across_lines(lines: Sequence[bytes], secrets: Iterable[Secret]) -> list[bytes]:
+    """Mask `secrets`, whose offsets refer to the lines joined by newlines."""
+    begins = [0, *accumulate(len(line) + 1 for line in lines)]
+    by_line = defaultdict(list)
+    for secret in secrets:
+        for number in range(bisect_right(begins, secret.begin) - 1, bisect_right(begins, secret.end - 1)):
+            begin, end = max(secret.begin - begins[number], 0), min(secret.end - begins[number], len(lines[number]))
+            if begin < end:
+                by_line[number].append(secret._replace(begin=begin, end=end))
+    result = list(lines)
+    for number, parts in by_line.items():
+        result[number] = _mask_text(lines[number], parts, is_command=False)
     return result
 
 

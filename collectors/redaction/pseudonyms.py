@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from itertools import count
 
 from collectors.redaction.common_words import COMMON, SYSTEM_USERS
+from collectors.redaction.detect import Secret
 from collectors.redaction.host_names import HOST_NAME_CHARACTER, hosts_in, hosts_in_setting, is_private
 from collectors.redaction.pseudonymous_addresses import Addresses
 from collectors.redaction.settings.hosts_and_accounts import hosts_and_accounts_in
@@ -164,6 +165,13 @@ class Pseudonyms:
         if self.domains and b".example" in text:
             text = QUALIFIED.sub(self._replace_qualified_host, text)
         return self.addresses.pseudonymise(CERTIFICATE.sub(rb"\1******\2", text))
+
+    def certificates_in(self, text: bytes) -> Iterator[Secret]:
+        """Yield the bodies of certificates, which `pseudonymise` would replace with a single line."""
+        for match in CERTIFICATE.finditer(text):
+            yield Secret(
+                match.end(1), match.start(2), "certificate", masks_everywhere=False, context_begin=match.start()
+            )
 
     def _names_in(self, text: bytes) -> Iterator[tuple[int, int, bytes]]:
         """Yield the span and pseudonym of each name.  A host may be part of a resource id; a user must be a whole word."""

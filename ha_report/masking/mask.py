@@ -6,7 +6,7 @@ a secret or break its syntax.  No log is parsed again.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING, TypeVar
 
@@ -17,6 +17,7 @@ from collectors.redaction.mask_texts import (
     learn_setting,
     mask_detected,
     mask_known_values,
+    mask_lines,
     mask_quoted_lines,
 )
 from collectors.redaction.patterns.resource_arguments import private_spans_in
@@ -25,7 +26,7 @@ from ha_report.incident.changes.model import CONFIGURATION_KINDS, SETTING
 from ha_report.incident.cluster_config.lookups import configurations, known_nodes
 from ha_report.incident.model.node_system import SystemFacts
 from ha_report.masking.input_paths import short_names, shortener
-from ha_report.masking.names import learn_names, with_pseudonyms
+from ha_report.masking.names import learn_names, lines_with_pseudonyms, with_pseudonyms
 from ha_report.masking.service_files import learn_configurations, learn_quoted_processes
 from ha_report.masking.text_fields import TextKind, Texts, TextWalker, encoded
 
@@ -84,6 +85,18 @@ class Mask:
             text_kind: _replacements(walker.texts[text_kind], old[text_kind], new[text_kind]) for text_kind in old
         }
         return TextWalker(changed, values).walk(data) if values or any(changed.values()) else data
+
+    def lines(self, texts: Sequence[str]) -> list[str]:
+        """Return whole lines of logs masked; those of one file must be together and in order.
+
+        One call for all lines is much faster than one for each.
+        """
+        lines = [*map(encoded, texts)]
+        if self._redactor:
+            lines = mask_lines(self._redactor, lines)
+        if self._pseudonyms:
+            lines = lines_with_pseudonyms(self._pseudonyms, lines)
+        return [line.decode("utf-8", "replace") for line in lines]
 
     def _shorten_paths(self, walker: TextWalker, texts: Texts) -> Texts:
         """Shorten the paths of input files, except in quoted lines and commands, whose paths refer to a node."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
-from collectors.redaction.mask_texts import TEXT_SEPARATOR
+from collectors.redaction.mask_texts import TEXT_SEPARATOR, mask_across_lines
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.model.configuration import MachineFacts, NetworkFacts, StackFacts
@@ -85,3 +85,9 @@ def with_pseudonyms(pseudonyms: Pseudonyms, texts: Texts) -> Texts:
     return texts | {
         text_kind: pseudonyms.pseudonymise(text).split(TEXT_SEPARATOR) for text_kind, text in joined.items()
     }
+
+
+def lines_with_pseudonyms(pseudonyms: Pseudonyms, lines: list[bytes]) -> list[bytes]:
+    """Replace the names in consecutive lines, and mask each line of a certificate."""
+    lines = mask_across_lines(lines, pseudonyms.certificates_in(b"\n".join(lines)))
+    return with_pseudonyms(pseudonyms, {TextKind.LINE: lines})[TextKind.LINE]
