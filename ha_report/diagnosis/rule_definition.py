@@ -5,8 +5,8 @@ from typing import Any, NamedTuple
 
 from ha_report.diagnosis.advice import watch
 from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Depth, Finding, Topic
-from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
+from ha_report.incident.results.finding import Basis, Claim, Depth, Finding, Topic
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, Confidence
 
 
 class Rule(NamedTuple):
@@ -31,6 +31,7 @@ class Rule(NamedTuple):
         """Yield the findings of the rule; `findings` are those of the other rules."""
         for finding in self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident):
             claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
+            claim = claim._replace(basis=basis_of(claim, finding.confidence))
             # By default, a repair is verified by checking the cluster's status.
             is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others
             verify = finding.verify or ((watch(incident),) if is_repair else ())
@@ -45,3 +46,14 @@ def rule(name: str, **traits: Any) -> Callable[[Callable[..., Iterator[Finding]]
 def with_shown_confidence(finding: Finding) -> Finding:
     """Return a finding with the confidence in its cause, as reports show it."""
     return finding._replace(confidence=LIKELY) if finding.confidence == CAUSE_UNKNOWN else finding
+
+
+def basis_of(claim: Claim, confidence: Confidence) -> Basis:
+    """Return the basis of a claim.  Unless an investigation has set it, it follows from the rule's confidence."""
+    if claim.basis:
+        return claim.basis
+    if claim.depth is Depth.QUOTATION:
+        return Basis.QUOTED
+    if claim.is_cause_unknown or confidence == CAUSE_UNKNOWN:
+        return Basis.NONE
+    return Basis.CONFIRMED if confidence == CERTAIN else Basis.STATED

@@ -257,6 +257,7 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "symptom": finding.symptom,
         "severity": finding.severity,
         "confidence": finding.confidence,
+        "basis": finding.basis.value,
         "title": finding.title,
         "cause": finding.cause,
         "parts": [part_entry(part) for part in finding.parts],

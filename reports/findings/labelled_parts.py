@@ -6,7 +6,7 @@ from textwrap import shorten
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.results.finding import Aspect, Basis, Finding, Part
 from ha_report.translation import Phrase, with_words, words_in
 from reports.summary.summary_data import Summary, Verdict
 
@@ -126,3 +126,12 @@ def short_title(title: str, most: int = LONGEST_TITLE) -> str:
     if len(longest) <= room:
         return title
     return with_words(title, lambda word: shorten(word, room, placeholder=" …") if word == longest else word)
+
+
+def certainty_label(finding: Finding) -> str:
+    """Return how sure the cause of a finding is, as a text to translate."""
+    if finding.basis is Basis.QUOTED:
+        return Phrase("in the program's words")
+    if finding.basis is Basis.NONE:
+        return Phrase("cause not known")
+    return finding.confidence

@@ -6,7 +6,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Finding
 from reports.content.report_data import Report
-from reports.findings.labelled_parts import further_reading, labelled_parts, short_title
+from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, short_title
 from reports.findings.remedy_steps import MILD_EFFECTS, RemedyStep, StepCommand, group_under_headings, numbered_steps
 from reports.markdown.escaping import code_block, escaped, shortened
 from reports.summary.summary_data import Verdict
@@ -65,7 +65,7 @@ def take_new_sentences(text: str, printed: set[str]) -> str:
 
 def certainty_line(finding: Finding, say: Language) -> str:
     """Return the line with a finding's severity, confidence and rule."""
-    confidence = "cause not known" if finding.claim.lacks_cause else finding.confidence
+    confidence = certainty_label(finding)
     words = {"severity": say(finding.severity), "confidence": say(confidence), "rule": escaped(finding.rule)}
     return say("Severity: {severity}. Confidence: {confidence}. Rule: {rule}.", **words)
 

@@ -16,9 +16,7 @@ MAX_OTHER_CAUSES = 2
 
 def has_cause(finding: Finding | None) -> bool:
     """Return whether a finding names a cause that is certain or likely."""
-    if finding is None or finding.claim.lacks_cause or finding.confidence == "possible":
-        return False
-    return not finding.claim.only_restates
+    return finding is not None and finding.basis.names_cause and finding.confidence != "possible"
 
 
 def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:

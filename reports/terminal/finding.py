@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Finding
 from ha_report.translation import Phrase
-from reports.findings.labelled_parts import LabelledParts, labelled_parts, short_title
+from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts, short_title
 from reports.findings.remedy_steps import RemedyStep, StepCommand, group_under_headings, numbered_steps
 from reports.summary.summary_data import Summary, Verdict
 from reports.terminal.style import Terminal, display_width, padded
@@ -35,7 +35,7 @@ def confidence_of(headline: Verdict, terminal: Terminal) -> str:
     """Return how sure the cause is; nothing if the headline is not a finding."""
     if headline.confidence:
         return terminal.say(headline.confidence)
-    return terminal.say("cause not known") if headline.finding else ""
+    return terminal.say(certainty_label(headline.finding)) if headline.finding else ""
 
 
 def headline_lines(headline: Verdict, terminal: Terminal) -> list[str]:

@@ -8,6 +8,7 @@ from ha_report.translation import Phrase
 from reports.content.excerpts import shortened_story
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import MergedEvent, Report
+from reports.findings.labelled_parts import certainty_label
 from reports.summary.summary_data import FailureGroup
 from reports.terminal.finding import explanation_lines, state_lines, story_lines, verdict_lines
 from reports.terminal.style import WIDTH, Terminal, padded
@@ -121,7 +122,7 @@ def other_findings_section(report: Report, terminal: Terminal) -> Iterator[str]:
     if findings:
         yield from terminal.heading(say("Also found"))
     for finding in findings[:MAX_ROWS]:
-        confidence = say("cause not known") if finding.claim.lacks_cause else say(finding.confidence)
+        confidence = say(certainty_label(finding))
         title = f"{say.text(finding.title)} ({confidence})"
         yield from terminal.wrapped(title, "  ", "    ", style=finding.severity)
         yield from explanation_lines(finding, terminal, "    ")

@@ -19,7 +19,7 @@ from ha_report.diagnosis.claims.subjects import (
     failures_of_each,
     involves_node_loss,
 )
-from ha_report.diagnosis.investigation.hypothesis import Basis
+from ha_report.diagnosis.investigation.hypothesis import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.history.last_state import is_node_up
@@ -28,7 +28,7 @@ from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model.core import base_name
 from ha_report.incident.nodes.node_paths import path_ancestors
 from ha_report.incident.operations.folded_failures import failures
-from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.incident.results.finding import Basis, Depth, Finding, Topic
 from ha_report.incident.time_tolerances import CLOCK_SKEW_S, CONSEQUENCE_FOLLOWS_S, CONSEQUENCE_PRECEDES_S
 from ha_report.knowledge.base import causal_links, daemon_symptoms
 from ha_report.knowledge.confidence import finding_rank
@@ -148,7 +148,7 @@ def preceding_monitor_edges(incident: Incident, claims: Claims) -> Iterator[Edge
 
 
 def _precedes_with_same_cause(incident: Incident, monitor: Finding, later: Finding) -> bool:
-    is_inherited = any(tested.is_chosen and tested.basis == Basis.EARLIER.value for tested in later.claim.tested)
+    is_inherited = any(tested.is_chosen and tested.basis == CauseKind.EARLIER.value for tested in later.claim.tested)
     is_same = _cause_of(incident, monitor) is not None and _cause_of(incident, monitor) == _cause_of(incident, later)
     return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
 
@@ -236,8 +236,11 @@ def _was_broken_then(cause: Finding, effect: Finding) -> bool:
 
 
 def inherit_depth(cause: Finding, effect: Finding) -> Finding:
-    """Return `effect` with the depth of `cause`, if the cause explains more."""
-    return effect._replace(claim=effect.claim._replace(depth=min(effect.claim.depth, cause.claim.depth)))
+    """Return `effect` with the depth of `cause`, if the cause explains more.  A link confirms nothing."""
+    claim = effect.claim._replace(depth=min(effect.claim.depth, cause.claim.depth))
+    if cause.basis.names_cause and not effect.basis.names_cause:
+        claim = claim._replace(basis=Basis.STATED)
+    return effect._replace(claim=claim)
 
 
 def _absent_nodes(incident: Incident, finding: Finding) -> set[str]:

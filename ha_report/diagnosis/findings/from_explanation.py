@@ -6,7 +6,7 @@ from pathlib import PurePosixPath
 from ha_report.diagnosis.advice import watch
 from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame, remedy_for, service_config_files
 from ha_report.diagnosis.investigation.explain import explain
-from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis
+from ha_report.diagnosis.investigation.hypothesis import CauseKind, Explanation, Hypothesis
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
@@ -17,7 +17,7 @@ from ha_report.incident.lines.message_clarity import Clarity
 from ha_report.incident.lines.message_form import is_mentioned, without_varying_numbers
 from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.unit_setup import unit_name
-from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Tested
+from ha_report.incident.results.finding import Aspect, Basis, Depth, Finding, Part, Tested
 from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.incident.wording.phrases import listed
@@ -32,7 +32,13 @@ def hypothesis_of(draft: Finding) -> Hypothesis:
     """Convert a rule's draft finding into a hypothesis that competes with the others."""
     sources = tuple(Source(line.file, line.line) for line in draft.evidence)
     return Hypothesis(
-        Basis.RULE, draft.confidence, draft.title, draft.cause, sources=sources, fix=draft.remedy, verify=draft.verify
+        CauseKind.RULE,
+        draft.confidence,
+        draft.title,
+        draft.cause,
+        sources=sources,
+        fix=draft.remedy,
+        verify=draft.verify,
     )
 
 
@@ -56,7 +62,7 @@ def apply_explanation(
     kept. `peer_explanations` holds the explanations of the same trouble on other nodes.
     """
     cause, symptom_cause = explanation.cause, explanation.symptom_cause
-    is_rule_cause = cause.basis is Basis.RULE
+    is_rule_cause = cause.basis is CauseKind.RULE
     symptom = symptom_cause.symptom if symptom_cause else None
     sources = (
         *cause.sources,
@@ -104,26 +110,22 @@ def apply_explanation(
         symptom=symptom.id if symptom and not symptom.event else draft.symptom,
         claim=draft.claim._replace(
             depth=draft.claim.depth if is_rule_cause else Depth.CAUSE,
-            faulty=cause.culprit if cause.basis is Basis.FAULT else draft.claim.faulty,
+            faulty=cause.culprit if cause.basis is CauseKind.FAULT else draft.claim.faulty,
             tested=tuple(hypothesis for hypothesis in tested if hypothesis.clause),
-            only_quotes=_only_quotes(draft, explanation),
-            only_restates=bool(
-                cause.basis is Basis.SYMPTOM and cause.symptom and cause.symptom.restates and not explanation.fault
-            ),
+            basis=_basis(draft, explanation),
         ),
     )
 
 
-def _only_quotes(draft: Finding, explanation: Explanation) -> bool:
-    """Say whether nothing is known about the cause except a quoted error message."""
+def _basis(draft: Finding, explanation: Explanation) -> Basis | None:
     cause = explanation.cause
-    if explanation.fault or cause.confidence == CERTAIN or cause.longer_timeout_may_help:
-        return False
-    if cause.basis is Basis.RULE:
-        return draft.claim.only_quotes
-    if cause.basis is not Basis.SYMPTOM or not (cause.symptom and cause.symptom.restates):
-        return False
-    return bool(explanation.headline or (unit_name(explanation.trouble.agent) and not cause.cause))
+    if cause.basis is CauseKind.FAULT:
+        return Basis.CONFIRMED
+    if cause.basis is CauseKind.RULE:
+        return Basis.QUOTED if explanation.headline else draft.claim.basis
+    if cause.basis is CauseKind.SYMPTOM and cause.symptom and cause.symptom.restates:
+        return Basis.QUOTED if explanation.headline else Basis.NONE
+    return Basis.STATED
 
 
 def _is_same(hypothesis: Hypothesis, cause: Hypothesis) -> bool:
@@ -132,7 +134,7 @@ def _is_same(hypothesis: Hypothesis, cause: Hypothesis) -> bool:
 
 def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str:
     cause, headline = explanation.cause, explanation.headline
-    if cause.basis is Basis.RULE:
+    if cause.basis is CauseKind.RULE:
         title = draft.title
     elif (
         (symptom_cause := explanation.symptom_cause)
@@ -148,7 +150,7 @@ def _title(draft: Finding, explanation: Explanation, frame: FindingFrame) -> str
     else:
         title = frame.title_for(cause.clause)
     if headline is None:
-        is_unknown = cause.basis is Basis.RULE and cause.confidence == POSSIBLE and draft.claim.is_cause_unknown
+        is_unknown = cause.basis is CauseKind.RULE and cause.confidence == POSSIBLE and draft.claim.is_cause_unknown
         return Phrase("{title}; the cause is not known", title=title) if is_unknown else title
     if not _has_speaker(headline):
         full_title = with_clue(title, headline.words)
@@ -294,7 +296,7 @@ def _supporting_parts(explanation: Explanation) -> Iterator[Part]:
     candidates = [
         candidate
         for candidate in explanation.hypotheses
-        if candidate.basis is Basis.CANDIDATE and cause.basis is Basis.SYMPTOM
+        if candidate.basis is CauseKind.CANDIDATE and cause.basis is CauseKind.SYMPTOM
     ]
     for candidate in candidates:
         for fact in (

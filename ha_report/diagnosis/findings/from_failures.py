@@ -14,7 +14,7 @@ from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.impact.from_facts import with_explained_facts
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
 from ha_report.diagnosis.investigation.explain import explain
-from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation
+from ha_report.diagnosis.investigation.hypothesis import CauseKind, Explanation
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.all_facts import facts_of
@@ -147,7 +147,7 @@ def _repeat_finding(incident: Incident, failures: list[Failure], first: Finding)
         time=format_date_time(time_us),
     )
     chosen = (tested for tested in first.claim.tested if tested.is_chosen)
-    tested = (Tested(Basis.COMPARED.value, LIKELY, clause, is_chosen=True), *chosen)
+    tested = (Tested(CauseKind.COMPARED.value, LIKELY, clause, is_chosen=True), *chosen)
     return Finding(
         severity=first.severity,
         confidence=first.confidence,
@@ -181,7 +181,7 @@ def _investigate_failures(
         best = min(
             group,
             key=lambda explanation: (
-                explanation.cause.basis is not Basis.FAULT,
+                explanation.cause.basis is not CauseKind.FAULT,
                 explanation.symptom_cause is None,
                 rank_of(explanation.cause.confidence),
             ),
@@ -221,8 +221,8 @@ def _have_same_cause(first: Explanation, second: Explanation) -> bool:
     the same code, so units are compared by their explanations.
     """
     is_unit = unit_name(first.trouble.agent) is not None and first.trouble.node != second.trouble.node
-    proved = [side.cause.basis is Basis.FAULT and side.cause.confidence == CERTAIN for side in (first, second)]
-    if all(proved) or (is_unit and all(side.cause.basis is Basis.FAULT for side in (first, second))):
+    proved = [side.cause.basis is CauseKind.FAULT and side.cause.confidence == CERTAIN for side in (first, second)]
+    if all(proved) or (is_unit and all(side.cause.basis is CauseKind.FAULT for side in (first, second))):
         return first.cause.key == second.cause.key
     if is_unit and (any(proved) or _has_cause(first) != _has_cause(second)):
         return first.trouble.node in second.cause.also_on or second.trouble.node in first.cause.also_on
@@ -234,7 +234,7 @@ def _have_same_cause(first: Explanation, second: Explanation) -> bool:
 
 def _has_cause(explanation: Explanation) -> bool:
     cause = explanation.cause
-    return cause.basis is not Basis.RULE and not (cause.symptom and cause.symptom.restates)
+    return cause.basis is not CauseKind.RULE and not (cause.symptom and cause.symptom.restates)
 
 
 def _frame(incident: Incident, failures: list[Failure], explanation: Explanation) -> FindingFrame:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from ha_report.diagnosis.investigation.deciding_line import has_given_up, leads_of
 from ha_report.diagnosis.investigation.error_classes import classify_message, error_class_symptom, placeholder_values_in
 from ha_report.diagnosis.investigation.fault_hypotheses import fault_hypotheses
-from ha_report.diagnosis.investigation.hypothesis import Basis, Explanation, Hypothesis
+from ha_report.diagnosis.investigation.hypothesis import CauseKind, Explanation, Hypothesis
 from ha_report.diagnosis.investigation.node_hypotheses import node_hypotheses
 from ha_report.diagnosis.investigation.preceding_events import failure_before, preceding_job_hypothesis
 from ha_report.diagnosis.investigation.program_messages import (
@@ -93,7 +93,7 @@ def explain(
             *symptom_causes,
             *faults,
             *filter(None, [preceding]),
-            *(Hypothesis(Basis.LEAD, POSSIBLE, line.words) for line in leads),
+            *(Hypothesis(CauseKind.LEAD, POSSIBLE, line.words) for line in leads),
         ),
         symptom_cause,
         fault,
@@ -111,17 +111,17 @@ def explain(
 def _earlier_failure_cause(incident: Incident, trouble: Trouble, confidence: Confidence) -> Hypothesis | None:
     """Return the cause of the failure that led to this one: a service that is in trouble often cannot stop, either."""
     earlier = failure_before(incident, trouble)
-    explanation = explain(incident, earlier, Hypothesis(Basis.RULE, POSSIBLE, "")) if earlier else None
+    explanation = explain(incident, earlier, Hypothesis(CauseKind.RULE, POSSIBLE, "")) if earlier else None
     if (
         explanation is None
-        or explanation.cause.basis is Basis.RULE
+        or explanation.cause.basis is CauseKind.RULE
         or explanation.cause.confidence == POSSIBLE
         or _only_restates_failure(explanation.cause)
     ):
         return None
     cause = explanation.cause
     return cause._replace(
-        basis=Basis.EARLIER,
+        basis=CauseKind.EARLIER,
         confidence=CAUSE_UNKNOWN if confidence == CAUSE_UNKNOWN else LIKELY,
         clause=Phrase("it had just failed its monitor, as {why}", why=cause.clause),
         message=cause.message or explanation.headline,
@@ -131,7 +131,7 @@ def _earlier_failure_cause(incident: Incident, trouble: Trouble, confidence: Con
 
 
 def _only_restates_failure(hypothesis: Hypothesis) -> bool:
-    return hypothesis.symptom is not None and hypothesis.symptom.restates and hypothesis.basis is Basis.SYMPTOM
+    return hypothesis.symptom is not None and hypothesis.symptom.restates and hypothesis.basis is CauseKind.SYMPTOM
 
 
 def _is_fence_symptom(symptom_match: FoundSymptom) -> bool:
@@ -370,6 +370,6 @@ def _coincident_errors(incident: Incident, trouble: Trouble) -> list[Hypothesis]
     )
     return [
         Hypothesis(
-            Basis.COINCIDENCE, POSSIBLE, "", parts=(Part(Aspect.OPEN, sentence, quotes(incident, [line.source])),)
+            CauseKind.COINCIDENCE, POSSIBLE, "", parts=(Part(Aspect.OPEN, sentence, quotes(incident, [line.source])),)
         )
     ]

@@ -33,7 +33,7 @@ from ha_report.diagnosis.investigation.faults.runtime_blockers import (
 from ha_report.diagnosis.investigation.faults.service_config import setting_faults, stale_value_faults
 from ha_report.diagnosis.investigation.faults.spares.unmet_needs import unmet_need_faults
 from ha_report.diagnosis.investigation.faults.systemd_and_kernel import logged_faults, unusual_setting_faults
-from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.diagnosis.investigation.hypothesis import CauseKind, Hypothesis
 from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.program_messages import MessageOrigin, messages_of
 from ha_report.incident.cluster_config.ip_addresses import is_address
@@ -92,7 +92,7 @@ def fault_hypotheses(incident: Incident, trouble: Trouble, messages: tuple[str, 
 
 def _hypothesis_from_fault(node: str, fault: Fault, others: Mapping[str, Fault]) -> Hypothesis:
     return Hypothesis(
-        Basis.FAULT,
+        CauseKind.FAULT,
         fault.confidence,
         fault.title,
         parts=(*fault.parts, *_other_nodes_parts(fault, others)),

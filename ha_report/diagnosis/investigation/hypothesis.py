@@ -11,7 +11,7 @@ from ha_report.knowledge.confidence import Confidence
 from ha_report.knowledge.model import Symptom
 
 
-class Basis(Enum):
+class CauseKind(Enum):
     """Where a hypothesis comes from."""
 
     RULE = "rule"  # the rule's conclusion from the result or state alone
@@ -27,7 +27,7 @@ class Basis(Enum):
 class Hypothesis(NamedTuple):
     """A possible cause, with the texts and steps that a finding uses if it is chosen."""
 
-    basis: Basis
+    basis: CauseKind
     confidence: Confidence
     clause: str  # what is wrong, for a title; empty if the program's own words are the better title
     cause: str = ""  # sentences

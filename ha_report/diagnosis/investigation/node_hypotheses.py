@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, system
 from ha_report.diagnosis.advice.absent_nodes import stall_steps
-from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.diagnosis.investigation.hypothesis import CauseKind, Hypothesis
 from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.episodes import Episode
@@ -50,7 +50,7 @@ def _ending_hypotheses(incident: Incident, trouble: NodeTrouble) -> Iterator[Hyp
     node, end, request, time_us = trouble.node or "", trouble.boot_end, trouble.request, trouble.time_us or 0
     if request and request.reason:
         yield Hypothesis(
-            Basis.FAULT, CERTAIN, request.reason, sources=distinct_sources(*request.sources), culprit=request.reason
+            CauseKind.FAULT, CERTAIN, request.reason, sources=distinct_sources(*request.sources), culprit=request.reason
         )
     elif panic := end.panic if end else panic_of(incident, node, time_us, time_us):
         yield _panic_hypothesis(node, panic)
@@ -66,7 +66,7 @@ def _loss_hypotheses(incident: Incident, episode: Episode) -> Iterator[Hypothesi
         )
     if card := card_fault(incident, node, episode.fact.time_us) or card_fault(incident, node, noticed_us):
         sources = tuple(Source(line.file, line.line) for line in card.lines)
-        yield Hypothesis(Basis.FAULT, CERTAIN, card.fault, sources=sources, fix=card.remedy, culprit=card.nic)
+        yield Hypothesis(CauseKind.FAULT, CERTAIN, card.fault, sources=sources, fix=card.remedy, culprit=card.nic)
     may_have_run = episode.onset is not Onset.ABRUPT or episode.fenced is not None
     if may_have_run and (stall := episode.reporter_stall):
         clause = Phrase(
@@ -82,7 +82,7 @@ def _loss_hypotheses(incident: Incident, episode: Episode) -> Iterator[Hypothesi
 
 def _stall_hypothesis(incident: Incident, stall: Fact, clause: str, cause: str) -> Hypothesis:
     return Hypothesis(
-        Basis.FAULT,
+        CauseKind.FAULT,
         CERTAIN,
         clause,
         cause,
@@ -114,7 +114,7 @@ def _panic_hypothesis(node: str, panic: Panic) -> Hypothesis:
         )
         fix = (step,)
     clause = Phrase("its kernel panicked ({reason})", reason=panic.reason)
-    return Hypothesis(Basis.FAULT, CERTAIN, clause, cause, sources=panic.sources, fix=fix, culprit=panic.reason)
+    return Hypothesis(CauseKind.FAULT, CERTAIN, clause, cause, sources=panic.sources, fix=fix, culprit=panic.reason)
 
 
 def _watchdog_hypothesis(end: BootEnd) -> Hypothesis:
@@ -133,7 +133,7 @@ def _watchdog_hypothesis(end: BootEnd) -> Hypothesis:
     sources = tuple(Source(source.file, source.line) for source in end.sources)
     confidence = CERTAIN if end.is_cause_logged else LIKELY
     return Hypothesis(
-        Basis.FAULT, confidence, clause, cause, sources=sources, fix=fix, culprit=f"sbd {end.sbd_problems[0]}"
+        CauseKind.FAULT, confidence, clause, cause, sources=sources, fix=fix, culprit=f"sbd {end.sbd_problems[0]}"
     )
 
 

@@ -3,7 +3,7 @@
 import posixpath
 from bisect import bisect_left, bisect_right
 
-from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.diagnosis.investigation.hypothesis import CauseKind, Hypothesis
 from ha_report.diagnosis.investigation.service_endings import service_end
 from ha_report.incident.changes.model import FILE, Change
 from ha_report.incident.history.last_state import cluster_nodes
@@ -61,7 +61,7 @@ def preceding_job_hypothesis(incident: Incident, trouble: Trouble) -> Hypothesis
         if len(jobs_per_failure) > len(proof) or not last_good_run(incident, failure.resource, None, None):
             return None
         sentence = Phrase("The scheduled job {job} ran on {node} just before. That may be a coincidence.", **words)
-        return Hypothesis(Basis.COINCIDENCE, POSSIBLE, "", parts=(Part(Aspect.OPEN, sentence, proof),))
+        return Hypothesis(CauseKind.COINCIDENCE, POSSIBLE, "", parts=(Part(Aspect.OPEN, sentence, proof),))
     sentence = Phrase(
         "The scheduled job {job} ran on {node} seconds before each of {count} failures. Only the timing suggests a connection.",
         **words,
@@ -73,7 +73,9 @@ def preceding_job_hypothesis(incident: Incident, trouble: Trouble) -> Hypothesis
     program = posixpath.basename(common[0].partition(" ")[0]) if common[0].startswith("/") else words["job"]
     clause = Phrase("each failure came just after the scheduled job {job} ran", job=program)
     parts, sources = (Part(Aspect.CAUSE, sentence, proof),), tuple(Source(line.file, line.line) for line in proof)
-    return Hypothesis(Basis.COINCIDENCE, LIKELY, clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
+    return Hypothesis(
+        CauseKind.COINCIDENCE, LIKELY, clause, parts=parts, sources=sources, fix=(step,), key=(common[0],)
+    )
 
 
 def _suspected_jobs(incident: Incident, failure: Failure) -> list[str]:

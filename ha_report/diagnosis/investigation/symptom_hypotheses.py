@@ -10,7 +10,7 @@ from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.investigation.error_classes import placeholder_values_in
 from ha_report.diagnosis.investigation.faults.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
-from ha_report.diagnosis.investigation.hypothesis import Basis, Hypothesis
+from ha_report.diagnosis.investigation.hypothesis import CauseKind, Hypothesis
 from ha_report.diagnosis.investigation.program_messages import locate_message, messages_of
 from ha_report.diagnosis.investigation.symptom_match import MAX_SEARCHED_LENGTH, FoundSymptom, fill_sentence, values_in
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
@@ -67,7 +67,7 @@ def symptom_hypotheses(
     logged = Phrase("At that time the log says: {line}.", line=without_header(proof[0])) if proof else ""
     affects_all_nodes = symptom.is_configuration_error and symptom.confidence == CERTAIN
     symptom_hypothesis = Hypothesis(
-        Basis.SYMPTOM,
+        CauseKind.SYMPTOM,
         LIKELY if users and symptom_match.confidence == CAUSE_UNKNOWN else symptom_match.confidence,
         _fill_text(symptom, symptom.title, inquiry.named),
         _fill_text(symptom, symptom.cause, inquiry.named),
@@ -128,7 +128,7 @@ def _apply_test_result(
         also_on=(),
     )
     fact = Part(Aspect.RULED_OUT, result.fact, proof)
-    return [unexplained, Hypothesis(Basis.CANDIDATE, RULED_OUT, symptom_hypothesis.clause, parts=(fact,))]
+    return [unexplained, Hypothesis(CauseKind.CANDIDATE, RULED_OUT, symptom_hypothesis.clause, parts=(fact,))]
 
 
 def _test_candidate(inquiry: Inquiry, candidate: CandidateCause, texts: Sequence[str]) -> tuple[TestResult, str | None]:
@@ -169,7 +169,7 @@ def _candidate_hypothesis(
     if not result.holds:
         aspect, confidence = (Aspect.OPEN, POSSIBLE) if result.holds is None else (Aspect.RULED_OUT, RULED_OUT)
         facts = (Part(aspect, result.fact, quotes(incident, result.sources)),) if result.fact else ()
-        return Hypothesis(Basis.CANDIDATE, confidence, clause, parts=facts)
+        return Hypothesis(CauseKind.CANDIDATE, confidence, clause, parts=facts)
     because = Phrase("{title}, because {why}", title=_fill_text(symptom, symptom.title, inquiry.named), why=clause)
     affected_nodes = (
         node
@@ -177,7 +177,7 @@ def _candidate_hypothesis(
         if candidate.everywhere or (candidate.test and TESTS[candidate.test].run(inquiry._replace(node=node)).holds)
     )
     return symptom_hypothesis._replace(
-        basis=Basis.CANDIDATE,
+        basis=CauseKind.CANDIDATE,
         confidence=candidate.confidence if result.is_sure and symptom_match.agent_known else LIKELY,
         clause=_fill_text(symptom, candidate.title, inquiry.named) if candidate.title else because,
         cause=Phrase.joined([_fill_text(symptom, candidate.cause or symptom.cause, inquiry.named), result.fact]),

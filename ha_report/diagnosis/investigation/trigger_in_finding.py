@@ -6,7 +6,7 @@ from ha_report.diagnosis.advice import CLEAN_UP
 from ha_report.diagnosis.investigation.activities import edits_accounts, is_file_change
 from ha_report.diagnosis.investigation.error_classes import classify_message, error_class_symptom
 from ha_report.diagnosis.investigation.find_trigger import Trigger, trigger_of
-from ha_report.diagnosis.investigation.hypothesis import Basis
+from ha_report.diagnosis.investigation.hypothesis import CauseKind
 from ha_report.diagnosis.investigation.preceding_events import preceding_job_hypothesis
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
 from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE, shorten_title, with_trigger_clause
@@ -25,7 +25,7 @@ from ha_report.translation import Phrase
 
 def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Finding | None:
     """Add the trigger to a finding. Return None if no trigger is found, or the cause already covers it."""
-    if any(tested.is_chosen and tested.basis == Basis.COINCIDENCE.value for tested in finding.claim.tested):
+    if any(tested.is_chosen and tested.basis == CauseKind.COINCIDENCE.value for tested in finding.claim.tested):
         return None
     quoted = [part.words for part in finding.parts if part.aspect is Aspect.SAID and part.words]
     message = next(iter(quoted), "")
@@ -37,7 +37,6 @@ def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Find
     coincidence = preceding_job_hypothesis(incident, trouble)
     parts = [part for part in finding.parts if not (coincidence and part in coincidence.parts)]
     parts += [_trigger_part(incident, Trigger(trigger.parent), trouble)] if trigger.parent else []
-    touches_named_path = trigger.is_implicated and bool(classify_message(message).paths)
     titles = (
         with_trigger_clause(finding.title, clause) for clause in _trigger_clauses(trigger) if trigger.is_implicated
     )
@@ -47,7 +46,6 @@ def with_trigger(incident: Incident, finding: Finding, trouble: Trouble) -> Find
         ),
         parts=(*parts, _trigger_part(incident, trigger, trouble), *_job_error_parts(incident, trigger)),
         remedy=_remedy_with_trigger_step(incident, finding, trouble, trigger),
-        claim=finding.claim._replace(only_quotes=finding.claim.only_quotes and not touches_named_path),
     )
 
 

@@ -33,6 +33,20 @@ class Depth(IntEnum):
     ADVICE = 4  # nothing about what happened
 
 
+class Basis(Enum):
+    """What the cause of a finding rests on, the strongest first."""
+
+    CONFIRMED = "confirmed"  # a message or the way it ended agrees with a checked fact
+    STATED = "stated"  # a known message states it
+    QUOTED = "quoted"  # the title has a program's own words, and claims nothing
+    NONE = "none"  # the title says only what happened
+
+    @property
+    def names_cause(self) -> bool:
+        """Whether the finding claims a cause in its own words."""
+        return self in (Basis.CONFIRMED, Basis.STATED)
+
+
 class Tested(NamedTuple):
     """A hypothesis that was tested on the way to a claim."""
 
@@ -58,8 +72,7 @@ class Claim(NamedTuple):
     outages: tuple[str, ...] = ()  # the resources that are down at the end of the files because of it
     caused_by: int | None = None  # the index of the finding that it names as its cause
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
-    only_quotes: bool = False  # its reason is a quoted message that no symptom or fact explains
-    only_restates: bool = False  # its symptom says no more than that the service failed
+    basis: Basis | None = None  # None in a draft: its `Rule` then derives it from the depth and the confidence
 
     @property
     def is_about_future(self) -> bool:
@@ -73,8 +86,10 @@ class Claim(NamedTuple):
 
     @property
     def lacks_cause(self) -> bool:
-        """Whether reports say "cause not known".  A quoted reason alone is not a cause, though it ranks like one."""
-        return self.is_cause_unknown or (self.only_quotes and self.caused_by is None)
+        """Whether it names no cause.  A quoted reason alone is not a cause, though it ranks like one."""
+        if self.basis is None:
+            return self.is_cause_unknown
+        return not self.basis.names_cause
 
 
 class Aspect(Enum):
@@ -123,3 +138,10 @@ class Finding(NamedTuple):
     parts: tuple[Part, ...] = ()
     restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
     workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause
+
+    @property
+    def basis(self) -> Basis:
+        """What its cause rests on."""
+        if self.claim.basis:
+            return self.claim.basis
+        return Basis.NONE if self.claim.is_cause_unknown else Basis.STATED

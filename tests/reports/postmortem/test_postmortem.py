@@ -8,7 +8,7 @@ import pytest
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.history.time_bounds import Bounds
-from ha_report.incident.results.finding import Aspect, Claim, Part
+from ha_report.incident.results.finding import Aspect, Basis, Claim, Part
 from ha_report.incident.wording.times import for_how_long
 from ha_report.reading import read_incident
 from reports.content.build_report import build_report
@@ -169,7 +169,7 @@ def test_a_likely_cause_has_the_details_that_the_files_prove():
 
 
 def test_a_symptom_that_only_restates_the_failure_is_not_given_as_the_cause():
-    finding = NO_ROUTE._replace(claim=Claim(only_restates=True))
+    finding = NO_ROUTE._replace(claim=Claim(basis=Basis.NONE))
     assert "do not establish the cause" in render(build_report(nic_none(), [finding], version=VERSION))
 
 

@@ -8,7 +8,7 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.unnoticed_failed_starts import UnnoticedFailedStart, unnoticed_failed_starts
-from ha_report.incident.results.finding import Claim, Finding
+from ha_report.incident.results.finding import Basis, Claim, Finding
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN
 from ha_report.times import utc
 from ha_report.translation import Phrase
@@ -28,7 +28,7 @@ def start_failed_unnoticed(incident: Incident) -> Iterator[Finding]:
                 node=failed.node,
             ),
             cause=Phrase.joined(list(_cause_sentences(incident, failed))),
-            claim=Claim(only_quotes=True),
+            claim=Claim(basis=Basis.NONE),
             resource=failed.resource,
             node=failed.node,
             time=utc(failed.since_us),

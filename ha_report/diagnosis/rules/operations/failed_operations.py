@@ -37,7 +37,7 @@ from ha_report.incident.operations.failure_wording import (
 from ha_report.incident.operations.folded_failures import agent_answered, failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.stale_failures import stale_failures
-from ha_report.incident.results.finding import Claim, Depth, Finding
+from ha_report.incident.results.finding import Basis, Claim, Depth, Finding
 from ha_report.incident.time_tolerances import CLOCK_SKEW, STOP_AFTER_DEMOTE
 from ha_report.incident.troubles import from_failures
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
@@ -230,7 +230,7 @@ def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: 
         title=failure_title(failures, clause or _result_clause(first)),
         cause=cause,
         parts=(*(simultaneous_failure_parts(incident, first) if is_unexplained else ()),),
-        claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, only_quotes=bool(reason)),
+        claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, basis=Basis.QUOTED if reason else None),
         remedy=(
             *(() if is_last_resort else still_running_warning(incident, failures)),
             *(silent_result_steps(incident, first, meaning) if meaning else _next_steps(incident, first)),
