@@ -1,13 +1,13 @@
 """The tools `report`, `facts` and `audit`: results of the analysis, with all secrets found in the bundle masked."""
 
 from ha_report.assistant.answers import LONG_LINE, paged_answer, paged_text, truncate, unknown_name_error
-from ha_report.assistant.line_times import overlaps
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.audit.audit import audit_of
 from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.incident import Window
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model.core import base_name
+from ha_report.incident.reader.line_times import overlaps
 from ha_report.incident.wording.statements import WordedFact, all_facts
 from ha_report.reporting import report_on
 from reports.audit import terminal

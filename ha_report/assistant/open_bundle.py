@@ -1,10 +1,9 @@
 """Reads and masks a bundle, and resolves the node, file and time arguments of tools against it."""
 
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import datetime, timezone, tzinfo
+from datetime import tzinfo
 from fnmatch import fnmatchcase
 from functools import cached_property
 from pathlib import Path
@@ -14,13 +13,15 @@ from collectors.archives.limits import UnpackLimits
 from collectors.redaction.clean_bundle import BundleCleaner
 from collectors.redaction.pseudonyms import Pseudonyms
 from ha_report.assistant.answers import BadArgument, truncate, unknown_name_error
-from ha_report.assistant.line_times import LineTimes
 from ha_report.assistant.masked_copies import LineKeepingRedactor, masked_copies
-from ha_report.assistant.text_file import TextFile
 from ha_report.files.destination import temporary_folder
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident, Window
-from ha_report.incident.lines.service_logs import SERVICE_LOGS_FILE
+from ha_report.incident.reader.input_logs import InputLog, end_of_logs, is_known_log, line_times_of
+from ha_report.incident.reader.line_times import LineTimes
+from ha_report.incident.reader.merged_logs import LogReader
+from ha_report.incident.reader.routine import Baseline, healthy_periods, learn_baseline
+from ha_report.incident.reader.text_file import TextFile
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
@@ -57,6 +58,16 @@ class OpenBundle:
     def nodes(self) -> dict[str, str]:
         """The real name of each node, by the name that answers show."""
         return self.shown_names([*known_nodes(self.incident), *(entry.node for entry in self.incident.inputs)])
+
+    @cached_property
+    def reader(self) -> LogReader:
+        """The reader of the masked logs."""
+        return LogReader([*map(InputLog.of, self.logs.values())], self.incident.fields_of, self.nodes)
+
+    @cached_property
+    def baseline(self) -> Baseline:
+        """What the masked logs usually have."""
+        return learn_baseline(self.reader, healthy_periods(self.incident))
 
     def shown_names(self, names: Sequence[str | None]) -> dict[str, str]:
         """Map the masked form of each of `names` to the real name."""
@@ -99,12 +110,12 @@ class OpenBundle:
 
     def parse_moment(self, argument: str, text: str) -> int:
         """Return the time that an argument means; one without a date is in the last 24 hours of the logs."""
-        now = instant(_end_of(self.incident) + _GRACE_AFTER_LOGS * is_time_of_day(text[:_LONGEST_ARGUMENT]))
+        now = instant(end_of_logs(self.incident) + _GRACE_AFTER_LOGS * is_time_of_day(text[:_LONGEST_ARGUMENT]))
         try:
             return microseconds(parse_time(text[:_LONGEST_ARGUMENT], now, self.incident.zone))
         except (ValueError, OverflowError, OSError) as problem:
             raise BadArgument(
-                f'{argument}: {truncate(text, 100)!r} is not a time. Write it as "{self.format_time(_end_of(self.incident))}",'
+                f'{argument}: {truncate(text, 100)!r} is not a time. Write it as "{self.format_time(end_of_logs(self.incident))}",'
                 f" or as a time of day alone. {self.coverage}"
             ) from problem
 
@@ -149,22 +160,14 @@ def open_bundle(sources: Sequence[str], options: BundleOptions) -> Iterator[Open
         yield OpenBundle(incident, mask, _by_masked_name(files, mask), logs, mask([*map(short, problems)]))
 
 
-def _end_of(incident: Incident) -> int:
-    return incident.window_us[1] or microseconds(datetime.now(timezone.utc))
-
-
 def _line_times_of_logs(incident: Incident, files: Sequence[TextFile]) -> dict[TextFile, LineTimes]:
     """Return the times of the lines in those files that are logs."""
-    events = defaultdict(list)
-    for event in incident.event_rows:
-        if event.time_us is not None:
-            events[event.file].append((event.line, event.time_us))
-    recognised_logs = {entry.path for entry in incident.inputs if entry.is_log and entry.first_time_us is not None}
+    known_logs = {entry.path for entry in incident.inputs if is_known_log(entry)}
     logs = {}
     for file in files:
-        name = (file.link_target or file).name
-        times = LineTimes(file, sorted(events[name] or events[file.name]), incident.zone, _end_of(incident))
-        if file.pages and (name in recognised_logs or name.endswith(SERVICE_LOGS_FILE) or times.has_dated_lines):
+        name = file.name if file.name in known_logs else (file.link_target or file).name
+        times = line_times_of(incident, file, name)
+        if file.pages and (name in known_logs or times.has_dated_lines):
             logs[file] = times
     return logs
 

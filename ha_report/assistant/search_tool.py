@@ -9,7 +9,6 @@ from typing import Any, NamedTuple
 import re2
 
 from ha_report.assistant.answers import (
-    LONG_LINE,
     MAX_ANSWER_LENGTH,
     BadArgument,
     count_fitting,
@@ -18,11 +17,12 @@ from ha_report.assistant.answers import (
 )
 from ha_report.assistant.file_tools import is_scheduler_input, legends
 from ha_report.assistant.open_bundle import OpenBundle
-from ha_report.assistant.repeats import Repeats
-from ha_report.assistant.text_file import TextFile, TextPage
 from ha_report.files.bundle_format import first_names
 from ha_report.incident.incident import ALL_TIMES, Window
-from parsers.logs.line_headers import fields_of
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.reader.text_file import TextFile, TextPage
+from ha_report.incident.reader.twins import twin_key
+from ha_report.times import SECOND
 
 TIME_LIMIT_S = 10
 MAX_COUNTED_MATCHES = 2000  # matches beyond those that are skipped
@@ -37,6 +37,21 @@ class _Match(NamedTuple):
     column: int
 
 
+class _Repeats:
+    """The matches so far, by which those in a node's other logs are known."""
+
+    def __init__(self, bundle: OpenBundle) -> None:
+        self._reader = bundle.reader
+        self._first_in: dict[object, TextFile] = {}
+        self.count = 0
+
+    def is_repeat(self, file: TextFile, number: int, time_us: int) -> bool:
+        message = self._reader.message_of([Evidence(file.name, number, file.line(number))], time_us)
+        is_repeat = self._first_in.setdefault((time_us // SECOND, twin_key(message)), file) is not file
+        self.count += is_repeat
+        return is_repeat
+
+
 class _OutOfTime(Exception):
     """The search reached its time limit; the message has the file and line."""
 
@@ -48,7 +63,7 @@ def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Windo
     files = [file for file in files if file.link_target is None or file.link_target not in files]
     files.sort(key=lambda file: (file not in bundle.logs, is_scheduler_input(file)))
     matches: list[_Match] = []
-    repeats = Repeats()
+    repeats = _Repeats(bundle)
     remarks = ["With since or until, only lines of logs that have a time are searched."] * (period != ALL_TIMES)
     try:
         for match in islice(_matches(bundle, files, regex, period, repeats), skip + MAX_COUNTED_MATCHES):
@@ -94,7 +109,7 @@ def _compile_pattern(pattern: str) -> Any:
 
 
 def _matches(
-    bundle: OpenBundle, files: Sequence[TextFile], regex: Any, period: Window, repeats: Repeats
+    bundle: OpenBundle, files: Sequence[TextFile], regex: Any, period: Window, repeats: _Repeats
 ) -> Iterator[_Match]:
     deadline = time.monotonic() + TIME_LIMIT_S
     for file in files:
@@ -107,14 +122,9 @@ def _matches(
                 if time_us is None:
                     is_wanted = period == ALL_TIMES
                 else:
-                    is_wanted = period.holds(time_us) and not _is_repeat(file, number, time_us, repeats)
+                    is_wanted = period.holds(time_us) and not repeats.is_repeat(file, number, time_us)
                 if is_wanted:
                     yield _Match(file, number, column)
-
-
-def _is_repeat(file: TextFile, number: int, time_us: int, repeats: Repeats) -> bool:
-    line = file.line(number)
-    return len(line) <= LONG_LINE and repeats.is_repeat(file, time_us, fields_of(line))
 
 
 def _matches_in_page(page: TextPage, regex: Any) -> Iterator[tuple[int, int]]:

@@ -58,6 +58,10 @@ class KeptLines:
             cached_lines += self._split(chunk)
         return cached_lines[first - begin : last + 1 - begin] if begin + len(cached_lines) > last else None
 
+    def chunks(self) -> list[tuple[int, bytearray]]:
+        """Return all kept lines in chunks, each with the number of its first line."""
+        return list(zip(self._first_lines, self._chunks, strict=True))
+
     def _split(self, chunk: int) -> list[bytes]:
         return bytes(self._chunks[chunk]).removesuffix(b"\n").split(b"\n")
 

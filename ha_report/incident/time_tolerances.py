@@ -187,6 +187,12 @@ STATUSES_OF_ALL_NODES = 120 * SECOND  # in which a collector runs crm_mon on all
 
 VIEWER_LAG_S = 10  # between a line and its arrival at the viewer
 AROUND_WINDOW = 3600 * SECOND  # related lines may precede and follow the requested window
+LINES_OUT_OF_ORDER = 60 * SECOND  # a line that is this much out of order is still found and sorted in
+LINES_SLIGHTLY_OUT_OF_ORDER = 2 * SECOND  # the same for a report, which reads many short periods
+TWINS_APART = SECOND // 5  # between the times that two logs give one message
+RECOVERY_SETTLED = 30 * SECOND  # after a resource or node is back, until the logs show what is usual again
+# Without an event, a time that lacks its year or its day is the nearest to the end of the files minus these.
+BACK_FOR_YEAR, BACK_FOR_DAY = 180 * 86400 * SECOND, 11 * 3600 * SECOND
 HOSTS_OUT_OF_ORDER = 300 * SECOND  # lines of several hosts or threads are out of order by as much
 IDLE_LOG = 20 * 60 * SECOND  # around a change of the clock; an idle Pacemaker writes every 15 minutes
 LONG_SILENCE = 3600 * SECOND  # a log without a line for this long has a gap

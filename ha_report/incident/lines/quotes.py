@@ -159,6 +159,14 @@ class Quotes:
             return []
         return _numbered(file, self._read(file, first, last), first)
 
+    def path_of(self, file: str) -> Path | None:
+        """Return where the text of an input is."""
+        return self._paths.get(file)
+
+    def offsets_of(self, file: str) -> LineOffsets:
+        """Return where lines of an input begin."""
+        return self._offsets[file]
+
     def line_count(self, file: str) -> int:
         """Return how many lines a log has; 0 for any other file."""
         return self._offsets[file].total

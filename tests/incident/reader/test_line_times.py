@@ -4,9 +4,9 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
-from ha_report.assistant.line_times import LineTimes
-from ha_report.assistant.text_file import PAGE_BYTES, TextFile, pages_of
 from ha_report.incident.incident import Window
+from ha_report.incident.reader.line_times import LineTimes
+from ha_report.incident.reader.text_file import PAGE_BYTES, TextFile, pages_of
 from ha_report.times import microseconds
 
 TOKYO = timezone(timedelta(hours=9))

@@ -1,0 +1,124 @@
+"""Reads whole messages from a range of lines of one log."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import PurePosixPath
+
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.incident import Window
+from ha_report.incident.lines.quotes import MAX_QUOTE_LENGTH
+from ha_report.incident.model.core import Evidence, LineFields
+from ha_report.incident.reader.line_times import LineTimes
+from ha_report.incident.reader.message import LogMessage, is_cluster_program, text_and_level
+from ha_report.times import SECOND
+
+LineFilter = Callable[[str], object]  # says whether a message is wanted, given its first line
+MAX_MESSAGE_LINES = 500  # further lines make another message
+_TAG = lazy_compile(r" ([^\s\[]{1,80})\[\d+\]: ")
+# What follows the header in the later lines of a stack trace or a report.
+_CONTINUES = lazy_compile(r"\]: (?:[ \t]|#011|Caused by: |(?:[\w$]+\.)*\w*(?:Error|Exception)(?::|$))")
+_LOCALHOST = "localhost"
+
+
+def short_host(name: str) -> str:
+    """Return what the spellings of a host's name have in common."""
+    return name if name[:1].isdigit() else name.partition(".")[0].lower()
+
+
+@dataclass(frozen=True)
+class MessageParser:
+    """Makes messages of the lines of a cluster's logs."""
+
+    fields_of: Callable[[str], LineFields]
+    nodes: Mapping[str, str]  # by `short_host`
+
+    def messages_in(
+        self, log: LineTimes, numbers: range, period: Window, wanted: LineFilter | None
+    ) -> Iterator[LogMessage]:
+        """Yield the messages of a period that begin in some lines; they may end after them."""
+        if log.is_of_one_service(numbers.start):
+            wanted = None
+        for number, text in zip(numbers, log.file.lines(numbers), strict=True):
+            if wanted and not wanted(text):
+                continue
+            time_us = log.written_time(number)
+            if time_us is None or not period.holds(time_us) or _continues_behind_header(log, number, text):
+                continue
+            for lines in self._lines_from(log, Evidence(log.file.name, number, text)):
+                yield self.message_of(log, time_us, lines)
+
+    def _lines_from(self, log: LineTimes, first: Evidence) -> Iterator[list[Evidence]]:
+        """Yield the lines of a message, and of those after it that have no time of their own."""
+        lines = [first]
+        for number in range(first.line + 1, log.section_at(first.line).numbers.stop):
+            text, has_time = log.file.line(number), log.written_time(number) is not None
+            if has_time and not _continues_behind_header(log, number, text):
+                break
+            if not text.strip() or text.startswith("-- "):  # journalctl's remarks
+                continue
+            if len(lines) == MAX_MESSAGE_LINES or not (has_time or self._lacks_header(text)):
+                yield lines
+                lines = []
+            lines.append(Evidence(first.file, number, text))
+        yield lines
+
+    def _lacks_header(self, text: str) -> bool:
+        return text[0].isspace() or not is_cluster_program(self.fields_of(text[:MAX_QUOTE_LENGTH]).program)
+
+    def message_of(self, log: LineTimes, time_us: int, lines: Sequence[Evidence]) -> LogMessage:
+        """Return the message in some lines of a log."""
+        first, origin = lines[0].text, log.section_at(lines[0].line).origin
+        fields = self.fields_of(first[:MAX_QUOTE_LENGTH])
+        node = self._node_of(log, fields.node)
+        if node in self.nodes.values() or not log.is_of_one_service(lines[0].line):
+            program, text = fields.program, _after_header(first, fields)
+        else:  # a service's own log, whose first words only look like a host and a program
+            origin = origin or log.file.name
+            node, program, text = None, PurePosixPath(origin).name, first
+        level = None
+        if not is_cluster_program(program):
+            text, level = text_and_level(text)
+        return LogMessage(
+            time_us=time_us,
+            node=node or log.file.node,
+            program=program,
+            resource=fields.resource,
+            level=fields.level or level,
+            text="\n".join((text, *(_continuation(line.text) for line in lines[1:]))),
+            lines=tuple(lines),
+            origin=origin,
+        )
+
+    def _node_of(self, log: LineTimes, host: str | None) -> str | None:
+        if host is None or host in self.nodes.values():
+            return host
+        name = short_host(host)
+        return log.file.node if name == _LOCALHOST else self.nodes.get(name, host)
+
+
+def _after_header(line: str, fields: LineFields) -> str:
+    """Return the message of a line, with a label such as "bind:" that the parser of headers takes for a level."""
+    tag = None if fields.level else _TAG.search(line, 0, MAX_QUOTE_LENGTH)
+    if tag and tag[1] == fields.program:
+        return line[tag.end() :].strip()
+    if len(line) > MAX_QUOTE_LENGTH:
+        return line[max(line.rfind(fields.message, 0, MAX_QUOTE_LENGTH), 0) :]
+    return fields.message
+
+
+def _continuation(line: str) -> str:
+    tag = None if line[0].isspace() else _TAG.search(line, 0, MAX_QUOTE_LENGTH)
+    return line[tag.end() :].rstrip() if tag else line.strip()
+
+
+def _continues_behind_header(log: LineTimes, number: int, text: str) -> bool:
+    """Say whether a line of a system log continues what the same process wrote in the line above."""
+    if number == 1 or not _CONTINUES.match(text, text.find("]: "), MAX_QUOTE_LENGTH):
+        return False
+    tag = _TAG.search(text, 0, MAX_QUOTE_LENGTH)
+    if tag is None or is_cluster_program(tag[1]) or tag[1].endswith(")") or tag[1] == "sbd":  # these pad their levels
+        return False
+    above_us, time_us = log.written_time(number - 1), log.written_time(number)
+    if above_us is None or time_us is None:
+        return False
+    return tag[0] in log.file.line(number - 1) and abs(time_us - above_us) <= SECOND

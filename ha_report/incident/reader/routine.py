@@ -1,0 +1,137 @@
+"""Tells routine messages from unusual ones, by the shapes of a bounded sample of messages from healthy periods."""
+
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
+
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.history.run_intervals import run_intervals_of
+from ha_report.incident.incident import Incident, Window, per_incident
+from ha_report.incident.lines.message_form import is_complaint
+from ha_report.incident.lines.quotes import MAX_QUOTE_LENGTH, is_routine
+from ha_report.incident.nodes.departures import departures
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.reader.merged_logs import LogReader, log_reader
+from ha_report.incident.reader.message import LogMessage
+from ha_report.incident.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
+from ha_report.incident.troubles.model import TimeRange
+from ha_report.knowledge.base import is_harmless
+from ha_report.times import microseconds
+
+_SAMPLES, _SAMPLE_MESSAGES = 6, 250
+_REPEATED = 3  # times that the sample must have a complaint, or a notice of the cluster
+# What Pacemaker says at the level notice about each transition, whatever is in it.
+_BOOKKEEPING = lazy_compile(
+    r"State transition |Calculated transition |Transition \d+ \(Complete=|Initiating \w+ operation |Requesting local execution "
+    r"|Transition \d+ aborted by (?:status-|operation |transient_attributes|deletion of lrm)|Setting last-failure-"
+    r"|Result of (?:probe operation for \S+ on \S+ not running|monitor operation for \S+ on \S+ ok)"
+)
+_SESSION = lazy_compile(r"pam_\w+\([\w-]+:session\): session (?:opened|closed) |\(to \S+\) root on none")
+_COMMAND = lazy_compile(r"\) CMD \(|; COMMAND=")
+_TROUBLE_LEVELS = ("warning", "error", "crit")
+
+
+class Baseline:
+    """What the nodes usually log."""
+
+    def __init__(self, sample: Iterable[LogMessage]) -> None:
+        self._counts = Counter(message.shape for message in sample)
+
+    def is_routine(self, message: LogMessage) -> bool:
+        """Say whether a healthy cluster logs the like.  Without a healthy period, the level decides."""
+        if message.is_from_cluster:
+            return self._is_routine_of_cluster(message)
+        if _COMMAND.search(message.text):
+            return self._counts[message.shape] >= _REPEATED
+        if is_login(message):
+            return True
+        if not self._counts:
+            return message.level in ("info", "debug")
+        return self.has_seen(message)
+
+    def has_seen(self, message: LogMessage) -> bool:
+        """Say whether the sample has the like.  A complaint or two may be the first signs of a trouble, and do not count."""
+        count = self._counts[message.shape]
+        return count >= _REPEATED or (count > 0 and not reports_trouble(message))
+
+    def _is_routine_of_cluster(self, message: LogMessage) -> bool:
+        text = message.text[:MAX_QUOTE_LENGTH]
+        if message.level in ("info", "debug") or _BOOKKEEPING.match(text) or is_harmless(text):
+            return True
+        return self._counts[message.shape] >= _REPEATED and not text.startswith("Result of ")
+
+
+def is_login(message: LogMessage) -> bool:
+    """Say whether a message is about a session of ssh, su, sudo or cron."""
+    return is_routine(message.lines[0].text[:MAX_QUOTE_LENGTH]) or _SESSION.match(message.text) is not None
+
+
+def reports_trouble(message: LogMessage) -> bool:
+    """Say whether a message's level, or else its words, show that something is wrong."""
+    return message.level in _TROUBLE_LEVELS if message.level else is_complaint(message.text[:MAX_QUOTE_LENGTH])
+
+
+@per_incident
+def baseline(incident: Incident) -> Baseline:
+    """Return what the nodes of an incident usually log."""
+    return learn_baseline(log_reader(incident), healthy_periods(incident))
+
+
+def learn_baseline(reader: LogReader, periods: Sequence[TimeRange]) -> Baseline:
+    """Return the baseline of the first messages in each of a few windows, which are spread over `periods`."""
+    samples = (reader.messages(window, wanted=_is_no_detail) for window in _sample_windows(periods))
+    return Baseline(message for sample in samples for message in islice(sample, _SAMPLE_MESSAGES))
+
+
+def _is_no_detail(line: str) -> bool:
+    return "\tinfo: " not in line  # most lines of pacemaker.log, which are routine by their level
+
+
+def _sample_windows(periods: Sequence[TimeRange]) -> Iterator[Window]:
+    longest = sorted(periods, key=lambda period: period.begin_us - period.end_us)[:_SAMPLES]
+    for begin_us, end_us in longest:
+        step_us = (end_us - begin_us) // (_SAMPLES // len(longest)) + 1
+        for first_us in range(begin_us, end_us, step_us):
+            yield Window(first_us, min(first_us + step_us - 1, end_us))
+
+
+@per_incident
+def healthy_periods(incident: Incident) -> list[TimeRange]:
+    """Return the periods without a failure or a lost node, its first signs, or the recovery from it."""
+    troubled = sorted(_troubled_periods(incident))
+    # Long logs can afford a wide margin for the first signs.
+    wide = _periods_between(incident, troubled, BASELINE_LOOK_BACK)
+    if sum(end_us - begin_us for begin_us, end_us in wide) >= BASELINE_LOOK_BACK:
+        return wide
+    return _periods_between(incident, troubled, TROUBLE_ONSET)
+
+
+def _periods_between(incident: Incident, troubled: Iterable[TimeRange], margin_us: int) -> list[TimeRange]:
+    begin_us, last_us = incident.window_us
+    if begin_us is None or last_us is None:
+        return []
+    periods = []
+    for trouble in troubled:
+        periods.append(TimeRange(begin_us, min(trouble.begin_us - margin_us, last_us)))
+        begin_us = max(begin_us, trouble.end_us + RECOVERY_SETTLED)
+    periods.append(TimeRange(begin_us, last_us))
+    return [period for period in periods if period.begin_us < period.end_us]
+
+
+def _troubled_periods(incident: Incident) -> Iterator[TimeRange]:
+    for departure in departures(incident):
+        if departure.kind != "shutdown":
+            yield TimeRange(departure.time_us, departure.back_us or END_OF_TIME)
+    for failure in failures(incident):
+        starts = _starts_of(incident, failure.resource)
+        for run in failure.operations:
+            if run.time is not None:
+                failed_us = microseconds(run.time)
+                yield TimeRange(failed_us, starts[bisect_right(starts, failed_us)])
+
+
+@per_incident
+def _starts_of(incident: Incident, resource: str) -> list[int]:
+    return [*sorted(run.begin_us for run in run_intervals_of(incident, resource)), END_OF_TIME]
