@@ -123,6 +123,12 @@ cluster = click.option(
     metavar="NAME",
     help="If the files cover several clusters, choose the one with this name or node. [default: the one in most trouble]",
 )
+incident = click.option(
+    "--incident",
+    "choice",
+    metavar="N|TIME",
+    help='Choose the incident with this number in `ha-report list`, or the one at a time: 03:12, "2026-11-23 03:12".',
+)
 reading = combined(_from, _to, timezone(FROM_FILES), cluster, language, unpack_limit, _jobs)
 
 

@@ -93,6 +93,12 @@ MAX_FLAPPING_INTERVAL = 600 * SECOND  # at most between two failures of a resour
 MONITOR_RUN = SECOND  # a monitor's interval counts from the end of the run before
 JOB_TO_MONITOR = 30 * SECOND  # a monitor that fails later than this after a job is not attributed to the job
 
+# Incidents
+
+SETTLED = 30 * SECOND  # after this time with its services running, the cluster's next trouble is a new incident
+REPEATS_APART = 300 * SECOND  # at most between the failures of a series that is one incident
+NEAR_INCIDENT = 1800 * SECOND  # people remember the time of an incident no better than this
+
 # Outputs
 
 LOG_READ_BEFORE = 120 * SECOND  # a suggested command reads the log from this long before a failure

@@ -23,6 +23,7 @@ LAYERS = (
     ("ha_report.files",),
     ("ha_report.incident", "ha_report.demo", "ha_report.knowledge"),
     ("ha_report.placement",),
+    ("ha_report.disruptions",),
     ("ha_report.diagnosis", "parsers", "collectors", "reports"),
     ("ha_report.open_sources", "ha_report.audit"),
     ("ha_report.reading", "ha_report.masking", "ha_report.validate_symptom_file"),

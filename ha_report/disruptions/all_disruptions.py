@@ -1,0 +1,145 @@
+"""Groups the facts into incidents and planned work."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from ha_report.disruptions.linked_sets import representatives
+from ha_report.disruptions.model import Disruption
+from ha_report.disruptions.planned_work import planned_periods, request_before, return_before
+from ha_report.disruptions.service_downtime import service_outages
+from ha_report.disruptions.trouble_pieces import TroublePiece, outage_piece, trouble_pieces
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.facts.all_facts import facts_following
+from ha_report.incident.facts.effects import INTENDED_DOWNTIME, TRANSFERS
+from ha_report.incident.facts.model import Fact, order_of
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.time_bounds import Bounds, first_of, within
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.time_tolerances import SETTLED
+
+_Link = tuple[int, int]  # the positions of two pieces
+
+
+@per_incident
+def disruptions_of(incident: Incident) -> list[Disruption]:
+    """Return the incidents in order of time, those without a time last."""
+    unplanned = (group for group in _groups(incident) if not _is_planned(incident, group))
+    return [
+        _disruption(incident, group, number, _request(incident, group)) for number, group in enumerate(unplanned, 1)
+    ]
+
+
+def planned_work_of(incident: Incident) -> list[Disruption]:
+    """Return the planned work in order of time.  All that one request moved is one piece of work."""
+    by_request = {
+        period: [TroublePiece(order_of(period), period.span[1], frozenset(), [period], lasts=period.lasts)]
+        for period in planned_periods(incident)
+    }
+    work = []
+    for group in _groups(incident):
+        if not _is_planned(incident, group):
+            continue
+        if request := _request(incident, group):
+            by_request.setdefault(request, []).extend(group)
+        else:
+            work.append(_disruption(incident, group, None, None))
+    work += [_disruption(incident, group, None, request) for request, group in by_request.items()]
+    return sorted(work, key=lambda disruption: disruption.span)
+
+
+@per_incident
+def _groups(incident: Incident) -> list[list[TroublePiece]]:
+    """Return the pieces that belong together, in order of time."""
+    pieces = [*trouble_pieces(incident), *(outage_piece(incident, outage) for outage in service_outages(incident))]
+    pieces.sort(key=lambda piece: piece.begin_us)
+    positions = range(len(pieces))
+    firsts = representatives(positions, [*_links_by_fact(pieces), *_links_by_time(incident, pieces)])
+    return [[pieces[position] for position in group] for group in grouped(positions, firsts.get).values()]
+
+
+def _links_by_fact(pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
+    holders: dict[str, int] = {}
+    for position, piece in enumerate(pieces):
+        for fact in piece.shared:
+            if fact.how not in INTENDED_DOWNTIME and holders.setdefault(fact.id, position) != position:
+                yield holders[fact.id], position
+
+
+def _links_by_time(incident: Incident, pieces: Sequence[TroublePiece]) -> Iterator[_Link]:
+    """Link each piece to the one of the same subject that ended last, unless the cluster had settled since."""
+    effects = {fact.id for piece in pieces if piece.trouble for fact in piece.shared}
+    latest: dict[str | None, int] = {}
+    troubled: set[int] = set()
+    for position, piece in enumerate(pieces):
+        if _is_intended(piece):
+            continue
+        if piece.trouble or any(fact.id in effects for fact in piece.shared):
+            troubled.add(position)
+        for subject in piece.subjects:
+            before = latest.setdefault(subject, position)
+            end_us = pieces[before].end_us
+            if _continues(incident, piece, end_us, is_trouble=position in troubled, after_trouble=before in troubled):
+                yield before, position
+                if not troubled.isdisjoint((before, position)):
+                    troubled |= {before, position}
+            if piece.end_us >= end_us:
+                latest[subject] = position
+
+
+def _continues(incident: Incident, piece: TroublePiece, end_us: int, *, is_trouble: bool, after_trouble: bool) -> bool:
+    """Say whether a piece continues what ended at `end_us`.  Planned work that is complete, or new, stands apart."""
+    if piece.begin_us < end_us:
+        return True
+    if piece.begin_us - end_us > SETTLED:
+        return False
+    if piece.outage and not is_trouble:
+        return request_before(incident, piece.outage, end_us) is None
+    return after_trouble
+
+
+def _is_intended(piece: TroublePiece) -> bool:
+    return piece.outage is not None and piece.outage.facts[0].how in INTENDED_DOWNTIME
+
+
+def _request(incident: Incident, group: Sequence[TroublePiece]) -> Fact | None:
+    """Return what made the cluster stop the first service, if no trouble did."""
+    outage = group[0].outage
+    if outage is None or outage.facts[0].follows:
+        return None
+    return request_before(incident, outage) or return_before(incident, outage)
+
+
+def _is_planned(incident: Incident, group: Sequence[TroublePiece]) -> bool:
+    """Say whether a request explains a group.  One that leaves a service down without disabling it is an incident."""
+    if _is_intended(group[0]):
+        return True
+    if any(piece.trouble or piece.lasts for piece in group):
+        return False
+    return group[0].shared[0].how == "request" or _request(incident, group) is not None
+
+
+def _disruption(
+    incident: Incident, group: Sequence[TroublePiece], number: int | None, request: Fact | None
+) -> Disruption:
+    troubles = sorted((piece.trouble for piece in group if piece.trouble), key=order_of)
+    outages = tuple(piece.outage for piece in group if piece.outage)
+    facts = {fact.id: fact for piece in group for fact in piece.shared}
+    for outage in outages:
+        facts |= {move.id: move for fact in outage.facts for move in facts_following(incident, fact, *TRANSFERS)}
+    lasts = any(piece.lasts for piece in group)
+    ends = [piece.end_us for piece in group if piece.end_us != END_OF_TIME]
+    return Disruption(
+        number=number,
+        begin=_begin(group),
+        end_us=None if lasts else max(ends, default=None),
+        lasts=lasts,
+        troubles=tuple(troubles),
+        outages=outages,
+        facts=tuple(sorted([*(fact for fact in troubles if fact.id not in facts), *facts.values()], key=order_of)),
+        request=request,
+    )
+
+
+def _begin(group: Iterable[TroublePiece]) -> Bounds:
+    dated = [piece for piece in group if piece.begin_us != END_OF_TIME]
+    known_by_us = first_of(*((piece.trouble or piece.shared[0]).time_us for piece in dated))
+    return within(first_of(*(piece.begin_us for piece in dated)), known_by_us)

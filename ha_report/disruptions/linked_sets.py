@@ -1,0 +1,24 @@
+"""Finds the connected components of a graph."""
+
+from collections import defaultdict
+from collections.abc import Hashable, Iterable
+from typing import TypeVar
+
+_Item = TypeVar("_Item", bound=Hashable)
+
+
+def representatives(items: Iterable[_Item], links: Iterable[tuple[_Item, _Item]]) -> dict[_Item, _Item]:
+    """Map each item to the first of the items that `links` connect it with, directly or not."""
+    neighbours = defaultdict(list)
+    for one, other in links:
+        neighbours[one].append(other)
+        neighbours[other].append(one)
+    first_by_item: dict[_Item, _Item] = {}
+    for first in items:
+        pending = [first]
+        while pending:
+            item = pending.pop()
+            if item not in first_by_item:
+                first_by_item[item] = first
+                pending += neighbours[item]
+    return first_by_item

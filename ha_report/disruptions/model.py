@@ -1,0 +1,62 @@
+"""An incident or a piece of planned work, and the outages of services in it."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.facts.model import Fact
+from ha_report.incident.history.time_bounds import Bounds
+
+
+class ServiceOutage(NamedTuple):
+    """A time in which at least one part of a service was down."""
+
+    service: str
+    facts: tuple[Fact, ...]  # the outages of its parts, in order of time
+    begin: Bounds
+    end: Bounds | None  # None: it is not over when the files end
+    length: Bounds  # up to the end of the files; no upper bound if it is not over
+
+
+class Disruption(NamedTuple):
+    """A trouble after a settled time with all that followed from it, or planned work."""
+
+    number: int | None  # of an incident, from 1 in order of time; None for planned work
+    begin: Bounds
+    end_us: int | None  # when the cluster had settled; None if it has not, or if no time is known
+    lasts: bool
+    # Failures, lost nodes and the like, in order of time.  Of a repeated failure, only the repeats in this incident.
+    troubles: tuple[Fact, ...]
+    outages: tuple[ServiceOutage, ...]  # in order of time
+    facts: tuple[Fact, ...]  # the troubles, outages, moves and fencings, in order of time
+    request: Fact | None  # the change, standby or shutdown that it began with
+
+    @property
+    def is_planned(self) -> bool:
+        """Whether nothing failed, and the cluster did as it was asked or configured to."""
+        return self.number is None
+
+    @property
+    def span(self) -> tuple[int, int]:
+        """The longest period that it may have covered."""
+        return self.begin.earliest_us or self.begin.latest_us or END_OF_TIME, self.end_us or END_OF_TIME
+
+    @property
+    def downtimes(self) -> dict[str, Bounds]:
+        """The total downtime of each service that was down."""
+        lengths: dict[str, list[Bounds]] = {}
+        for outage in self.outages:
+            lengths.setdefault(outage.service, []).append(outage.length)
+        return {service: total_length(parts) for service, parts in lengths.items()}
+
+
+def total_length(lengths: Iterable[Bounds]) -> Bounds:
+    """Add up lengths.  The sum has an upper bound only if each of them has."""
+    least_us, most_us, is_bounded = 0, 0, True
+    for length in lengths:
+        least_us += length.earliest_us or 0
+        if length.latest_us is None:
+            is_bounded = False
+        else:
+            most_us += length.latest_us
+    return Bounds(least_us, most_us if is_bounded else None)

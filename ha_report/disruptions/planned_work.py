@@ -1,0 +1,68 @@
+"""Finds the requests that make a healthy cluster stop or move a service."""
+
+from ha_report.disruptions.client_services import family_of
+from ha_report.disruptions.model import ServiceOutage
+from ha_report.disruptions.trouble_pieces import onset_us
+from ha_report.incident.changes.model import CONFIGURATION_KINDS, RULE
+from ha_report.incident.event_lookups import TimeIndex
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.effects import with_effects
+from ha_report.incident.facts.model import Fact, FactKind, order_of
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.time_tolerances import CLOCK_SKEW, ROUNDING, SETTLED
+
+
+@per_incident
+def planned_periods(incident: Incident) -> list[Fact]:
+    """Return the times of maintenance mode, and the standbys and shutdowns on request, whose begin the files show."""
+    periods = facts_of(incident, FactKind.STANDBY, FactKind.MAINTENANCE, FactKind.ABSENT)
+    return [
+        fact
+        for fact in periods
+        if fact.begin.earliest_us and (fact.kind is FactKind.MAINTENANCE or fact.how == "request")
+    ]
+
+
+def request_before(incident: Incident, outage: ServiceOutage, since_us: int = 0) -> Fact | None:
+    """Return the last request shortly before an outage, and after `since_us`, that can have stopped its service."""
+    if shutdown := _shutdowns_by_outage(incident).get(outage.facts[0].id):
+        return shutdown
+    first_us = max(since_us, onset_us(outage.begin) - SETTLED)
+    family = family_of(incident, outage.service)
+    for _, request in reversed(_requests(incident).overlapping(first_us, order_of(outage.facts[0]) + ROUNDING)):
+        if request.resource is None or family_of(incident, request.resource) == family:
+            return request
+    return None
+
+
+def return_before(incident: Incident, outage: ServiceOutage) -> Fact | None:
+    """Return the absence or ban that ended just before an outage, so that the service moved back."""
+    span = onset_us(outage.begin) - SETTLED, order_of(outage.facts[0]) + CLOCK_SKEW
+    family = family_of(incident, outage.service)
+    ended = _ended_obstacles(incident).overlapping(*span)
+    return next((fact for fact in ended if not fact.resource or family_of(incident, fact.resource) == family), None)
+
+
+@per_incident
+def _ended_obstacles(incident: Incident) -> TimeIndex[Fact]:
+    ended = (fact for fact in facts_of(incident, FactKind.ABSENT, FactKind.BANNED, FactKind.PING_LOST) if fact.end)
+    return TimeIndex(ended, lambda fact: (fact.span[1], fact.span[1]))
+
+
+@per_incident
+def _shutdowns_by_outage(incident: Incident) -> dict[str, Fact]:
+    """Return the shutdown for each outage that one caused: a node stops its resources before it leaves."""
+    shutdowns = (fact for fact in planned_periods(incident) if fact.kind is FactKind.ABSENT)
+    return {effect.id: shutdown for shutdown in shutdowns for effect in with_effects(incident, [shutdown])}
+
+
+@per_incident
+def _requests(incident: Incident) -> TimeIndex[tuple[int, Fact]]:
+    """Return the requests with their times.  A period stands for the changes that began and ended it."""
+    changes = [fact for fact in facts_of(incident, FactKind.CHANGED) if fact.how in (*CONFIGURATION_KINDS, RULE)]
+    timed = [(order_of(fact), fact) for fact in (*facts_of(incident, FactKind.CLEANED_UP), *changes)]
+    for period in planned_periods(incident):
+        timed.append((order_of(period), period))
+        if period.end:
+            timed.append((period.span[1], period))
+    return TimeIndex(sorted(timed, key=lambda row: row[0]), lambda row: (row[0], row[0]))

@@ -1,0 +1,56 @@
+"""Joins the outages of resources into those of their services."""
+
+from collections.abc import Sequence
+
+from ha_report.disruptions.client_services import service_of
+from ha_report.disruptions.model import ServiceOutage, total_length
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.effects import INTENDED_DOWNTIME, OUTAGES
+from ha_report.incident.facts.interruptions import Interruption, interruptions
+from ha_report.incident.facts.model import Fact, FactKind, order_of
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.placement.intended_stops import stopped_as_configured
+
+
+@per_incident
+def service_outages(incident: Incident) -> list[ServiceOutage]:
+    """Return the outages of all services in order of time.  A part that is disabled hides no outage of the others."""
+    by_service: dict[tuple[str, bool], list[Fact]] = {}
+    for fact in facts_of(incident, *OUTAGES):
+        service = fact.resource and service_of(incident, fact.resource)
+        if service and _interrupts_service(incident, fact):
+            by_service.setdefault((service.name, fact.how in INTENDED_DOWNTIME), []).append(fact)
+    outages = (
+        _service_outage(incident, name, interruption)
+        for (name, _), facts in by_service.items()
+        for interruption in interruptions(facts)
+    )
+    return sorted(outages, key=lambda outage: order_of(outage.facts[0]))
+
+
+def _interrupts_service(incident: Incident, outage: Fact) -> bool:
+    """Say whether an outage counts: a mere gap in the logs does not, nor does the time before the first start."""
+    if outage.kind is FactKind.UNSEEN:
+        return outage.follows is not None
+    if outage.lasts and outage.how not in INTENDED_DOWNTIME:
+        return outage.resource not in stopped_as_configured(incident)
+    return outage.node is not None or outage.follows is not None
+
+
+def _service_outage(incident: Incident, service: str, interruption: Interruption) -> ServiceOutage:
+    facts, whole = interruption
+    return ServiceOutage(
+        service=service,
+        facts=tuple(facts),
+        begin=whole.begin,
+        end=whole.end,
+        length=Bounds(_certain_downtime_us(incident, facts), whole.length.latest_us),
+    )
+
+
+def _certain_downtime_us(incident: Incident, facts: Sequence[Fact]) -> int | None:
+    """Return for how long the files show a part to be down."""
+    spans = (part.combined for part in interruptions(fact for fact in facts if fact.kind is not FactKind.UNSEEN))
+    end_of_files = Bounds(incident.window_us[1], None)
+    return total_length(span._replace(end=span.end or end_of_files).length for span in spans).earliest_us
