@@ -9,7 +9,7 @@ import shlex
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 
-from ha_report.files.needed_paths import PATH_KINDS, is_system_library, with_parents
+from ha_report.files.needed_paths import PATH_KINDS, is_system_library, path_for_node, with_parents
 from ha_report.files.safe_regex import lazy_compile
 
 _ROW = lazy_compile(
@@ -42,7 +42,7 @@ def calls_for(node: str, needs: Mapping[str, RecordedNeeds]) -> list[str]:
     paths, library_paths = _needed_paths(services), _needed_values(services, "code")
     hosts = [host for host in _needed_values(services, "host", "binds") if host[0].isalpha()]
     arguments = {
-        "test_paths": paths,
+        "test_paths": sorted({*paths, *_own_paths(node, needs)}),
         "test_libraries": [posixpath.basename(path) for path in library_paths[:_MAX_PATHS]],
         "test_releases": [path for path in paths if _VERSIONED_LIBRARY.search(path)],
         "test_boot": [path for path in paths if path.startswith("/run/")],
@@ -50,6 +50,15 @@ def calls_for(node: str, needs: Mapping[str, RecordedNeeds]) -> list[str]:
     }
     calls = [shlex.join([function, *words]) for function, words in arguments.items() if words]
     return [*calls, *_account_calls(node, needs)]
+
+
+def _own_paths(node: str, needs: Mapping[str, RecordedNeeds]) -> list[str]:
+    """Return this node's form of the paths that other nodes use under their own names."""
+    paths = []
+    for owner, recorded in needs.items():
+        used = _needed_paths(recorded.values())
+        paths += sorted({path_for_node(path, owner, node) for path in used}.difference(used))
+    return paths[:_MAX_PATHS]
 
 
 def _account_calls(node: str, needs: Mapping[str, RecordedNeeds]) -> Iterator[str]:

@@ -10,6 +10,7 @@ import tarfile
 import pytest
 from click.testing import CliRunner
 
+from collectors.node.need_questions import calls_for
 from ha_report.audit.rehearsal import rehearsal_of
 from ha_report.commands.main import main
 from ha_report.reading import read_incident
@@ -24,9 +25,9 @@ def run(*arguments):
     return CliRunner().invoke(main, [*map(str, arguments)], catch_exceptions=False)
 
 
-def edited(folder, *changes):
-    """Unpack the healthy bundle; a change is a file, an expression and its replacement."""
-    with tarfile.open(BUNDLES / "healthy.tar.xz") as archive:
+def edited(folder, *changes, bundle="healthy"):
+    """Unpack a healthy bundle; a change is a file, an expression and its replacement."""
+    with tarfile.open(BUNDLES / f"{bundle}.tar.xz") as archive:
         files = {entry.name: archive.extractfile(entry).read().decode() for entry in archive if entry.isfile()}
     for name, old, new in changes:
         files[name], count = re.subn(old, new, files[name])
@@ -242,3 +243,38 @@ def test_an_audit_with_a_risk_also_names_the_limits_of_its_tests(tmp_path):
         "was found: only declared needs were tested.",
     )
     assert [text for text in expected if text not in output] == []
+
+
+def prepared_by(command):
+    return "node02/units.txt", r"\+?/bin/cp /etc/gen.template /etc/gen/gen.conf", command
+
+
+OWN_PATHS = {
+    "as recorded": ([], None),
+    "a redirection": ([prepared_by("/bin/sh -c 'envsubst </etc/gen.template >/etc/gen/gen.conf'")], None),
+    "an unknown helper": ([prepared_by("/usr/local/bin/prepare")], "At risk.*gen.conf.*unless the service creates"),
+    "no template": ([gone("/etc/gen.template")], "Will fail.*gen.template"),
+    "no directory for the copy": ([gone("/etc/gen")], "Will fail.*has /etc/gen;"),
+    "no file of its own": ([gone("/etc/hostcfg/node02.conf")], "Will fail.*node02.conf, which does not exist"),
+    "no directory of its own": (
+        [added(SPARE, "access - /opt/apps/hosts/node02 root -")],
+        "At risk.*has no /opt/apps/hosts/node02",
+    ),
+    "the other's file is named": ([added(SPARE, "names hostcfg /etc/hostcfg/node01.conf -")], "Will fail.*node01.conf"),
+    "older than the process": ([(HOME, r"(tmpw5nb3m3n app app 700) .*", r"\1 9 9")], "Will fail.*tmpw5nb3m3n"),
+}
+
+
+@pytest.mark.parametrize("name", OWN_PATHS)
+def test_a_spare_needs_neither_the_paths_of_another_node_nor_those_that_the_start_makes(tmp_path, name):
+    changes, expected = OWN_PATHS[name]
+    found = problems(edited(tmp_path, *changes, bundle="own-paths"))
+    assert len(found) == (1 if expected else 0), found
+    assert all(re.search(expected, problem, re.IGNORECASE) for problem in found), found
+
+
+def test_each_node_is_asked_for_its_own_form_of_a_path():
+    needs = {"db1.example.org": {"app": {"cwd": {"/srv/db1/log", "/srv/db10"}}}, "db2.example.org": {}}
+    tested = calls_for("db2.example.org", needs)[0].split()
+    assert "/srv/db2/log" in tested
+    assert "/srv/db20" not in tested

@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import networking
-from ha_report.incident.cluster_config.lookups import known_nodes, machine_facts, stack_facts
+from ha_report.incident.cluster_config.lookups import known_nodes, stack_facts
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.node_system import OutgoingBlock
-from ha_report.incident.nodes.node_network import ip_of, network_of
+from ha_report.incident.model.firewall import FirewallRule
+from ha_report.incident.nodes.firewall import Packet, probe_firewall, rule_against_connection
 from ha_report.placement.reasons.reason import Reason
 from ha_report.translation import Phrase
 
@@ -16,7 +16,8 @@ _QNETD_PORT = "5403"
 def blocked_ping_reasons(incident: Incident, node: str | None, hosts: Sequence[str]) -> Iterator[Reason]:
     """Yield the first rule that blocks a node's pings to any of `hosts`."""
     for host in hosts:
-        if rule := _blocking_rule(incident, node, host, "icmp"):
+        ping = Packet("out", "icmpv6" if ":" in host else "icmp", receiver=host)
+        if rule := probe_firewall(incident, node, ping).blocked_by:
             yield _firewall_reason(rule, node, Phrase("pings to {host}", host=host))
             return
 
@@ -28,29 +29,11 @@ def blocked_quorum_server_reasons(incident: Incident) -> Iterator[Reason]:
     if not host or not port.isdecimal():
         return
     for node in known_nodes(incident):
-        if rule := _blocking_rule(incident, node, host, "tcp", int(port[:9])):
+        if rule := rule_against_connection(incident, node, host, int(port[:9])):
             yield _firewall_reason(rule, node, Phrase("connections to the quorum server {host}", host=host))
 
 
-def _blocking_rule(
-    incident: Incident, node: str | None, host: str, protocol: str, port: int = 0
-) -> OutgoingBlock | None:
-    for rule in (rule for owner, facts in machine_facts(incident) if owner == node for rule in facts.outgoing_blocks):
-        has_port = rule.ports is None or any(port in ports for ports in rule.ports)
-        if rule.protocol in (None, protocol) and has_port and _covers(rule, host):
-            return rule
-    return None
-
-
-def _covers(rule: OutgoingBlock, host: str) -> bool:
-    if rule.destination is None:
-        return rule.protocol != "icmp" or ":" not in host  # IPv6 has an ICMP of its own
-    address, _, prefix = rule.destination.partition("/")
-    ip, network = ip_of(host), network_of(address, prefix or "32")
-    return ip is not None and network is not None and ip in network
-
-
-def _firewall_reason(rule: OutgoingBlock, node: str | None, traffic: str) -> Reason:
+def _firewall_reason(rule: FirewallRule, node: str | None, traffic: str) -> Reason:
     words = {"node": node, "traffic": traffic, "rule": rule.text}
     text = Phrase('The firewall rule "{rule}" on {node} blocks {traffic}', **words)
     clause = Phrase("the firewall on {node} blocks {traffic}", **words)
@@ -58,6 +41,6 @@ def _firewall_reason(rule: OutgoingBlock, node: str | None, traffic: str) -> Rea
         Phrase(
             "Allow {traffic} in the firewall, and in its saved rules. List the rules on each node:", traffic=traffic
         ),
-        networking.IPTABLES_RULES if rule.text.startswith("-A ") else networking.NFTABLES_RULES,
+        networking.IPTABLES_RULES if rule.text.startswith(("-", ":")) else networking.NFTABLES_RULES,
     )
     return Reason("firewall", text, rule.source.line, node=node, file=rule.source.file, clause=clause, steps=steps)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ha_report.incident.model.core import Source
+from ha_report.incident.model.firewall import PacketFilter
 from ha_report.incident.model.node_system import OutgoingBlock, Setting
 
 
@@ -375,3 +376,4 @@ class MachineFacts(NamedTuple):
     outgoing_blocks: tuple[OutgoingBlock, ...] = ()
     closed_firewalls: tuple[ClosedFirewall, ...] = ()
     undecoded: tuple[Source, ...] = ()
+    packet_filters: tuple[PacketFilter, ...] = ()

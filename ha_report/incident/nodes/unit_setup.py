@@ -28,6 +28,9 @@ _Row = TypeVar("_Row", Setting, UnitSetting)
 _DEFAULT_VALUES = ("no", "0", "infinity")
 _EXEC_PROPERTY = lazy_compile(r"\{ path=.*? ; argv\[\]=(.*?) ; ignore_errors=(yes|no)")
 _FILE_PROPERTY = lazy_compile(r"(.*) \(ignore_errors=(yes|no)\)")
+_OUTPUT_PATH = lazy_compile(r"(?:> ?| (?:-out|-keyout|--output)[ =])(/[\w./@+-]+)")
+_COMMAND_END = lazy_compile(r"""[;&|"']""")
+_PROGRAMS_WITH_TARGET = ("cp", "install", "ln", "mv", "rsync", "tee")
 _JOB_MESSAGE = lazy_compile(
     r"(?P<verb>Start(?:ing|ed)|Stopp(?:ing|ed)|Finished|Failed to start|Dependency failed for) (?P<description>.{1,200}?)\.{1,3}"
 )
@@ -50,6 +53,18 @@ class Unit(NamedTuple):
             for setting in self.all(*MANAGED_DIRECTORIES)
             for name in setting.value.split()
         ]
+
+    @property
+    def prepared_paths(self) -> list[str]:
+        """The paths that its ExecStartPre= commands write: the targets of copies, links and redirections."""
+        paths = []
+        for setting in self.all("ExecStartPre"):
+            paths += _OUTPUT_PATH.findall(setting.value)
+            for command in _COMMAND_END.split(setting.value):
+                words = command.split()
+                if words and words[0].lstrip("+-!").rpartition("/")[2] in _PROGRAMS_WITH_TARGET:
+                    paths.append(words[-1])
+        return paths
 
     def get_property(self, name: str) -> Setting | None:
         """Return a property of `systemctl show`."""

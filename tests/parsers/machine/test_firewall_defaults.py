@@ -2,7 +2,7 @@
 
 import pytest
 
-from parsers.machine import firewall
+from parsers.machine.firewall import listings, zones
 
 NFT = """table inet firewalld { # handle 1
     chain filter_INPUT { # handle 2
@@ -51,16 +51,16 @@ FORMS = {"nft": NFT, "saved": SAVED, "listed": LISTED, "zones": ZONES}
     ],
 )
 def test_the_port_of_corosync_is_open_if_any_rule_may_accept_it(form, rule, is_open):
-    read = firewall.read_zones if form == "zones" else firewall.read
+    read = zones.read if form == "zones" else listings.read
     (closed,) = read(FORMS[form].replace("RULE", rule).split("\n"), "file").closed_firewalls
     assert any(5405 in ports for ports in closed.open_udp_ports) == is_open
 
 
 def test_a_chain_that_accepts_by_default_closes_nothing():
-    assert not firewall.read(SAVED.replace("DROP", "ACCEPT").split("\n"), "file").closed_firewalls
+    assert not listings.read(SAVED.replace("DROP", "ACCEPT").split("\n"), "file").closed_firewalls
 
 
 def test_a_blocking_rule_is_read_in_the_forms_that_sos_saves():
     listed = LISTED.replace("ACCEPT     17", "DROP       17").replace("RULE", "udp dpt:5405")
     for text in (listed, NFT.replace("RULE", "udp dport 5405 drop # handle 9")):
-        assert [rule.ports for rule in firewall.read(text.split("\n"), "file").blocking_rules] == [range(5405, 5406)]
+        assert [rule.ports for rule in listings.read(text.split("\n"), "file").blocking_rules] == [range(5405, 5406)]

@@ -5,38 +5,30 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.lines.named_things import Error
-from ha_report.incident.model.core import has_name
+from ha_report.incident.nodes.firewall import rule_against_connection
 from ha_report.incident.nodes.lock_holders import held_locks
 from ha_report.incident.nodes.service_needs import needs_of
 from ha_report.incident.nodes.unit_setup import paths_in, unit_name, unit_on
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
 
-_PORTS = lazy_compile(r"\bdports? ")
-
 
 def firewall_faults(inquiry: Inquiry) -> Iterator[Fault]:
-    """Report the rules of the node's firewall that block the port or the address to which a connection failed."""
-    machines = [facts for node, facts in machine_facts(inquiry.incident) if node == inquiry.node]
-    rules = [rule for facts in machines for rule in facts.firewall_rules if rule.value == "block"]
-    for message in (message for message in inquiry.messages if Error.NO_ANSWER in message.errors):
-        for rule in rules:
-            targets = message.ports if _PORTS.search(rule.name) else message.addresses
-            if target := next((str(value) for value in targets if has_name(rule.name, str(value))), None):
-                words = {"node": inquiry.node, "rule": rule.name, "thing": target}
-                fact = inquiry.fact(Phrase('The firewall of {node} has the rule "{rule}".', **words), rule.source)
-                step = Phrase("Allow this connection in the firewall of {node}, and in its saved rules.", **words)
-                yield Fault(
-                    LIKELY,
-                    target,
-                    Phrase("a firewall rule blocks its connection to {thing}", **words),
-                    (fact,),
-                    (step,),
-                )
+    """Report the rule of the node's firewall that blocks the port or the address to which a connection failed."""
+    for message in inquiry.messages:
+        if Error.NO_ANSWER not in message.errors or not (message.ports or message.addresses):
+            continue
+        port, address = next(iter(message.ports), None), next(map(str, message.addresses), None)
+        if rule := rule_against_connection(inquiry.incident, inquiry.node, address, port):
+            target = str(address or port) if rule.condition("receiver") else str(port or address)
+            words = {"node": inquiry.node, "rule": rule.text, "thing": target}
+            fact = inquiry.fact(Phrase('The firewall of {node} has the rule "{rule}".', **words), rule.source)
+            step = Phrase("Allow this connection in the firewall of {node}, and in its saved rules.", **words)
+            title = Phrase("a firewall rule blocks its connection to {thing}", **words)
+            yield Fault(LIKELY, target, title, (fact,), (step,))
 
 
 def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:

@@ -10,9 +10,10 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import ClosedFirewall, StackFacts
+from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
+from ha_report.incident.nodes.firewall import Packet, probe_firewall
 from ha_report.incident.nodes.node_network import NodeNetwork, base_interface_name, ip_of, last_networks
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
@@ -44,8 +45,8 @@ def cluster_network_setup(incident: Incident) -> Iterator[Finding]:
     for network in last_networks(incident):
         if (facts := files.get(network.node) or files.get(None)) is not None:
             yield from _unusable_address_findings(incident, network, facts)
-    yield from _blocking_rule_findings(incident, list(files.values()))
-    yield from _closed_port_findings(incident, list(files.values()))
+    for node in dict.fromkeys(owner for owner, machine in machine_facts(incident) if machine.packet_filters):
+        yield from _firewall_findings(incident, node, files.get(node) or next(iter(files.values()), None))
 
 
 def _finding(incident: Incident, node: str | None, title: str, proof: list[Source], remedy: tuple[str, ...]) -> Finding:
@@ -112,57 +113,47 @@ def _unusable_address_findings(incident: Incident, network: NodeNetwork, facts: 
                 yield _finding(incident, network.node, title, [nic.source, member.source], remedy)
 
 
-def _blocking_rule_findings(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
-    """Report the nodes with a rule against corosync's port, or against the address of a node."""
-    ports = {whole_number(facts.shared_settings.get("mcastport")) or _DEFAULT_PORT for facts in files} or {
-        _DEFAULT_PORT
-    }
-    addresses = {None, *(address for facts in files for member in facts.nodes for address in member.addresses)}
-    for owner, machine in machine_facts(incident):
-        proof = [
-            rule.source
-            for rule in machine.blocking_rules
-            if rule.address in addresses and (rule.ports is None or any(port in rule.ports for port in ports))
-        ]
-        if proof:
-            node = owner or Phrase("the node")
-            title = Phrase("A firewall rule on {node} blocks corosync traffic", node=node)
-            remove = Phrase("Remove that rule, including its saved copy. List all rules on {node}:", node=node)
-            listing: tuple[str, ...] = (networking.NFTABLES_RULES, networking.IPTABLES_RULES)
-            if any(firewall.is_firewalld for firewall in machine.closed_firewalls):
-                listing = (networking.FIREWALLD_ZONES, networking.NFTABLES_RULES)
-            yield _finding(incident, owner, title, proof, (remove, *listing))
+def _corosync_packets(node: str | None, facts: StackFacts | None) -> Iterator[Packet]:
+    """Yield what a node receives from each other node, and sends to it. Only the port of the first link is known."""
+    settings = _DEFAULTS | facts.shared_settings if facts else _DEFAULTS
+    protocol, first_port = settings["knet_transport"], whole_number(settings["mcastport"]) or _DEFAULT_PORT
+    addresses = {member.name or member.id: member.addresses for member in facts.nodes} if facts else {}
+    own = dict(enumerate(addresses.pop(node, ())))
+    peers: list[tuple[str | None, ...]] = list(addresses.values())
+    for peer_addresses in peers or [(None,)]:
+        for link, peer in enumerate(peer_addresses):
+            port = None if link else first_port
+            yield Packet("in", protocol, port, sender=peer, receiver=own.get(link), sender_port=port)
+            yield Packet("out", protocol, port, sender=own.get(link), receiver=peer, sender_port=port)
 
 
-def _closed_port_findings(incident: Incident, files: list[StackFacts]) -> Iterator[Finding]:
-    """Report the nodes whose firewall refuses corosync's port because no rule accepts it.
+def _firewall_findings(incident: Incident, owner: str | None, facts: StackFacts | None) -> Iterator[Finding]:
+    """Report a rule that stops corosync's packets, or else a firewall that has no rule to accept them.
 
-    Such a firewall lets in replies to the node's own packets, which can be enough.  So it is blamed only where nothing
+    The latter lets in replies to the node's own packets, which can be enough.  So it is blamed only where nothing
     shows that the node has had contact with another.
     """
-    if not files or files[0].shared_settings.get("knet_transport", "udp") != "udp":
-        return
-    port = whole_number(files[0].shared_settings.get("mcastport")) or _DEFAULT_PORT
-    had_contact = _nodes_with_contact(incident)
-    for node, firewalls in _closed_firewalls(incident).items():
-        if node not in had_contact and not any(
-            port in ports for firewall in firewalls for ports in firewall.open_udp_ports
-        ):
-            title = Phrase("The firewall of {node} does not open corosync's port {port}/udp", node=node, port=str(port))
-            remedy = _steps_to_open_port(
-                node, port, with_firewalld=any(firewall.is_firewalld for firewall in firewalls)
-            )
-            yield _finding(incident, node, title, [firewall.source for firewall in firewalls], remedy)._replace(
-                parts=()
-            )
-
-
-def _closed_firewalls(incident: Incident) -> dict[str, list[ClosedFirewall]]:
-    by_node: dict[str, list[ClosedFirewall]] = {}
-    for node, machine in machine_facts(incident):
-        if node and machine.closed_firewalls:
-            by_node.setdefault(node, []).extend(machine.closed_firewalls)
-    return by_node
+    answers = {packet: probe_firewall(incident, owner, packet) for packet in _corosync_packets(owner, facts)}
+    blocked = {packet: answer.blocked_by for packet, answer in answers.items() if answer.blocked_by}
+    is_firewalld = any(answer.is_firewalld for answer in answers.values())
+    node = owner or Phrase("the node")
+    if proof := sorted({rule.source for rule in blocked.values() if rule.conditions}):
+        title = Phrase("A firewall rule on {node} blocks corosync traffic", node=node)
+        step = Phrase(
+            "Accept the other nodes ahead of that rule, or remove it, also in the saved rules. List all rules on {node}:",
+            node=node,
+        )
+        listing = networking.FIREWALLD_ZONES if is_firewalld else networking.IPTABLES_RULES
+        yield _finding(incident, owner, title, proof, (step, networking.NFTABLES_RULES, listing))
+    elif owner and facts and owner not in _nodes_with_contact(incident):
+        for packet, default in blocked.items():
+            if packet.port and (packet.direction, packet.protocol) == ("in", "udp"):
+                title = Phrase(
+                    "The firewall of {node} does not open corosync's port {port}/udp", node=node, port=str(packet.port)
+                )
+                remedy = _steps_to_open_port(owner, packet.port, with_firewalld=is_firewalld)
+                yield _finding(incident, owner, title, [default.source], remedy)._replace(parts=())
+                return
 
 
 def _nodes_with_contact(incident: Incident) -> set[str | None]:

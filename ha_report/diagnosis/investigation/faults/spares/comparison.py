@@ -9,6 +9,7 @@ from ha_report.incident.model.node_system import Need
 from ha_report.incident.nodes.access_results import need_tests_on
 from ha_report.incident.nodes.node_paths import is_below
 from ha_report.incident.nodes.service_needs import needs_of
+from ha_report.incident.nodes.unit_setup import Unit, unit_name, unit_on
 from ha_report.knowledge.confidence import POSSIBLE
 
 OBSERVED = "process"  # the origin of a need that a running process shows
@@ -44,6 +45,11 @@ class SpareComparison:
         names = (need.thing for need in self.on_active("user", "account"))
         active_account = next((name for name in names if name != "root"), "root")
         return active_account, next((need.thing for need in self.on_spare("user")), active_account)
+
+    @cached_property
+    def unit(self) -> Unit:
+        """The service's unit on the spare; empty if it has none."""
+        return unit_on(self.incident, self.inquiry.node, unit_name(self.inquiry.trouble.agent) or "")
 
     @cached_property
     def starts_as_root(self) -> bool:

@@ -13,7 +13,7 @@ from ha_report.diagnosis.investigation.faults.spares.access import (
     unwritable_storage_fault,
 )
 from ha_report.diagnosis.investigation.faults.spares.comparison import OBSERVED, SECRETS_CHECKSUM, SpareComparison
-from ha_report.files.needed_paths import is_system_library
+from ha_report.files.needed_paths import PATH_KINDS, is_system_library, path_for_node
 from ha_report.incident.model.node_system import Need
 from ha_report.incident.nodes.access_results import DIRECTORY, EXISTS, SOCKET
 from ha_report.incident.nodes.node_lookups import packages_of
@@ -42,6 +42,8 @@ def file_faults(service: SpareComparison) -> Iterator[Fault | None]:
         missing = service.spare.first_missing(path)
         if fault := _unshared_path_fault(service, need) or missing_mount_fault(service, path):
             yield fault
+        elif missing and (own := _own_form(service, missing)):
+            yield _missing_own_form_fault(service, need, missing, own)
         elif missing:
             yield _fault_if_path_is_needed(service, need, missing)
         else:
@@ -63,6 +65,43 @@ def _unshared_path_fault(service: SpareComparison, need: Need) -> Fault | None:
     return service.fault("other-mount", path, sentence, [service.spare.source(path)], step)
 
 
+def _is_named_on_spare(service: SpareComparison, path: str) -> bool:
+    return any(is_below(need.word(0), path) for need in service.on_spare(*PATH_KINDS))
+
+
+def _own_form(service: SpareComparison, path: str) -> str | None:
+    """Return what the spare uses in place of a path with the active node's name, unless it names that very path."""
+    own = path_for_node(path, service.nodes["peer"], service.nodes["node"])
+    return None if own == path or _is_named_on_spare(service, path) else own
+
+
+def _missing_own_form_fault(service: SpareComparison, need: Need, path: str, own: str) -> Fault | None:
+    if service.spare.access(own) != "-" or not _fault_if_path_is_needed(service, need, path):
+        return None
+    sentence = Phrase("{peer} uses {path}, and {node} has no {own}.", path=path, own=own, **service.nodes)
+    step = Phrase("Set it up on {node}, unless the service creates it.", **service.nodes)
+    return service.fault("no-path", own, sentence, [service.spare.source(own), need.source], step, is_certain=False)
+
+
+def _is_made_at_run_time(service: SpareComparison, need: Need, missing: str) -> bool:
+    """Say whether the running service made a path that nothing names, such as a temporary directory, and can again."""
+    status, started_s = service.active.ownership(missing), service.measured("started")
+    if status is None or not started_s or need.word(1) != OBSERVED or need.kind == "program":
+        return False
+    is_own_work = status.created_s >= started_s and status.owner == service.accounts[0]
+    if not is_own_work or has_fixed_content(missing) or _is_named_on_spare(service, missing):
+        return False
+    return "w" in service.spare.access(posixpath.dirname(missing), service.accounts[1])
+
+
+def _may_be_prepared(service: SpareComparison, path: str) -> bool:
+    """Say whether a file was last written just when the unit ran its ExecStartPre= commands."""
+    status, started_s = service.active.ownership(path), service.measured("started")
+    if status is None or not started_s or DIRECTORY in service.active.access(path):
+        return False
+    return bool(service.unit.all("ExecStartPre")) and abs(status.modified_s - started_s) <= AGENT_PREPARES_S
+
+
 def _fault_if_path_is_needed(service: SpareComparison, need: Need, missing: str) -> Fault | None:
     """Return a fault for a path whose component `missing` does not exist, unless the service creates it or does not need it."""
     path, active_access = need.word(0), service.active.access(missing)
@@ -73,7 +112,7 @@ def _fault_if_path_is_needed(service: SpareComparison, need: Need, missing: str)
     if need.kind == "config":  # one of the files in a directory; what it sets is compared
         is_main = posixpath.basename(path).partition(".")[0] == posixpath.basename(posixpath.dirname(path))
         return _missing_path_fault(service, need, missing) if is_main else None
-    if _is_dispensable(service, need, missing):
+    if _is_dispensable(service, need, missing) or _is_made_at_run_time(service, need, missing):
         return None
     if _is_input(service, need, missing):
         return _missing_path_fault(service, need, missing, is_certain=need.kind not in _OPTIONAL_KINDS)
@@ -103,7 +142,7 @@ def _is_dispensable(service: SpareComparison, need: Need, missing: str) -> bool:
 
 
 def _is_created_by_service(service: SpareComparison, path: str) -> bool:
-    return any(is_below(need.thing, path) for need in service.on_spare("made"))
+    return path in service.unit.prepared_paths or any(is_below(need.thing, path) for need in service.on_spare("made"))
 
 
 def _has_substitute(service: SpareComparison, need: Need) -> bool:
@@ -181,6 +220,7 @@ def _missing_path_fault(service: SpareComparison, need: Need, missing: str, *, i
         if need.kind != "code":
             target = service.active.real_path(missing)
             fix = (Phrase("Restore the target, or correct the link; {peer} uses {target}.", target=target, **words),)
+    is_certain = is_certain and not _may_be_prepared(service, missing)
     if not is_certain:
         sentence = Phrase.joined((sentence, Phrase("That matters unless the service creates it or does without it.")))
     sources = [link.source if link else service.spare.source(missing), need.source]

@@ -1,6 +1,5 @@
 """Finds network faults on a spare node: links, ports in use, the firewall and routes."""
 
-import re
 from collections.abc import Iterator
 from itertools import islice
 
@@ -9,12 +8,12 @@ from ha_report.diagnosis.investigation.faults.connections import is_on_all_addre
 from ha_report.diagnosis.investigation.faults.inquiry import Fault, Inquiry
 from ha_report.diagnosis.investigation.faults.ports_and_routes import address_faults, steps_to_free_port
 from ha_report.incident.cluster_config.ip_addresses import ADDRESS_AGENTS
-from ha_report.incident.cluster_config.lookups import agent_type, configurations, machine_facts
+from ha_report.incident.cluster_config.lookups import agent_type, configurations
 from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model.configuration import Interface, ListeningPort
 from ha_report.incident.model.core import OcfRc
-from ha_report.incident.model.node_system import Setting
 from ha_report.incident.nodes.access_results import need_tests_on
+from ha_report.incident.nodes.firewall import Packet, blocked_only_on, packets_for_address
 from ha_report.incident.nodes.node_lookups import listeners_on
 from ha_report.incident.nodes.node_network import base_interface_name, ip_of, network_at, network_of
 from ha_report.incident.nodes.node_system import system_of
@@ -28,11 +27,13 @@ def network_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     """Report what would keep the service from listening, from being reached by clients, or from reaching its servers."""
     if inquiry.trouble.agent_type in ADDRESS_AGENTS:
         yield _link_fault(inquiry)
-        yield _firewall_fault(inquiry, inquiry.trouble.named.get("ip", "").partition("/")[0])
+        address = inquiry.trouble.named.get("ip", "").partition("/")[0]
+        yield _firewall_fault(inquiry, address, packets_for_address(inquiry.incident, address))
         return
     for port in ports_of(inquiry.incident, inquiry.peers[0], inquiry.resource):
         yield _port_in_use_fault(inquiry, port)
-        yield _firewall_fault(inquiry, str(port.port))
+        receiver = port.address.strip("[]") if port.address.startswith(("127.", "[::1]")) else None
+        yield _firewall_fault(inquiry, str(port.port), [Packet("in", port.protocol, port.port, receiver=receiver)])
     hosts = [host for host, _, _ in possible_hosts(inquiry.incident, inquiry.peers[0], inquiry.resource)]
     hosts = [host for host in dict.fromkeys(hosts) if host.partition(".")[0] not in (inquiry.node, *inquiry.peers)]
     results = need_tests_on(inquiry.incident, inquiry.node)
@@ -140,37 +141,24 @@ def _is_activation_socket(inquiry: Inquiry, holder: ListeningPort) -> bool:
     return holder.pid == 1 and bool(unit.words("TriggeredBy"))
 
 
-def _firewall_rules(inquiry: Inquiry, node: str) -> dict[str, Setting]:
-    files = (facts for owner, facts in machine_facts(inquiry.incident) if owner == node)
-    return {rule.name: rule for facts in files for rule in facts.firewall_rules}
-
-
-def _firewall_fault(inquiry: Inquiry, target: str) -> Fault | None:
-    """Return a fault if only this node's firewall blocks a port or address, by a rule or by its policy."""
-    on_spare, on_active = _firewall_rules(inquiry, inquiry.node), _firewall_rules(inquiry, inquiry.peers[0])
-    mentions = re.compile(rf"(?<![\w.]){re.escape(target)}(?![\w.])").search if target else lambda _: None
+def _firewall_fault(inquiry: Inquiry, target: str, packets: list[Packet]) -> Fault | None:
+    """Return a fault if only this node's firewall keeps clients from a port or address."""
     words = {"node": inquiry.node, "peer": inquiry.peers[0]}
-    blocks = [rule for rule in on_spare.values() if rule.value != "accept"]
-    accepts = [rule for text, rule in on_active.items() if rule.value == "accept" and mentions(text)]
-    is_accepted = any(rule.value == "accept" and mentions(text) for text, rule in on_spare.items())
-    drop_policies = [rule for rule in blocks if rule.value == "policy"]
-    if rule := next((rule for rule in blocks if mentions(rule.name) and rule.name not in on_active), None):
-        sentence = Phrase(
-            'The firewall of {node} has the rule "{rule}"; that of {peer} does not.', rule=rule.name, **words
-        )
-    elif (
-        drop_policies
-        and not is_accepted
-        and (accepts or (target.isdecimal() and drop_policies[0].name not in on_active))
-    ):
-        rule = drop_policies[0]
-        sentence = Phrase(
-            "The firewall of {node} drops what no rule accepts, and unlike on {peer}, no rule accepts {port}.",
-            port=target,
-            **words,
-        )
-    else:
-        return None
-    fix = (Phrase("Copy the firewall rules of {peer} to {node}. List them:", **words), networking.NFTABLES_RULES)
-    differs = inquiry.difference(sentence, rule.source, *(row.source for row in accepts[:1]))
-    return inquiry.risk("firewall", rule.name, differs, *fix)
+    for packet in packets:
+        if rules := blocked_only_on(inquiry.incident, inquiry.node, inquiry.peers[0], packet):
+            sentence = Phrase(
+                "The firewall of {node} drops what no rule accepts, and unlike on {peer}, no rule accepts {port}.",
+                port=target,
+                **words,
+            )
+            if rules[0].conditions:
+                sentence = Phrase(
+                    'The firewall of {node} has the rule "{rule}", which blocks {port}.',
+                    rule=rules[0].text,
+                    port=target,
+                    **words,
+                )
+            step = Phrase("Copy the firewall rules of {peer} to {node}. List them:", **words)
+            differs = inquiry.difference(sentence, *(rule.source for rule in rules))
+            return inquiry.risk("firewall", rules[0].text, differs, step, networking.NFTABLES_RULES)
+    return None

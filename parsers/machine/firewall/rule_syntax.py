@@ -1,0 +1,116 @@
+"""Reads the conditions and the verdict of one rule. Whatever is not understood becomes a condition on "other".
+
+Sources: nft(8), iptables(8), iptables-extensions(8).
+"""
+
+from collections.abc import Iterator
+
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.firewall import FirewallRule, PacketCondition
+
+PROTOCOL_NAMES = {"0": "all", "1": "icmp", "6": "tcp", "17": "udp", "58": "icmpv6", "ipv6-icmp": "icmpv6"}
+_NFT_FIELDS = {
+    "saddr": "sender",
+    "daddr": "receiver",
+    "sport": "sender-port",
+    "dport": "port",
+    "protocol": "protocol",
+    "nexthdr": "protocol",
+    "l4proto": "protocol",
+    "nfproto": "family",
+    "state": "state",
+    "type": "icmp-type",
+}
+_NFT_CONDITION = lazy_compile(
+    r"(?<!\S)(?:(?P<header>ip6?|tcp|udp|sctp|th|icmp|icmpv6|meta|ct) (?P<key>\w+)|[io]if(?:name)?)"
+    r" (?P<negation>!= )?(?P<values>\{[^{}]*\}|\S+)"
+)
+_NFT_VERDICT = lazy_compile(
+    r'(?<!\S)(?:(?P<verdict>accept|drop|return)|(?P<reject>reject\b.*|xt target "?REJECT"?)'
+    r"|(?P<call>jump|goto) (?P<target>\S+)|(?:queue|vmap)\b.*)$"
+)
+_NFT_VERDICT_MAP = lazy_compile(r" vmap \{([^{}]*)\}$")
+_NFT_NO_CONDITION = lazy_compile(r'\bcounter\b|\blog\b(?: prefix "[^"]*"| (?:level|flags|group) \w+)*')
+_NFT_OPERATOR = lazy_compile(r" [.&|<>!/]=? ")
+_IPTABLES_FIELDS = {
+    "-p": "protocol",
+    "-s": "sender",
+    "-d": "receiver",
+    "-i": "interface",
+    "-o": "interface",
+    "--sport": "sender-port",
+    "--sports": "sender-port",
+    "--dport": "port",
+    "--dports": "port",
+    "--state": "state",
+    "--ctstate": "state",
+    "--icmp-type": "icmp-type",
+    "--icmpv6-type": "icmp-type",
+}
+_IPTABLES_CONDITION = lazy_compile(rf"(?<!\S)(! )?({'|'.join(_IPTABLES_FIELDS)}) (!?)(\S+)")
+_IPTABLES_NO_CONDITION = lazy_compile(r"^-A \S+|-m (?:tcp|udp|sctp|icmp6?|multiport|state|conntrack)\b")
+_IPTABLES_TARGET = lazy_compile(r" -([jg]) (\S+)")
+_IPTABLES_VERDICTS = {"ACCEPT": "accept", "DROP": "drop", "REJECT": "drop", "RETURN": "return"}
+_TARGETS_WITHOUT_VERDICT = ("LOG", "NFLOG", "AUDIT", "TRACE", "MARK", "CONNMARK", "CT", "NOTRACK", "TCPMSS", "DSCP")
+
+
+def nft_rules(text: str, source: Source) -> Iterator[FirewallRule]:
+    """Yield the rule of a line if it has a verdict, or one rule for each entry of its verdict map."""
+    statements = [text]
+    if verdict_map := _NFT_VERDICT_MAP.search(text):
+        key = text[: verdict_map.start()]
+        statements = [f"{key} {entry.strip().replace(' : ', ' ')}" for entry in verdict_map[1].split(",")]
+    for statement in statements:
+        words = _NFT_NO_CONDITION.sub("", statement).strip()
+        if end := _NFT_VERDICT.search(words):
+            verdict = "drop" if end["reject"] else end["verdict"] or end["call"] or "unknown"
+            yield FirewallRule(text, tuple(_nft_conditions(words[: end.start()])), verdict, source, end["target"])
+
+
+def _nft_conditions(text: str) -> Iterator[PacketCondition]:
+    if operator := _NFT_OPERATOR.search(text.replace(" != ", " == ")):
+        yield PacketCondition("other")
+        text = text[: operator.start()]
+    for match in _NFT_CONDITION.finditer(text):
+        header, key = match["header"], match["key"]
+        if header in ("ip", "ip6"):
+            yield PacketCondition("family", ("ipv4" if header == "ip" else "ipv6",))
+        elif header in ("tcp", "udp", "sctp", "icmp", "icmpv6"):
+            yield PacketCondition("protocol", (header,))
+        if header is None:
+            field = "interface"
+        elif match[0] == "ct status dnat":
+            field = "state"
+        else:
+            field = _NFT_FIELDS.get(key, "other")
+        yield _condition(field, match["values"], is_negated=bool(match["negation"]))
+    if _NFT_CONDITION.sub("", text).strip():
+        yield PacketCondition("other")
+
+
+def iptables_rules(text: str, source: Source) -> Iterator[FirewallRule]:
+    """Yield the rule of a line of `iptables-save` if it has a verdict."""
+    end = _IPTABLES_TARGET.search(text)
+    if end is None or end[2] in _TARGETS_WITHOUT_VERDICT:
+        return
+    options = _IPTABLES_NO_CONDITION.sub("", text[: end.start()])
+    conditions = [
+        _condition(_IPTABLES_FIELDS[option], values, is_negated=bool(before or behind))
+        for before, option, behind, values in _IPTABLES_CONDITION.findall(options)
+    ]
+    if _IPTABLES_CONDITION.sub("", options).strip():
+        conditions.append(PacketCondition("other"))
+    if end[2] in _IPTABLES_VERDICTS:
+        yield FirewallRule(text, tuple(conditions), _IPTABLES_VERDICTS[end[2]], source)
+    else:
+        yield FirewallRule(text, tuple(conditions), "goto" if end[1] == "g" else "jump", source, end[2])
+
+
+def _condition(field: str, text: str, *, is_negated: bool) -> PacketCondition:
+    values = [value.strip('{}" ').lower() for value in text.split(",")]
+    if any(value.startswith(("@", "$")) for value in values):
+        return PacketCondition("other")
+    if field == "protocol":
+        values = [PROTOCOL_NAMES.get(value, value) for value in values]
+    return PacketCondition(field, tuple(values), is_negated)
