@@ -183,21 +183,22 @@ def load(
         read_incident([*map(str, sources)], zone, lambda _line: None, window, cluster=cluster) as (incident, problems),
     ):
         conclusions = in_original_lines(tuple(findings_of(incident)), incident.line_maps)
-        changes, facts = _masked_changes(incident), _masked_facts(incident)
+        mask = Mask(incident)
+        changes, facts = _masked_changes(incident, mask), _masked_facts(incident, mask)
         return Loaded(with_original_lines(incident), conclusions, (*unused, *problems), changes, facts)
 
 
-def _masked_changes(incident: Incident) -> tuple[Change, ...]:
+def _masked_changes(incident: Incident, mask: Mask) -> tuple[Change, ...]:
     """Return the changes with secrets masked; file names are kept, so that they match the other tables."""
     changes = in_original_lines(changes_of(incident), incident.line_maps)
-    masked = Mask(incident)(changes) if changes else ()
+    masked = mask(changes)
     return tuple(new._replace(sources=old.sources) for old, new in zip(changes, masked, strict=True))
 
 
-def _masked_facts(incident: Incident) -> tuple[WordedFact, ...]:
+def _masked_facts(incident: Incident, mask: Mask) -> tuple[WordedFact, ...]:
     """Return the facts with secrets masked; file names are kept, so that they match the other tables."""
     worded = in_original_lines(all_facts(incident), incident.line_maps)
-    masked = Mask(incident)(worded) if worded else ()
+    masked = mask(worded)
     return tuple(
         new._replace(fact=new.fact._replace(sources=old.fact.sources)) for old, new in zip(worded, masked, strict=True)
     )

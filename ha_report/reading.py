@@ -17,6 +17,7 @@ from ha_report.incident.build import build, covered_period, zone_of
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.model.core import EMPTY_FILE, NOT_IN_BUNDLE, OUTSIDE_WINDOW, PARTLY_READ, InputFile
 from ha_report.incident.requested_window import AskedWindow
+from ha_report.masking.log_sieve import sift
 from ha_report.open_sources import (
     BEYOND_LIMIT,
     OpenedSource,
@@ -90,7 +91,7 @@ def read_incident(
         named_roots = [(source.root, _name_prefix(source, is_only_folder)) for source in opened]
         if on_open:
             on_open(named_roots)
-        options = ReadOptions(ALL_TIMES, jobs or cores(), folder and folder / "texts", on_read, converts_journals)
+        options = ReadOptions(ALL_TIMES, jobs or cores(), folder and folder / "texts", on_read, converts_journals, sift)
         readings, window = _read_window(named_roots, zone, window, options)
         drop_crm_report_events(readings)
         _annotate_archives(opened, is_only_folder, readings.inputs)

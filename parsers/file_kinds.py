@@ -7,10 +7,12 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.incident import SecretSource
 from ha_report.incident.lines.service_logs import SERVICE_LOGS_FILE
 from ha_report.incident.model.core import (
     CLUSTER_STOPPED,
     GATHERED_BY,
+    OUTSIDE_WINDOW,
     PARTLY_READ,
     SAME_FILE_AS,
     WRITTEN_BY_HA_REPORT,
@@ -49,6 +51,7 @@ _DATE_SECTION = lazy_compile(r"^# (?:\S*/)?date\n(.*)", re.MULTILINE)  # of supp
 _LINE_NUMBER_IN_REASON = lazy_compile(
     rf"(?:(?<=^{PARTLY_READ}: line )|(?<=the rest begins on line ))\d+"
 )  # at which reading ended
+_MAX_KEY_BYTES = 1 << 16
 _PER_HOST_FORMATS = {"ip-addr", "ip-route", "ip-neigh", "ifconfig", "ping", "date", "versions"}
 
 
@@ -92,6 +95,22 @@ class BundleFile:
         """The output format of journalctl from which its text was restored, if it was."""
         forms = self.restored.forms if self.restored else ()
         return next((form for form in forms if form.startswith("journal-")), None)
+
+    def may_label_secrets(self) -> bool:
+        """Return whether it is a text or possibly a key, even one that the diagnosis has no use for."""
+        if self.input.skipped == BINARY:
+            return self.found.path.stat().st_size <= _MAX_KEY_BYTES
+        return bool(self.head)
+
+    def secret_source(self) -> SecretSource:
+        """Return what is needed to learn its secrets."""
+        return SecretSource(
+            name=self.found.name,
+            path=self.found.path,
+            is_log=bool(self.log and self.log.first) or self.input.skipped == OUTSIDE_WINDOW,
+            has_sections=has_sections(self.head),
+            passages=self.log.secret_passages if self.log and self.log.first else None,
+        )
 
     def modified_us(self) -> int:
         """Return when the file was last written, in naive local time; the present if that is unknown."""

@@ -32,7 +32,7 @@ from parsers.logs.convert_to_utc import DatedLog, LogCalendar, clues_of
 from parsers.logs.line_counts import LineCounter
 from parsers.logs.line_headers import fields_of
 from parsers.logs.node_names import file_node, node_aliases
-from parsers.logs.parallel import Log, OnRead, ignore_progress, read_logs
+from parsers.logs.parallel import Log, OnRead, Sift, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, remove_quoted
 from parsers.logs.window import LogSection, ReadWindow, find_section
@@ -53,6 +53,7 @@ class ReadOptions(NamedTuple):
     scratch: Path | None = None  # directory for texts that have to be restored; None: only plain text is read
     on_read: OnRead = ignore_progress
     converts_journals: bool = True  # convert binary journals with journalctl
+    sift: Sift | None = None  # looks for secrets in large logs
 
 
 _DEFAULT_OPTIONS = ReadOptions()
@@ -113,6 +114,7 @@ def read(
             add_original_size(dated.file)
     _date_facts(files, readings)
     _assign_facts_to_nodes(files, readings)
+    readings.secret_sources = [file.secret_source() for file in files if file.may_label_secrets()]
     return readings
 
 
@@ -154,7 +156,7 @@ def _skip_rotated_logs(files: list[BundleFile], window: ReadWindow) -> None:
 
 def _read_logs(files: list[BundleFile], window: ReadWindow, options: ReadOptions) -> None:
     """Read the files that may be logs, each into its `log`."""
-    logs = [Log(file.found.path, file.input, _section_to_read(file, window)) for file in files]
+    logs = [Log(file.found.path, file.input, _section_to_read(file, window), options.sift) for file in files]
     for file, log in zip(files, read_logs(logs, options.jobs, options.on_read), strict=True):
         file.log = log
         drop_command_output(file, log)

@@ -137,13 +137,14 @@ def _searches() -> Sequence[tuple[list[_Row], Callable[[bytes], Iterable[Match]]
     Searches are fastest with similar prefixes; one short literal can make a search ten times slower.
     """
     searches = []
-    for _, group in groupby(_search_rows(), lambda row: _prefix_length(row[0])):
+    for _, group in groupby(search_rows(), lambda row: _prefix_length(row[0])):
         while rows := list(islice(group, LITERALS_PER_SEARCH)):
             searches.append((rows, literal_finder([literal for literal, _, _ in rows])))
     return searches
 
 
-def _search_rows() -> list[_Row]:
+def search_rows() -> list[_Row]:
+    """Return all literals that may announce a secret."""
     names = set(SECRET_OPTIONS)
     for part in (*NAME_PARTS, *(word + sign for word, signs in SEPARATORS_BY_WORD.items() for sign in signs)):
         first = next(index for index, letter in enumerate(part) if letter.isalpha())

@@ -76,7 +76,11 @@ class Redactor:
 
     def learn(self, name: str, text: bytes) -> None:
         """Remember the secrets of a file, to mask them where it is quoted."""
-        deque(self.first_pass(name, reader(iter([text])), Counter()), maxlen=0)
+        self.learn_file(name, reader(iter([text])))
+
+    def learn_file(self, name: str, read: Read) -> None:
+        """Like `learn`, for a file of any size."""
+        deque(self.first_pass(name, read, Counter()), maxlen=0)
 
     def find_and_remember(self, text: bytes) -> list[Secret]:
         """Find and remember the secrets in a text, by name, pattern or position."""
@@ -169,9 +173,10 @@ def _whole_lines(read: Read) -> Iterator[bytes]:
 def _mask_blocks(read: Read, find: Spans, counts: Counter[str]) -> Iterator[bytes]:
     """Yield the contents that `read` returns, with the secrets that `find` finds masked."""
     pending, binary = b"", False
+    more = read(BLOCK)
     while True:
-        more = read(BLOCK)
         text = pending + more
+        more = more and read(BLOCK)  # read ahead, or the end of each file would be searched twice
         binary = binary or b"\0" in text[:HEAD_BYTES]
         secrets = find(text)
         cut = _safe_split_offset(text, secrets) if more else len(text)

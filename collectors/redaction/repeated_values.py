@@ -76,15 +76,25 @@ class KnownSecrets:
     def __init__(self) -> None:
         self.values: dict[bytes, str] = {}  # value -> name
         self.common: set[bytes] = set()  # names of this bundle's nodes and resources, in lower case
+        self._limit = MAX_VALUES
         self.lock = threading.Lock()
         self._lookups: dict[
             tuple[int, int], Lookup
         ] = {}  # cached by the sizes of `values` and `common`, which only grow
 
+    @property
+    def is_full(self) -> bool:
+        """Whether further values are ignored."""
+        return len(self.values) >= self._limit
+
+    def make_room(self) -> None:
+        """Accept as many further values as at the beginning."""
+        self._limit = len(self.values) + MAX_VALUES
+
     def learn(self, value: bytes, name: str) -> None:
         """Remember a value, also unescaped and unquoted."""
         for decoded in decodings(value.strip()):
-            if len(decoded) >= MIN_SECRET_LENGTH and len(self.values) < MAX_VALUES and decoded not in self.values:
+            if len(decoded) >= MIN_SECRET_LENGTH and not self.is_full and decoded not in self.values:
                 with self.lock:
                     self.values[decoded] = name
 

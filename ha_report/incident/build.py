@@ -74,6 +74,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         gathered=frozenset(readings.gathered),
         counters=readings.counters,
         cibs=readings.cibs,
+        secret_sources=readings.secret_sources,
         line_maps=readings.line_maps,
     )
     _add_last_state(incident, agents)

@@ -54,6 +54,16 @@ class FileFacts(NamedTuple):
     facts: NetworkFacts | Configuration | StackFacts | VersionFacts | MachineFacts | SystemFacts
 
 
+class SecretSource(NamedTuple):
+    """A file in which a secret may be labelled."""
+
+    name: str
+    path: Path
+    is_log: bool
+    has_sections: bool  # as supportconfig's files do, which mix logs and configurations
+    passages: list[bytes] | None  # those that reveal secrets, if all of the file was sifted while it was read
+
+
 @dataclass(repr=False)
 class Readings:
     """The rows that the parsers made of all sources, before they are merged."""
@@ -77,6 +87,7 @@ class Readings:
     # Files in a bundle or a node's folder, as opposed to excerpts that a person selected.
     gathered: set[str] = field(default_factory=set)
     foreign: set[str] = field(default_factory=set)  # logs in which no program of a cluster wrote a line
+    secret_sources: list[SecretSource] = field(default_factory=list)
     # For converted files, whose line numbers differ from the original's.
     line_maps: dict[str, LineMap] = field(default_factory=dict)
 
@@ -107,6 +118,7 @@ class Incident:
     fields_of: Callable[[str], LineFields] = LineFields  # splits any of these lines
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`
     cibs: dict[str, CibReader] = field(default_factory=dict)  # by the names of `inputs`
+    secret_sources: list[SecretSource] = field(default_factory=list)
     # Maps line numbers to those of the original files, which outputs show.
     line_maps: dict[str, LineMap] = field(default_factory=dict)
 

@@ -1,7 +1,7 @@
 """Masks private data between the analysis and the outputs.
 
 It masks the data, not the rendered output: that is escaped, wrapped, truncated and compressed, so masking it could miss
-a secret or break its syntax.  No log is parsed again.
+a secret or break its syntax.
 """
 
 from __future__ import annotations
@@ -25,6 +25,7 @@ from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import CONFIGURATION_KINDS, SETTING
 from ha_report.incident.cluster_config.lookups import configurations, known_nodes
 from ha_report.incident.model.node_system import SystemFacts
+from ha_report.masking.all_files import learn_files
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.names import learn_names, lines_with_pseudonyms, with_pseudonyms
 from ha_report.masking.service_files import learn_configurations, learn_quoted_processes
@@ -48,9 +49,9 @@ class Mask:
         pseudonyms: Pseudonyms | None = None,
         redactor: Redactor | None = None,
     ) -> None:
-        """Collect the secrets in configurations and messages; with `secrets=False`, secrets are not masked.
+        """Collect the secrets in the incidents' files, which must be open; with `secrets=False`, none are masked.
 
-        With `pseudonyms`, hosts, users and addresses are replaced too, which requires the incidents' files to be open.
+        With `pseudonyms`, hosts, users and addresses are replaced too.
         Secrets that a shared `redactor` finds elsewhere are also masked.
         """
         self._redactor = (redactor or Redactor(uses_run_id=False)) if secrets else None
@@ -139,6 +140,7 @@ def _learn_secrets(redactor: Redactor, incident: Incident, settings: Collection[
     mask_detected(redactor, [*map(encoded, dict.fromkeys(messages))], whole_lines=False)
     redactor.known.common.update(encoded(name).lower() for name in _names_in(incident))
     learn_configurations(redactor, incident)
+    learn_files(redactor, incident.secret_sources)
 
 
 def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:

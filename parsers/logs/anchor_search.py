@@ -46,8 +46,8 @@ def _large_input_finder(anchors: list[bytes]) -> Finder:
         return shape_cache_finder(anchors) if ahocorasick_rs is None else automaton_finder(anchors)
 
 
-def hyperscan_finder(anchors: list[bytes]) -> Finder:
-    """Return a finder that uses Hyperscan.
+def hyperscan_finder(anchors: list[bytes], *, are_literals: bool = True) -> Finder:
+    """Return a finder that uses Hyperscan, for literals or regular expressions.
 
     It compares the last eight bytes of each literal first, so a literal with a common ending makes it slower.  The shortest
     literal sets its step: with one of three bytes it checks every second place.  With none below five it checks every
@@ -56,7 +56,7 @@ def hyperscan_finder(anchors: list[bytes]) -> Finder:
     import hyperscan  # noqa: PLC0415 - only for large logs
 
     database: Any = hyperscan.Database(mode=hyperscan.HS_MODE_BLOCK)
-    database.compile(expressions=anchors, ids=list(range(len(anchors))), elements=len(anchors), literal=True)
+    database.compile(expressions=anchors, ids=list(range(len(anchors))), elements=len(anchors), literal=are_literals)
 
     def find(block: Buffer) -> Hits:
         hits: Hits = []

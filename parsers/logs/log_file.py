@@ -5,7 +5,7 @@ completes times and nodes once all files are read.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import nullcontext
 from pathlib import Path
 from typing import NamedTuple
@@ -42,7 +42,10 @@ _READ_AHEAD_MIN_BYTES = 1 << 20  # compressed size from which a separate thread 
 _CONTEXT_SIZE = 96 << 20  # bytes of lines that are kept of a compressed file: events and the lines around them
 
 
-def read_log(path: Path, log: ParsedLog, part: slice | None = None) -> None:
+BlockWatcher = Callable[[Iterable[Buffer]], Iterable[Buffer]]  # passes on the blocks of a log
+
+
+def read_log(path: Path, log: ParsedLog, part: slice | None = None, watch: BlockWatcher = iter) -> None:
     """Read the log at `path` into `log`.
 
     A damaged or truncated compressed file is read as far as possible, and `log.input.skipped` gives the reason.
@@ -54,13 +57,13 @@ def read_log(path: Path, log: ParsedLog, part: slice | None = None) -> None:
             file.seek(first)
             size = part.stop - part.start if part else path.stat().st_size
             probed = part is not None or size >= PROBED_SIZE
-            read_blocks(blocks_of(file.readinto, size), log, probed=probed, first=first)
+            read_blocks(watch(blocks_of(file.readinto, size)), log, probed=probed, first=first)
             if log.input.bytes != size:
                 log.line_offsets.checkpoints = []
             return
         large = path.stat().st_size >= _READ_AHEAD_MIN_BYTES
         with blocks_ahead(file.fill) if large else nullcontext(file.fill) as readinto:
-            read_blocks(blocks_of(readinto), log, keep_context=True)
+            read_blocks(watch(blocks_of(readinto)), log, keep_context=True)
     log.line_offsets.checkpoints = []
 
 

@@ -14,8 +14,16 @@ from ha_report.files.compression import DECOMPRESSION_ERRORS, is_compressed
 from ha_report.incident.model.core import PARTLY_READ, InputFile, Source
 from ha_report.processes import map_in_processes, may_fork
 from parsers.logs import event_limit
-from parsers.logs.log_file import MAX_EXAMPLES, UNPACKED_RATIO, operation_key, read_log, set_majority_format
+from parsers.logs.log_file import (
+    MAX_EXAMPLES,
+    UNPACKED_RATIO,
+    BlockWatcher,
+    operation_key,
+    read_log,
+    set_majority_format,
+)
 from parsers.logs.message_matching import anchors_of, message_matcher
+from parsers.logs.newlines import Buffer
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.time_samples import PROBED_SIZE, probe_log
 from parsers.logs.timestamps_and_year_rollover import add_years
@@ -24,7 +32,10 @@ from parsers.logs.window import LogSection, count_lines_before
 _PART_SIZE = 32 << 20  # minimum bytes per part; a smaller one is not worth a process
 _MIN_SIZE = 64 << 20  # total size from which worker processes are used
 _PARTS_PER_JOB = 4  # several, as some parts take longer than others
+MIN_SIFTED_SIZE = 1 << 18  # bytes; a smaller log is simply read again for its secrets
 
+# Passes on the blocks of a log of the given size, and adds the passages that reveal secrets to the list.
+Sift = Callable[[Iterable[Buffer], list[bytes], int], Iterable[Buffer]]
 OnRead = Callable[[int, int], None]  # bytes that are read, and bytes of all logs
 
 
@@ -38,6 +49,7 @@ class Log(NamedTuple):
     path: Path
     input: InputFile
     section: LogSection | None = None  # the part of it to read; None for all of it
+    sift: Sift | None = None
 
 
 class _Task(NamedTuple):
@@ -123,7 +135,7 @@ def _run_task(task: _Task) -> ParsedLog:
     if task.part and not task.full_range:
         log.unrequested = []
     try:
-        read_log(task.log.path, log, task.part)
+        read_log(task.log.path, log, task.part, _watcher(task.log, log))
         full_range = task.full_range if task.part else slice(0, log.input.bytes)
         if (
             full_range and full_range.stop - full_range.start >= PROBED_SIZE and log.line_offsets.checkpoints
@@ -132,6 +144,15 @@ def _run_task(task: _Task) -> ParsedLog:
     except DECOMPRESSION_ERRORS as problem:
         log.input.skipped = f"{PARTLY_READ}: {problem}"
     return log
+
+
+def _watcher(log: Log, content: ParsedLog) -> BlockWatcher:
+    """Return what sifts a large log for secrets, if all of it is read."""
+    sift, size = log.sift, _estimated_size(log)
+    if sift is None or log.section is not None or size < MIN_SIFTED_SIZE:
+        return iter
+    passages = content.secret_passages = []
+    return lambda blocks: sift(blocks, passages, size)
 
 
 def _join_parts(logs: Sequence[Log], parts: Iterator[tuple[_Task, ParsedLog]], jobs: int) -> Iterator[ParsedLog]:
@@ -167,6 +188,8 @@ def join(whole: ParsedLog, part: ParsedLog) -> None:
     for name in ("times", "absolute", "dated", "lines", "begins", "headers", "event_fields", "samples", "sudo_lines"):
         getattr(whole, name).extend(getattr(part, name))
     whole.records += [(index + events, record, time_in_message) for index, record, time_in_message in part.records]
+    if whole.secret_passages is not None and part.secret_passages:
+        whole.secret_passages += part.secret_passages
     whole.epochs += [(index + events, epoch) for index, epoch in part.epochs]
     for name in ("hosts", "programs", "formats", "usual_gaps", "left_out"):
         getattr(whole, name).update(getattr(part, name))

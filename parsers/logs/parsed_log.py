@@ -35,6 +35,7 @@ class ParsedLog:
     records: list[tuple[int, OperationRecord, bool]] = field(default_factory=list)
     epochs: list[tuple[int, int]] = field(default_factory=list)  # event index, its time in seconds since 1970
     sudo_lines: list[tuple[int, str]] = field(default_factory=list)  # with their numbers; they make no events
+    secret_passages: list[bytes] | None = None  # the passages that reveal secrets; None if they were not looked for
     expected_rcs: dict[tuple[str, str, str], int] = field(default_factory=dict)  # by operation, of the latest request
     # In a later part of a file: indexes of the results whose request may appear in an earlier part.
     unrequested: list[int] | None = None

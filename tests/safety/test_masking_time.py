@@ -4,11 +4,11 @@ import time
 
 import pytest
 
-from collectors.redaction.detect import SecretFinder, _search_rows
+from collectors.redaction.detect import SecretFinder, search_rows
 
 pytestmark = pytest.mark.long
 FINDER = SecretFinder()
-TRIGGERS = sorted({trigger for trigger, *_ in _search_rows()})  # whatever is looked for
+TRIGGERS = sorted({trigger for trigger, *_ in search_rows()})  # whatever is looked for
 FILLERS = [
     b"a",
     b" ",

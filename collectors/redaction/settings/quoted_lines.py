@@ -29,8 +29,8 @@ class QuotedLines:
         self._sorted: list[bytes] = []
         self._find: Callable[[bytes], Iterable[Match]] | None = None
 
-    def __bool__(self) -> bool:
-        return bool(self._lines)
+    def __len__(self) -> int:
+        return len(self._lines)
 
     def learn(self, text: bytes, begin: int, end: int, secrets: Sequence[Secret]) -> None:
         """Remember the line at `begin`:`end` with its `secrets`, both verbatim and with white space collapsed."""

@@ -1,0 +1,96 @@
+"""Picks the passages that reveal a secret from a large log, while the log is read for its events.
+
+`Mask` learns from these passages what `redact` learns from the whole log, which takes it many times as long.
+"""
+
+from collections.abc import Iterable, Iterator
+from functools import cache
+
+from collectors.redaction.detect import search_rows
+from collectors.redaction.hints import hints
+from collectors.redaction.mask_file import Redactor
+from ha_report.files.safe_regex import lazy_compile
+from parsers.logs.anchor_search import Finder, finder, hyperscan_finder
+from parsers.logs.newlines import Buffer
+
+HINTS_FROM_BYTES = 16 << 20  # size of a log from which compiling the hints pays
+_OVERLAP_BYTES = 1 << 14  # enough for a private key
+_MAX_SHAPES, _MAX_SHAPE_BYTES = 20_000, 1000
+_DIGITS_AS_ZERO = bytes.maketrans(b"123456789", b"000000000")
+_NEXT_MESSAGE = lazy_compile(rb"\n[^\n:]{0,30}:\d\d:\d\d")
+_KEY_OR_PROCESS_LIST = lazy_compile(rb"-- ?BEGIN |TIME C")  # these continue in lines that have a time
+
+
+def sift(blocks: Iterable[Buffer], passages: list[bytes], log_size: int) -> Iterator[Buffer]:
+    """Pass on blocks of whole lines, and add each passage that reveals another secret to `passages`."""
+    find = _hint_finder() if log_size >= HINTS_FROM_BYTES else _literal_finder()
+    sieve, unfinished = _Sieve(passages), b""
+    for block in blocks:
+        if unfinished:
+            head = bytes(block[:_OVERLAP_BYTES])
+            text = unfinished + head[: head.rfind(b"\n") + 1]
+            sieve.examine(text[: _end_of_passage(text, 0, len(unfinished) - 1)])
+        unfinished = sieve.examine_at(block, [end - 1 for end, _ in find(block)])
+        yield block
+
+
+class _Sieve:
+    """Examines passages, except those that differ from an earlier one only in digits outside its secrets."""
+
+    def __init__(self, passages: list[bytes]) -> None:
+        self._passages = passages
+        self._redactor = Redactor(uses_run_id=False)
+        self._secrets_by_shape: dict[bytes, list[tuple[bytes, int]]] = {}  # values and their offsets
+
+    def examine_at(self, block: Buffer, offsets: list[int]) -> bytes:
+        """Examine the passages at the sorted `offsets`; return the last one if the next block may continue it."""
+        if not offsets or self._redactor.known.is_full:
+            return b""
+        text, begin, end = bytes(block), 0, 0
+        for offset in offsets:
+            if offset >= end:
+                begin = text.rfind(b"\n", 0, offset) + 1
+                end = _end_of_passage(text, begin, offset)
+                self.examine(text[begin:end])
+        if end < len(text):
+            return b""
+        return text[max(begin, text.rfind(b"\n", 0, -_OVERLAP_BYTES) + 1) :]
+
+    def examine(self, passage: bytes) -> None:
+        """Keep a passage if there is anything to learn from it."""
+        shape = passage.translate(_DIGITS_AS_ZERO)
+        earlier = self._secrets_by_shape.get(shape)
+        if earlier == [] or (earlier and all(passage.startswith(*secret) for secret in earlier)):
+            return
+        text, learnt = b"\n" + passage, self._learnt()  # some patterns begin with the end of the previous line
+        secrets = self._redactor.find_and_remember(text)
+        if self._learnt() > learnt:
+            self._passages.append(text)
+        if len(self._secrets_by_shape) >= _MAX_SHAPES:
+            self._secrets_by_shape.clear()
+        if len(shape) <= _MAX_SHAPE_BYTES:
+            self._secrets_by_shape[shape] = [(text[secret.begin : secret.end], secret.begin - 1) for secret in secrets]
+
+    def _learnt(self) -> int:
+        return len(self._redactor.known.values) + len(self._redactor.settings.lines)
+
+
+def _end_of_passage(text: bytes, begin: int, offset: int) -> int:
+    """Return the end of the line at `offset`, or of the following lines that may continue it."""
+    following = _NEXT_MESSAGE.search(text, offset)
+    if following is None or _KEY_OR_PROCESS_LIST.search(text, begin, following.start()):
+        return len(text)
+    return following.start() + 1
+
+
+@cache
+def _literal_finder() -> Finder:
+    return finder([literal for literal, _, _ in search_rows()])
+
+
+@cache
+def _hint_finder() -> Finder:
+    try:
+        return hyperscan_finder(hints(), are_literals=False)
+    except ImportError:  # hyperscan is in the extra `fast`
+        return _literal_finder()

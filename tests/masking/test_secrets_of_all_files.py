@@ -1,0 +1,102 @@
+"""No output shows what `redact` would mask, wherever the line is that labels the secret."""
+
+import gzip
+import re
+from collections import deque
+
+import pytest
+
+from collectors.redaction import repeated_values
+from collectors.redaction.mask_file import Redactor
+from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
+from ha_report.masking.log_sieve import HINTS_FROM_BYTES, sift
+from parsers.logs import parallel, window
+from tests.masking.outputs import files_in, run
+from tests.support.paths import ROOT
+
+PLANTED = "Zqmadeup81x"
+HEAD = "2026-11-23T01:00:00+00:00 node01 shop[7]: "
+LABEL = f"{HEAD}connecting with password={PLANTED}\n"
+ROUTINE = f"{HEAD}served a request\n"
+FAILURE = (
+    f"2026-11-27T02:00:00+00:00 node01 shop(shop)[9]: ERROR: backend rejected {PLANTED}\n"
+    "2026-11-27T02:00:00+00:00 node01 pacemaker-controld[3]:  notice: Result of start operation for shop on node01: error\n"
+)
+LONG = ROUTINE * 5000
+PLACES = {
+    "an earlier line": {"syslog": LABEL + ROUTINE * 300 + FAILURE},
+    "a large log": {"syslog": LONG + LABEL + LONG + FAILURE},
+    "a rotated log": {"syslog": FAILURE, "syslog.2.gz": LABEL + LONG},
+    "a file of no known format": {"syslog": FAILURE, "notes": f"the password is {PLANTED}\n"},
+    "a file that is skipped": {"syslog": FAILURE, "shop.json": f'{{"password": "{PLANTED}"}}'},
+    "a key file": {"syslog": FAILURE, "booth.key": PLANTED},
+}
+
+
+def write(folder, files):
+    for name, text in files.items():
+        (folder / name).write_bytes(gzip.compress(text.encode(), 0) if name.endswith(".gz") else text.encode())
+    return folder
+
+
+def assert_masked(text):
+    assert "rejected ******" in text
+    assert PLANTED not in text
+
+
+@pytest.mark.parametrize("place", PLACES)
+def test_the_label_may_be_anywhere(tmp_path, place):
+    assert_masked(run("show", write(tmp_path, PLACES[place])))
+
+
+@pytest.mark.parametrize("place", ["a large log", "a rotated log"])
+def test_the_label_may_be_outside_the_period_of_the_report(tmp_path, place, monkeypatch):
+    monkeypatch.setattr(window, "MIN_SIZE", 1000)
+    assert_masked(run("show", "--from", "2026-11-27T01:59:00Z", write(tmp_path, PLACES[place])))
+
+
+def test_the_label_may_be_in_the_part_of_another_process(tmp_path, monkeypatch):
+    monkeypatch.setattr(parallel, "_MIN_SIZE", 1000)
+    monkeypatch.setattr(parallel, "_PART_SIZE", 1000)
+    run("analyze", "--jobs", 2, write(tmp_path, PLACES["a large log"]) / "syslog", "-o", tmp_path / "report")
+    assert_masked("".join(files_in(tmp_path / "report").values()))
+
+
+def test_a_log_full_of_tokens_does_not_displace_the_secrets_of_other_files(tmp_path, monkeypatch):
+    monkeypatch.setattr(repeated_values, "MAX_VALUES", 10)
+    tokens = "".join(f"{HEAD}token=Kx7pQ{number}\n" for number in range(30))
+    assert_masked(run("show", write(tmp_path, {"access.log": tokens + LONG, "syslog": LABEL + LONG + FAILURE})))
+
+
+def learnt_from(texts):
+    redactor = Redactor()
+    for text in texts:
+        redactor.find_and_remember(text)
+    return set(redactor.known.values)
+
+
+def sifted(*blocks, size=HINTS_FROM_BYTES):
+    passages = []
+    deque(sift([block.encode() for block in blocks], passages, size), maxlen=0)
+    return passages
+
+
+@pytest.mark.parametrize("size", [0, HINTS_FROM_BYTES], ids=["literals", "hints"])
+def test_the_passages_reveal_all_that_the_whole_log_does(size):
+    examples = [row.example.replace("Kx7.pQ2", "Kx7pQ2zW9") for row in SECRET_PATTERNS]
+    examples += (ROOT / "tests/collectors/redaction/places.txt").read_text().splitlines()
+    logs = [ROUTINE + head + re.sub("[«»]", "", example) + "\n" for example in examples for head in ("", HEAD)]
+    assert [log for log in logs if learnt_from([log.encode()]) - learnt_from(sifted(log, size=size))] == []
+
+
+def test_secrets_that_differ_only_in_digits_are_each_kept_once():
+    log = "".join(f"{HEAD}password=Kx7pQ{number % 2}\n" for number in range(9))
+    assert len(sifted(log)) == 2
+    assert learnt_from(sifted(log)) == {b"Kx7pQ0", b"Kx7pQ1"}
+
+
+@pytest.mark.parametrize("head", ["", HEAD])
+def test_a_key_may_continue_in_the_next_block(head):
+    body = "MIIEpAIBAAKCAQEA7bq3Zk2Lw9sBv4TnEo0Rg5Yh8Um1x9Jq7dPZk2Lw9sBv4TnE"
+    blocks = f"{HEAD}-----BEGIN PRIVATE KEY-----\n", f"{head}{body}\n{head}-----END PRIVATE KEY-----\n"
+    assert body.encode() in learnt_from(sifted(*blocks))
