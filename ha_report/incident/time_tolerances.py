@@ -169,6 +169,7 @@ ONE_UPGRADE = 60 * SECOND  # between the packages of one upgrade
 # Operations
 
 STOP_AFTER_DEMOTE = 60 * SECOND  # a stop that fails this soon after a failed demote fails because of it
+START_MESSAGES_END = 10 * SECOND  # a service may go on logging its start for so long after the cluster has the result
 START_SETTLED = 120 * SECOND  # a start is good if no monitor fails so soon after it
 DEFAULT_TIMEOUT = 20 * SECOND  # Pacemaker's default timeout of an operation
 FAILURES_TOGETHER = 60 * SECOND  # between the failures of several agents that have one cause

@@ -61,7 +61,7 @@ def errors_in_service_log(incident: Incident, trouble: Trouble, *, with_logs: bo
             ]
         elif section.is_test:
             errors += section.lines if service and service in section.path else ()
-        elif with_logs and _is_log_of(incident, trouble, section.path):
+        elif with_logs and is_log_of(incident, trouble, section.path):
             errors += [
                 line
                 for line in _lines_near_failure(section.lines, failure_stamps, before_s)
@@ -82,7 +82,7 @@ def service_log_between(
         for seconds in offsets_s
     }
     for section in _log_sections(incident, node):
-        if not section.is_test and _is_log_of(incident, trouble, section.path):
+        if not section.is_test and is_log_of(incident, trouble, section.path):
             second = None
             for line in section.lines:
                 if (stamp := stamp_of(line.text)) is not None:
@@ -106,7 +106,7 @@ def _service_name(trouble: Trouble) -> str:
     return re.sub(r"@.*|\.service$", "", trouble.agent_type or "")
 
 
-def _is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
+def is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
     """Say whether a log is where the failed service usually writes, is named after it, or is in its parameters or output."""
     service = _service_name(trouble)
     usual_path = log_path_regex(service) or (service and rf"/log/{re.escape(service)}[/.]")

@@ -16,7 +16,9 @@ LineFilter = Callable[[str], object]  # says whether a message is wanted, given 
 MAX_MESSAGE_LINES = 500  # further lines make another message
 _TAG = lazy_compile(r" ([^\s\[]{1,80})\[\d+\]: ")
 # What follows the header in the later lines of a stack trace or a report.
-_CONTINUES = lazy_compile(r"\]: (?:[ \t]|#011|Caused by: |(?:[\w$]+\.)*\w*(?:Error|Exception)(?::|$))")
+_CONTINUES = lazy_compile(r"\]: (?:[ \t]|#011|Caused by: |[\w$.]+(?:Error|Exception)(?::|$))")
+# systemd logs as "(name)" between the fork and the start of a unit's program.
+_FORKED = lazy_compile(r"(?P<host>\S+) (?P<program>\(\S+\))\[\d+\]: (?P<message>.*)")
 _LOCALHOST = "localhost"
 
 
@@ -69,6 +71,8 @@ class MessageParser:
         """Return the message in some lines of a log."""
         first, origin = lines[0].text, log.section_at(lines[0].line).origin
         fields = self.fields_of(first[:MAX_QUOTE_LENGTH])
+        if fields.program is None and (forked := _FORKED.match(fields.message)):
+            fields = LineFields(forked["message"], forked["host"], forked["program"])
         node = self._node_of(log, fields.node)
         if node in self.nodes.values() or not log.is_of_one_service(lines[0].line):
             program, text = fields.program, _after_header(first, fields)

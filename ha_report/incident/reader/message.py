@@ -1,6 +1,7 @@
 """A message of any log, and how its text and level are read: plain, JSON or logfmt."""
 
 import json
+import re
 from functools import lru_cache
 from typing import Any, NamedTuple
 
@@ -33,9 +34,7 @@ _OWN_TIME = lazy_compile(
 )
 _VARYING = lazy_compile(r"(?=[\da-f])(?<!rc=)(?<!status=)(?:\b(?:0x)?[a-f]{0,8}\d[\da-f]*\b|\d+)")
 _SHAPE_LENGTH = 400  # characters that are compared
-CLUSTER_PROGRAM = lazy_compile(
-    r"(?:pacemaker[\w-]*|corosync|crmd|pengine|tengine|lrmd|attrd|cib|stonith(?:d|-ng)|ccm|heartbeat|openais|crm_\w+|cibadmin)\b"
-)
+CLUSTER_PROGRAMS = r"(?:pacemaker[\w-]*|corosync|crmd|pengine|tengine|lrmd|attrd|cib|stonith(?:d|-ng)|ccm|heartbeat|openais|crm_\w+|cibadmin)\b"
 
 
 class LogMessage(NamedTuple):
@@ -70,7 +69,7 @@ class LogMessage(NamedTuple):
 @lru_cache(maxsize=256)
 def is_cluster_program(program: str | None) -> bool:
     """Say whether a program belongs to Pacemaker, corosync or Heartbeat."""
-    return program is not None and CLUSTER_PROGRAM.fullmatch(program) is not None
+    return program is not None and re.fullmatch(CLUSTER_PROGRAMS, program) is not None
 
 
 @lru_cache(maxsize=4096)

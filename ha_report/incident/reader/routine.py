@@ -28,7 +28,9 @@ _BOOKKEEPING = lazy_compile(
     r"|Transition \d+ aborted by (?:status-|operation |transient_attributes|deletion of lrm)|Setting last-failure-"
     r"|Result of (?:probe operation for \S+ on \S+ not running|monitor operation for \S+ on \S+ ok)"
 )
-_SESSION = lazy_compile(r"pam_\w+\([\w-]+:session\): session (?:opened|closed) |\(to \S+\) root on none")
+_SESSION = lazy_compile(
+    r"pam_\w+\([\w-]+:session\): (?:session (?:opened|closed)|Could not set limit) |\(to \S+\) root on none"
+)
 _COMMAND = lazy_compile(r"\) CMD \(|; COMMAND=")
 _TROUBLE_LEVELS = ("warning", "error", "crit")
 

@@ -5,6 +5,7 @@ from enum import Enum, IntEnum
 from typing import NamedTuple
 
 from ha_report.incident.model.core import Evidence
+from ha_report.incident.results.trouble_evidence import TroubleEvidence
 
 
 class Topic(Enum):
@@ -138,6 +139,7 @@ class Finding(NamedTuple):
     parts: tuple[Part, ...] = ()
     restore: tuple[str, ...] = ()  # the lines of `remedy` that bring a service back; the others fix the cause
     workaround: tuple[str, ...] = ()  # the lines that bring it back at once, whatever the cause
+    observed: TroubleEvidence | None = None  # added for reports, by incident/evidence/gather.py
 
     @property
     def basis(self) -> Basis:

@@ -1,0 +1,1 @@
+"""The evidence on a trouble, gathered without knowing any program: said, unusual, done, and what differs."""

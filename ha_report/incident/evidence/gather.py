@@ -1,0 +1,73 @@
+"""Gathers the four parts of the evidence on a trouble, and adds them to the findings that a report shows."""
+
+from collections.abc import Sequence
+
+from ha_report.incident.evidence.clues import passage_clues, unusual_clues
+from ha_report.incident.evidence.differs import differences_for
+from ha_report.incident.evidence.done import done_before, is_activity
+from ha_report.incident.evidence.said import said_in, undated_log_ends
+from ha_report.incident.evidence.unusual import messages_before, unusual_among
+from ha_report.incident.evidence.used_things import used_things
+from ha_report.incident.evidence.voice import voice_of
+from ha_report.incident.facts.episodes import episodes
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.operations.folded_failures import failures_of_resource
+from ha_report.incident.results.finding import Finding, Topic
+from ha_report.incident.results.trouble_evidence import TroubleEvidence
+from ha_report.incident.troubles.from_failures import trouble_of_failure
+from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.incident.troubles.model import TimeRange, Trouble
+from ha_report.times import instant, microseconds
+
+MAX_FINDINGS = 30  # that get their evidence; like failures are one finding
+
+
+def with_evidence(incident: Incident, findings: Sequence[Finding], most: int = MAX_FINDINGS) -> list[Finding]:
+    """Return the findings; those of the first `most` that are about a failed operation or a lost node have evidence."""
+    completed = list(findings)
+    for index, finding in enumerate(findings[:most]):
+        if finding.observed is None and (trouble := _trouble_of(incident, finding)):
+            completed[index] = finding._replace(observed=evidence_of(incident, trouble))
+    return completed
+
+
+@per_incident
+def evidence_of(incident: Incident, trouble: Trouble) -> TroubleEvidence | None:
+    """Return the evidence on a trouble; None if it has no time."""
+    if trouble.period is None or trouble.time_us is None:
+        return None
+    period = TimeRange(trouble.period.begin_us, trouble.time_us)
+    passage = list(said_in(incident, trouble))
+    quoted = {line for message in passage for line in message.lines}
+    passage += [message for message in undated_log_ends(incident, trouble) if quoted.isdisjoint(message.lines)]
+    said = passage_clues(passage)
+    used = used_things(incident, voice_of(incident, trouble), (*trouble.reasons, *(clue.text for clue in said)))
+    before, shapes = messages_before(incident, trouble, period), {message.shape for message in passage}
+    others = (message for message in before if not is_activity(message) and message.shape not in shapes)
+    return TroubleEvidence(
+        node=trouble.node,
+        time=instant(trouble.time_us),
+        said=said,
+        unusual=unusual_clues(unusual_among(incident, trouble, period, used, others)),
+        done=done_before(incident, trouble, period, used, before),
+        differs=differences_for(incident, trouble, period, used),
+    )
+
+
+def _trouble_of(incident: Incident, finding: Finding) -> Trouble | None:
+    """Return the failure or the loss of a node that a finding is about."""
+    if finding.time is None or finding.claim.is_about_future or finding.claim.topic is Topic.HELD_BACK:
+        return None
+    time_us, cited = microseconds(finding.time), {Source(line.file, line.line) for line in finding.evidence}
+    if finding.resource:
+        failures = failures_of_resource(incident, base_name(finding.resource))
+        failures = [failure for failure in failures if finding.node in (failure.node, None)]
+        matching = [failure for failure in failures if failure.time_us == time_us]
+        matching = matching or [failure for failure in failures if not cited.isdisjoint(failure.sources)]
+        if matching:
+            return trouble_of_failure(incident, matching[0])
+    for episode in episodes(incident).values():
+        if episode.fact.id in (*finding.claim.facts, *finding.claim.stated) and finding.node in (episode.node, None):
+            return trouble_of_episode(incident, episode)
+    return None

@@ -1,0 +1,155 @@
+"""What a service and its agent logged in a failed attempt, and not in a good one."""
+
+from collections.abc import Iterable, Iterator
+from itertools import islice
+from pathlib import PurePosixPath
+
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.evidence.voice import Voice, voice_of
+from ha_report.incident.incident import Incident, Window, per_incident
+from ha_report.incident.model.core import Evidence, Source
+from ha_report.incident.nodes.node_paths import cluster_mounts, is_below
+from ha_report.incident.operations.failed_and_healthy_periods import good_periods
+from ha_report.incident.operations.folded_failures import agent_message
+from ha_report.incident.reader.line_times import SERVICE_LOGS_FILE
+from ha_report.incident.reader.merged_logs import log_reader
+from ha_report.incident.reader.message import LogMessage, text_and_level
+from ha_report.incident.reader.routine import is_login
+from ha_report.incident.time_tolerances import START_MESSAGES_END
+from ha_report.incident.troubles.model import TimeRange, Trouble
+from ha_report.times import SECOND
+
+_MAX_MESSAGES = 600  # that are read of a period, from its end
+_MAX_UNDATED_LINES = 40
+# What systemd says of any unit that starts, fails or stops.
+_UNIT_BOOKKEEPING = lazy_compile(
+    r"(?:Starting|Started|Stopped|Failed to start) |\S+: (?:Failed with result '(?:exit-code|signal)'|Consumed |Scheduled restart"
+    r"|Unit entered failed state|Unit process \d+ .* remains running)"
+)
+
+
+@per_incident
+def said_in(incident: Incident, trouble: Trouble) -> tuple[LogMessage, ...]:
+    """Return the passage in its own order, with the first message of each shape."""
+    if trouble.period is None or not (trouble.resource or trouble.speakers):
+        return ()
+    voice = voice_of(incident, trouble)
+    logged = _own_messages(incident, voice, trouble.node, trouble.period)
+    if trouble.operation == "monitor":
+        logged = _before_recovery(trouble, logged)
+    usual = _usual_shapes(incident, trouble, trouble.period) if logged else set()
+    new = [message for message in logged if message.shape not in usual]
+    new += _agent_output(incident, trouble, trouble.period, new)
+    return tuple(first_of_each_shape(sorted(new, key=lambda message: message.time_us)))
+
+
+def first_of_each_shape(messages: Iterable[LogMessage]) -> list[LogMessage]:
+    """Drop the repeats of each message, also those with the program's name before them, as on standard error."""
+    firsts: dict[str, LogMessage] = {}
+    for message in messages:
+        firsts.setdefault(message.shape[1].removeprefix(f"{message.program}: "), message)
+    return list(firsts.values())
+
+
+def _own_messages(incident: Incident, voice: Voice, node: str | None, period: TimeRange) -> list[LogMessage]:
+    # Some logs have whole seconds, and so may the time of the result.
+    end_us = period.end_us if period.end_us % SECOND else period.end_us + SECOND - 1
+    window = Window(period.begin_us - period.begin_us % SECOND, end_us)
+    files = _logs_for(incident, node)
+    latest = log_reader(incident).messages(window, files=files, wanted=voice.may_have_written, backwards=True)
+    own = [
+        message
+        for message in islice(latest, _MAX_MESSAGES)
+        if _is_of_node(incident, message, node) and voice.wrote(message) and not _is_bookkeeping(message)
+    ]
+    return own[::-1]
+
+
+@per_incident
+def _logs_for(incident: Incident, node: str | None) -> set[str]:
+    has_shared_storage = bool(cluster_mounts(incident))
+    return {
+        name
+        for name, log in log_reader(incident).logs.items()
+        if node is None or log.covers(Window(), [node]) or (has_shared_storage and name.endswith(SERVICE_LOGS_FILE))
+    }
+
+
+def _is_of_node(incident: Incident, message: LogMessage, node: str | None) -> bool:
+    """Say whether a node may have written a message.  A log on shared storage is gathered where that is mounted by then."""
+    if node is None or message.node in (node, None):
+        return True
+    return message.origin is not None and is_below(message.origin, *cluster_mounts(incident))
+
+
+def _is_bookkeeping(message: LogMessage) -> bool:
+    if message.program == "systemd" and _UNIT_BOOKKEEPING.match(message.text):
+        return True
+    return is_login(message) or not any(map(str.isalpha, message.text))
+
+
+def _before_recovery(trouble: Trouble, messages: list[LogMessage]) -> list[LogMessage]:
+    """Drop what follows the result in the same log and the same second."""
+    ends = dict(sorted(trouble.failure.first.sources)) if trouble.failure else {}
+    return [message for message in messages if message.source.line <= ends.get(*message.source)]
+
+
+def _usual_shapes(incident: Incident, trouble: Trouble, failed: TimeRange) -> set[object]:
+    shapes: set[object] = set()
+    if trouble.failure is None:
+        return shapes
+    for node, (begin_us, end_us) in good_periods(incident, trouble.failure):
+        settled_us = end_us + START_MESSAGES_END
+        if begin_us <= failed.end_us:
+            settled_us = min(settled_us, failed.begin_us - SECOND)
+        shapes |= _shapes_in(incident, voice_of(incident, trouble), node, TimeRange(begin_us, settled_us))
+    return shapes
+
+
+@per_incident  # the failures of a resource share its good starts
+def _shapes_in(incident: Incident, voice: Voice, node: str | None, period: TimeRange) -> set[object]:
+    return {message.shape for message in _own_messages(incident, voice, node, period)}
+
+
+def _agent_output(incident: Incident, trouble: Trouble, period: TimeRange, known: list[LogMessage]) -> list[LogMessage]:
+    """Return what the agent printed, which the cluster logs under its own name."""
+    messages, told = [], "\n".join(message.text for message in known)
+    for event in trouble.reports[:_MAX_MESSAGES]:
+        if event.kind != "agent-output" or event.time_us is None or event.time_us > period.end_us + SECOND:
+            continue
+        text, level = text_and_level(agent_message(event).removeprefix("ocf-exit-reason:"))
+        if text not in told:
+            line = incident.quotes.evidence(Source(event.file, event.line))
+            program = trouble.agent_type or trouble.resource
+            messages.append(LogMessage(event.time_us, event.writer, program, trouble.resource, level, text, (line,)))
+    return messages
+
+
+def undated_log_ends(incident: Incident, trouble: Trouble) -> list[LogMessage]:
+    """Return the lines without a time that end the service's own logs, if it has not run since.  Their time is 0.
+
+    What the same log ends with on a node without a failure is left out.
+    """
+    if not trouble.lasts or trouble.failure is None:
+        return []
+    ends = list(_undated_ends(incident, voice_of(incident, trouble)))
+    failed = {run.node for run in incident.failed_operations if run.resource == trouble.failure.first.resource}
+    usual = {message.shape for message in ends if message.node not in failed}
+    return first_of_each_shape(end for end in ends if end.node == trouble.node and end.shape not in usual)
+
+
+def _undated_ends(incident: Incident, voice: Voice) -> Iterator[LogMessage]:
+    excerpts = [log.open() for log in log_reader(incident).logs.values() if log.name.endswith(SERVICE_LOGS_FILE)]
+    for log in excerpts:
+        for numbers, path in log.sections:
+            if path is None or not voice.has_log(path):
+                continue
+            last = numbers[1:][-_MAX_UNDATED_LINES:]
+            first = max(filter(log.written_time, last), default=last.start - 1) + 1
+            for number in range(first, last.stop):
+                line = Evidence(log.file.name, number, log.file.line(number))
+                text, level = text_and_level(line.text)
+                if text[:1].strip():
+                    yield LogMessage(
+                        0, log.file.node, PurePosixPath(path).name, None, level, text, (line,), origin=path
+                    )

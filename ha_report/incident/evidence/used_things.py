@@ -1,0 +1,66 @@
+"""The paths and names that a service uses, by its unit, parameters and configuration, or that it names in its messages."""
+
+import posixpath
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from ha_report.files.needed_paths import PATH_KINDS, with_parents
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.cluster_config.lookups import parameters_of
+from ha_report.incident.cluster_config.service_names import matches_program_name
+from ha_report.incident.evidence.voice import Voice
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.nodes.node_paths import statuses_of
+from ha_report.incident.nodes.service_config_differences import config_files
+from ha_report.incident.nodes.service_needs import needs_of
+from ha_report.incident.reader.merged_logs import nodes_of
+
+_PATH = lazy_compile(r"(?<![\w/])/[\w./@+-]{0,300}\w")
+_WORD = lazy_compile(r"\w(?:[\w.@-]{0,100}\w)?")
+_NAMES_OF_ANYTHING = frozenset("root true false yes no on off 0 1 localhost 127.0.0.1".split())
+_KINDS_WITH_PATH = (*PATH_KINDS, "optional", "digest", "certificate", "key", "made", "makes")
+_KINDS_WITH_NAME = ("user", "group", "account", "host", "peer", "binds", "port", "unresolved")
+
+
+class UsedThings(NamedTuple):
+    """What a service has to do with."""
+
+    paths: frozenset[str]
+    names: frozenset[str]  # of its resource, unit, programs, accounts, hosts and ports
+    said: frozenset[str]  # the words and paths in its messages
+
+    @property
+    def with_folders(self) -> set[str]:
+        """Its paths, and the directories above them."""
+        return {part for path in self.paths for part in with_parents(path)}
+
+    def is_named_in(self, text: str) -> bool:
+        """Say whether a text has one of its paths or names."""
+        return not (self.paths.isdisjoint(_PATH.findall(text)) and self.names.isdisjoint(_WORD.findall(text.lower())))
+
+
+def used_things(incident: Incident, voice: Voice, messages: Iterable[str]) -> UsedThings:
+    """Return what a service uses on any node, or names in `messages`."""
+    paths, names = _configured_things(incident, voice)
+    text = "\n".join(messages)
+    said_paths = frozenset(map(posixpath.normpath, _PATH.findall(text)))
+    folders = (part for path in said_paths for part in with_parents(path))
+    return UsedThings(paths | said_paths, names, frozenset((*_WORD.findall(text), *folders)))
+
+
+@per_incident
+def _configured_things(incident: Incident, voice: Voice) -> tuple[frozenset[str], frozenset[str]]:
+    if voice.resource is None:
+        return frozenset(), frozenset()
+    values = list((parameters_of(incident, voice.resource) or {}).values())
+    paths = set(_PATH.findall(" ".join(values)))
+    names = {voice.resource, *voice.names, *filter(None, [voice.unit]), *values}
+    for node in nodes_of(incident):
+        for need in needs_of(incident, node, voice.resource, *_KINDS_WITH_PATH):
+            paths.update(_PATH.findall(need.thing))
+        for need in needs_of(incident, node, voice.resource, *_KINDS_WITH_NAME):
+            names.update(_WORD.findall(need.word(0)))
+        for path in (*statuses_of(incident, node), *config_files(incident, node)):
+            if any(matches_program_name(part, voice.names) for part in path.split("/")[2:]):
+                paths.add(path)
+    return frozenset(paths), frozenset(name.lower() for name in names) - _NAMES_OF_ANYTHING

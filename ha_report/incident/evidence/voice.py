@@ -1,0 +1,123 @@
+"""Recognises the messages of a resource: those of its agent, of its service, and of systemd about its unit."""
+
+import re
+from dataclasses import dataclass
+from functools import cached_property
+
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.cluster_config.lookups import agent_of
+from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.service_logs import is_log_of
+from ha_report.incident.model.core import base_name
+from ha_report.incident.nodes.service_needs import needs_of
+from ha_report.incident.nodes.unit_setup import unit_name
+from ha_report.incident.reader.line_times import SERVICE_LOGS_FILE
+from ha_report.incident.reader.merged_logs import log_reader, nodes_of
+from ha_report.incident.reader.message import CLUSTER_PROGRAMS, LogMessage
+from ha_report.incident.troubles.model import Trouble, TroubleKind
+
+_TAG = lazy_compile(r"(?m)^\S.{12,100}? ([^\s\[]+)\[\d+\]: ")
+_CLUSTER_HEADER = lazy_compile(rf" {CLUSTER_PROGRAMS}(?: *\[\d|: | [a-z]+ +\[)")
+_HEADER_COLUMNS = 100
+UNIT = lazy_compile(r"(?<![\w@.:\\-])[\w@.:\\-]+\.(?:service|socket|mount)\b")
+_HELPERS = frozenset(("systemd", "sudo", "su", "runuser"))  # they write for any unit
+
+
+@dataclass(eq=False)
+class Voice:
+    """The names under which a resource logs."""
+
+    incident: Incident
+    resource: str | None
+    agent: str | None
+    names: frozenset[str]
+
+    @cached_property
+    def unit(self) -> str | None:
+        """Its unit of systemd."""
+        return unit_name(self.agent)
+
+    @cached_property
+    def _tags(self) -> set[str]:
+        return _tags_by_unit(self.incident).get(self.unit, set())
+
+    @cached_property
+    def _any_name(self) -> re.Pattern[str]:
+        names = filter(None, (self.resource, self.unit, *self.names, *self._tags))
+        return re.compile("|".join(re.escape(name.lower()) for name in names))
+
+    def may_have_written(self, line: str) -> bool:
+        """Say quickly whether a line is worth parsing."""
+        return is_outside_cluster(line) and self._any_name.search(line.lower()) is not None
+
+    def wrote(self, message: LogMessage) -> bool:
+        """Say whether a message is the resource's own."""
+        if message.resource:
+            return base_name(message.resource) == self.resource
+        if message.program is None or message.is_from_cluster:
+            return False
+        if message.origin and UNIT.fullmatch(message.origin) and self.unit:
+            return message.origin == self.unit
+        if message.origin and self.has_log(message.origin):
+            return True
+        if message.program == "systemd" or message.program.startswith("("):  # "(name)" until it runs the program
+            unit = UNIT.search(message.text)
+            return unit is not None and self._is_own_unit(unit[0])
+        names = message.program.lower(), message.program.rpartition("/")[2].lower()
+        return message.program in self._tags or any(matches_program_name(name, self.names) for name in names)
+
+    def has_log(self, path: str) -> bool:
+        """Say whether the service writes to a log."""
+        return _has_log(self.incident, self, path)
+
+    def _is_own_unit(self, unit: str) -> bool:
+        if self.unit:
+            return unit == self.unit or unit.startswith(self.unit.replace(".service", "@"))
+        return matches_program_name(unit.lower(), self.names)
+
+
+def is_outside_cluster(line: str) -> bool:
+    """Say quickly whether another program than Pacemaker or corosync wrote a line."""
+    return _CLUSTER_HEADER.search(line, 0, _HEADER_COLUMNS) is None
+
+
+def voice_of(incident: Incident, trouble: Trouble) -> Voice:
+    """Return the voice of what a trouble is about."""
+    return _voice(incident, trouble.resource, trouble.agent, trouble.speakers)
+
+
+def voice_of_resource(incident: Incident, resource: str) -> Voice:
+    """Return the voice of any resource."""
+    agent = agent_of(incident, resource)
+    return _voice(incident, resource, agent, service_names(incident, resource, agent))
+
+
+@per_incident
+def _voice(incident: Incident, resource: str | None, agent: str | None, names: frozenset[str]) -> Voice:
+    return Voice(incident, resource, agent, names)
+
+
+@per_incident
+def _has_log(incident: Incident, voice: Voice, path: str) -> bool:
+    if voice.resource is None or UNIT.fullmatch(path):
+        return False
+    for node in nodes_of(incident):
+        trouble = Trouble(TroubleKind.OPERATION, voice.resource, node, agent=voice.agent, speakers=voice.names)
+        named = {need.word(0) for need in needs_of(incident, node, voice.resource, "writes", "names")}
+        if path in named or is_log_of(incident, trouble, "/" + path.lstrip("/")):
+            return True
+    return False
+
+
+@per_incident
+def _tags_by_unit(incident: Incident) -> dict[str | None, set[str]]:
+    """Return the programs whose lines `systemctl status` shows for each unit."""
+    tags: dict[str | None, set[str]] = {}
+    excerpts = [log.open() for log in log_reader(incident).logs.values() if log.name.endswith(SERVICE_LOGS_FILE)]
+    for log in excerpts:
+        for numbers, origin in log.sections:
+            if origin and UNIT.fullmatch(origin):
+                programs = set(_TAG.findall("\n".join(log.file.lines(numbers))))
+                tags.setdefault(origin, set()).update(programs - _HELPERS)
+    return tags
