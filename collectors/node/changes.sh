@@ -7,7 +7,7 @@
 #
 # Sources: "Log format" of sudoers(5); syslog.conf(5); those of parsers/system/package_logs.py.
 
-: "${from:=0}" "${to:=0}" "${at:=0}" "${sudo_with_arguments=}" "${sudo_on_files=}" "${value=}" "${cap=}"
+: "${from:=0}" "${to:=0}" "${at:=0}" "${sudo_with_arguments=}" "${sudo_on_files=}" "${sudo_subcommands=}" "${value=}" "${cap=}"
 
 searched_bytes=16777216  # of each log
 
@@ -134,22 +134,47 @@ names_in_cib() {
 
 # Sets public: the command $@, in which "..." stands for arguments that a diagnosis does not need.
 public_part() {
-    public=''
+    public='' public_script=''
+    case ${1##*/} in sh | bash | dash | zsh | ksh | csh | tcsh | su | runuser) first_of_script "$*" ;; esac
+    # shellcheck disable=SC2086  # its words
+    [ -z "$public_script" ] || set -- $public_script
     case ${1##*/}:${2-}:${3-} in  # wrappers that just run another program
-    timeout:[0-9]*:[/a-z]*) public="$1 $2 "; shift 2 ;;
-    nice:-n:[0-9] | nice:-n:[0-9-][0-9] | nice:-n:-[0-9][0-9]) case ${4-} in [/a-z]*) public="$1 $2 $3 "; shift 3 ;; esac ;;
-    nice:[/a-z]* | nohup:[/a-z]* | setsid:[/a-z]*) public="$1 "; shift ;;
+    timeout:[0-9]*:[/a-z]*) public="$public$1 $2 "; shift 2 ;;
+    nice:-n:[0-9] | nice:-n:[0-9-][0-9] | nice:-n:-[0-9][0-9]) case ${4-} in [/a-z]*) public="$public$1 $2 $3 "; shift 3 ;; esac ;;
+    nice:[/a-z]* | nohup:[/a-z]* | setsid:[/a-z]*) public="$public$1 "; shift ;;
     esac
     public=$public$1 public_program=${1##*/}
     choose_sudo_rule "$@"
     shift
-    public_hides=''
+    public_hides='' public_leads=yes
     for public_word; do
         public_kept=''
         [ -n "$public_hides" ] || "$public_rule" "$public_word"
+        [ -n "$public_hides" ] || leading_word "$public_word"
         if [ -n "$public_kept" ]; then public="$public $public_kept"; else public="${public% ...} ..."; fi
         [ "$public_rule" = only_paths ] || [ "$public_rule" = any_word ] || note_secret "$public_word"
     done
+}
+
+# If $1 calls a shell with -c, sets public to that call, and public_script to the first command of its command line.
+first_of_script() {
+    case $1 in *' -c '*) first_option=' -c ' ;; *' -lc '*) first_option=' -lc ' ;; *) return ;; esac
+    first_call=${1%%"$first_option"*} first_script=${1#*"$first_option"}
+    case ${first_call##*/} in
+    *[!a-z0-9\ _-]* | *sh\ [!-]* | *sh\ *\ [!-]*) return ;;  # the -c is an option of a script
+    esac
+    case $first_call in *' '*/*) return ;; esac
+    first_script=${first_script#\'} first_script=${first_script%\'}
+    first_command=${first_script%%[;\|\&\$\`\<\#\'\"\\]*}
+    case ${first_command%% *} in HDB) ;; '' | *[!a-z0-9/._-]*) return ;; esac
+    [ "$first_command" = "$first_script" ] || first_command="$first_command ;"
+    public=$first_call$first_option public_script=$first_command
+}
+
+# Keeps the subcommands and the names of the CIB with which the arguments of any program begin.
+leading_word() {
+    [ -n "$public_leads" ] || return 0
+    case " $sudo_subcommands $sudo_names" in *" $1 "*) public_kept=$1 ;; *) public_leads='' ;; esac
 }
 
 # Sets public_rule: the function that sets public_kept to what is kept of an argument of the command $@.
@@ -177,6 +202,7 @@ note_secret() {
     case $public_program:$1 in
     *:[!-\<]*=* | *:/*) ;;
     ip:xfrm | ip:macsec | *:-X | *:--xml-text* | *:\<* | pcs:-p | zypper:-p | mount:-p) public_hides=yes ;;
+    nmcli:*psk* | nmcli:*cak* | nmcli:*.pin | nmcli:*.data | nmcli:*peers | sapcontrol:-user | sapcontrol:OSExecute) public_hides=yes ;;
     *) ! names_secret "$1" || public_hides=yes ;;
     esac
 }
@@ -216,6 +242,7 @@ option_name() {
 
 # For the tools of the cluster and the system: options, and the words that `is_plain`.
 plain_words() {
+    case ${public##* }:$1 in *:-function | -function:[A-Z]*) public_kept=$1; return ;; esac  # of sapcontrol
     case $1 in
     *=*)
         case ${1%%=*} in *[!A-Za-z0-9._-]*) return ;; esac

@@ -174,6 +174,7 @@ def _shell_variables(window: CollectionScope, key: str) -> str:
         f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",
         f"checksum_key={shlex.quote(key)} cib_on_disk={shlex.quote(collected_items.CIB_ON_DISK)}",
         f"sudo_with_arguments={shlex.quote(' '.join(sudo_arguments.PROGRAMS_WITH_SAFE_ARGUMENTS))}",
+        f"sudo_subcommands={shlex.quote(' '.join(sorted(sudo_arguments.SUBCOMMANDS)))}",
         f"sudo_on_files={shlex.quote(' '.join(sudo_arguments.FILE_UTILITIES))}",
     )
     return "\n".join(lines)

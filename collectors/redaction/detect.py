@@ -14,9 +14,11 @@ from typing import NamedTuple
 from collectors.redaction import value_syntax
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
 from collectors.redaction.patterns.model import SecretPattern
+from collectors.redaction.patterns.sudo_commands import SUDO_ARGUMENTS
 from collectors.redaction.secret_names import is_harmless_word, is_secret_name, is_secret_value
 from ha_report.files.masked_values import MASKED
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.files.sudo_arguments import length_of_names
 from ha_report.literal_search import Match, literal_finder
 
 MASK = b"******"
@@ -80,6 +82,7 @@ class SecretFinder:
     """Finds the secrets in a text; `patterns` are regexes for additional secret names, as in hb_report."""
 
     def __init__(self, patterns: Sequence[str] = ()) -> None:
+        self.cluster_names: set[str] = set()  # of nodes and resources, in lower case; they stay in commands of sudo
         # Here .* matches only characters of names; else it would match the value, too.
         custom_names = "|".join(f"(?:{entry})".replace(".*", r"[\w.-]*") for entry in patterns)
         self._custom_names = re.compile(custom_names.encode()) if custom_names else None
@@ -101,8 +104,19 @@ class SecretFinder:
                         all_secrets += secrets
         if self._custom_names:
             all_secrets += self._custom_name_secrets(text, self._custom_names)
-        # A name may have parts in two of the searches.
-        return sorted({secret for secret in all_secrets if not _is_masked(text[secret.begin : secret.end])})
+        distinct = set(self._without_cluster_names(text, all_secrets))  # a name may have parts in two of the searches
+        return sorted(secret for secret in distinct if not _is_masked(text[secret.begin : secret.end]))
+
+    def _without_cluster_names(self, text: bytes, secrets: Iterable[Secret]) -> Iterator[Secret]:
+        for secret in secrets:
+            if secret.name != SUDO_ARGUMENTS:
+                yield secret
+                continue
+            before = text[max(0, secret.begin - LONGEST_NAME) : secret.begin].decode("latin-1")
+            arguments = text[secret.begin : secret.end].decode("latin-1")
+            kept = length_of_names(before, arguments, self.cluster_names)
+            if arguments[kept:].strip(".* "):
+                yield secret._replace(begin=secret.begin + kept)
 
     def candidate_offsets(self, text: bytes) -> Iterator[int]:
         """Yield the offsets that `find` would examine, in any order; a text without any has no secret."""

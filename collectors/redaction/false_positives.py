@@ -5,7 +5,7 @@
 Sources: perror(3), dpkg(1) on its log, and the cipher lists of openssl-ciphers(1).
 """
 
-from collectors.redaction.common_words import ARCHITECTURES, begins_message
+from collectors.redaction.common_words import ARCHITECTURES, begins_message, is_common
 from ha_report.files.safe_regex import lazy_compile
 
 COLON = lazy_compile(rb"""(?:["'`\]]|\xe2\x80\x99)?: (?:\[Errno \d+\] |\(?\d{1,3}\)? ?(?=[A-Z][a-z]+ ))?""")
@@ -22,6 +22,16 @@ RESOURCE_SUFFIX = lazy_compile(rb":(?:\d{1,3}_[a-z_]{4,12}_\d|(?:\d{1,3}:)?[a-z_
 STATEMENT = lazy_compile(rb"(?:primitive|group|clone|ms|master|order|colocation|location)(?: [\w.:-]{1,100}){0,20} ")
 LONGEST_STATEMENT = 400  # bytes before the name
 CIPHER = lazy_compile(rb":[!+@-]?[A-Za-z][A-Z0-9+=-]{2,40}(?![^\s:;\"'])")
+# A program that could not obtain a secret has none to log.
+NOT_OBTAINED = lazy_compile(
+    rb"(?i)\b(?:(?:could|can) ?not|couldn't|can't|(?:unable|failed) to|error(?: while)?) "
+    rb"(?:get|read|load|locat|fetch|obtain|retriev|find|acquir|refresh|renew|request|creat|open|set(?:ting)? up)[a-z]{0,4}"
+    rb"(?: (?!with |using |for |by )[a-z0-9-]{1,20}){0,3} \Z"
+)
+LONGEST_FAILURE = 100  # bytes before the name
+# AADSTS7000222, ORA-01017, AccessDenied, invalid_grant
+ERROR_CODE = lazy_compile(rb"(?:[A-Z]{2,8}-?\d{3,8}|E[A-Z]{2,14}|(?:[A-Z][a-z]{1,15}){1,6}|[a-z_]{3,30}): [A-Za-z]")
+PLAIN_WORDS = lazy_compile(rb"[A-Z]?[a-z]{1,15}(?:[ _][a-z]{1,15}){0,3}(?=[.,]?(?:\s|$))")
 
 
 def is_false_positive(text: bytes, begin: int, end: int) -> bool:
@@ -35,8 +45,20 @@ def is_false_positive(text: bytes, begin: int, end: int) -> bool:
     if text.endswith(b"PSK", begin, end) and CIPHER.match(text, end):
         return True
     return bool(EMPTY_VALUE.match(text, end)) or any(
-        test(text, begin, end) for test in (_is_package, _is_redaction_count, _is_resource)
+        test(text, begin, end) for test in (_is_package, _is_redaction_count, _is_resource, _is_reason)
     )
+
+
+def _is_reason(text: bytes, begin: int, end: int) -> bool:
+    """Return whether the name is followed by the reason why the secret could not be obtained."""
+    colon = COLON.match(text, end)
+    if not colon or not NOT_OBTAINED.search(text, max(0, begin - LONGEST_FAILURE), begin):
+        return False
+    plain = PLAIN_WORDS.match(text, colon.end())
+    words = plain[0].replace(b"_", b" ").split() if plain else []
+    if b"pass" in text[begin:end].lower():  # unlike a token, it may look like any word or code
+        return bool(words) and all(map(is_common, words))
+    return any(map(is_common, words)) or bool(ERROR_CODE.match(text, colon.end()))
 
 
 def _is_resource(text: bytes, begin: int, end: int) -> bool:

@@ -19,6 +19,8 @@ SECRET = lazy_compile(
     rb"|(?<!by)(?<!com)(?<!sur)(?<!tres)(?<!over)(?<!under)(?<!first)(?<!second)(?<!single)(?<!multi)(?<!ask)(?<!^no)pass$"
     rb"|pwds?$|psk$|communit(?:y|ies)$|communityname$|communitystring$|cliauth$|(?:^|bind|user|root|admin|db|my|ipmi|default)pw$|connectionstring$|regcode$|registrationcode$|hexadecimalkg$|^masterauth$|sstauth$|(?:erlang|set|distributed)cookie$"
 )
+# monpw, REPLPW; in mixed case, it is more likely the end of base64.
+ABBREVIATED = lazy_compile(rb"(?:\w{1,40}_)?(?!getpw|vipw|targetpw|runaspw)(?:[a-z]{2,12}pw|[A-Z]{2,12}PW)")
 # Directives of nginx and Apache that pass a request on.
 PROXY_DIRECTIVE = lazy_compile(rb"(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)pass(?:reverse|match)?")
 # A name that ends with one of these describes a secret, but does not hold it.
@@ -66,7 +68,7 @@ FINGERPRINT = lazy_compile(rb"(?:SHA\d+|MD5):\S+")
 def is_secret_name(name: bytes) -> bool:
     """Return whether `name` denotes a secret, regardless of its value."""
     words = [word.lower() for word in WORDS.findall(name)]
-    if _is_pin(words):
+    if _is_pin(words) or ABBREVIATED.fullmatch(name):
         return True
     has_secret_word = SECRET.search(b"".join(words)) or (len(words) > 1 and words[-1] in (b"pass", b"pw"))
     if not has_secret_word or b"public" in words or HARMLESS_NAME.fullmatch(name):

@@ -66,12 +66,13 @@ VALUE_IN_PROSE = lazy_compile(
 DIRECTIVE = lazy_compile(
     rb"""[ \t]{1,64}(?:\d[ \t]|--(?:plaintext|iscrypted)[ \t])?(?:"(?P<dq>[^"\s][^"\n]{0,400})"|'(?P<sq>[^'\s][^'\n]{0,400})'|(?P<bare>[^\s"';=:]{1,400})[ \t]*(?:;|\r?\n|$|[ \t]#))"""
 )
-# A setting that is alone on its line may have any characters in its value, or its value on the next line.
+# A setting that is alone on its line may have any characters in its value.
 OWN_LINE = lazy_compile(rb"(?:\A|\n)[ \t]*(?:#[ \t]*)?(?:\w{1,30}[ \t]+)?\Z")
 REST_OF_LINE = lazy_compile(
     rb"""[ \t]{1,64}(?P<value>[^\s"';=:{]\S{0,400}?)[ \t]*(?:;?[ \t]*(?:\r?\n|\Z)|;[ \t}]|[ \t][#!])"""
-    rb"""|[ \t]*\r?\n[ \t]{0,64}"(?P<below>[^"\n]{1,400})";"""
 )
+# In drbd.conf and named.conf, a line break is a blank.
+STATEMENT_BELOW = lazy_compile(rb"""[ \t]{0,64}\r?\n\s{0,200}"([^"\n]{1,400})"\s{0,64};""")
 MEMBER = lazy_compile(rb""":[ \t\r\n]{0,64}"([^"\n]{1,400})\"""")
 
 QUOTE = lazy_compile(rb"""(?<!\\)(?:''|""|["'])""")  # doubled quotes are SQL escapes
@@ -303,8 +304,9 @@ def _directive_values(text: bytes, before: bytes, name: bytes, end: int) -> list
     if statement and not statement["value"].isalpha():
         return [ValueSpan(*statement.span("value"), is_certain=False)]
     if OWN_LINE.search(before[-80:] if b"\n" in before[-80:] else before) and (rest := REST_OF_LINE.match(text, end)):
-        group = "value" if rest["value"] else "below"
-        return [ValueSpan(*rest.span(group), is_certain=b";" in text[rest.end(group) : rest.end()])]
+        return [ValueSpan(*rest.span("value"), is_certain=b";" in text[rest.end("value") : rest.end()])]
+    if below := STATEMENT_BELOW.match(text, end):
+        return [ValueSpan(*below.span(1), is_certain=True)]
     if BEFORE_SECRET.search(before) and (word := _password_like_word(text, end)):
         return [word]
     match = DIRECTIVE.match(text, end)

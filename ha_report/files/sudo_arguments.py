@@ -3,7 +3,7 @@
 A password among the arguments of an unknown program has no label, so it cannot be found; it can only be left out.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from fnmatch import fnmatchcase
 from functools import lru_cache
 
@@ -15,6 +15,12 @@ _ACTIONS = frozenset(
     "start stop restart reload force-reload graceful graceful-stop quit shutdown kill destroy status enable disable"
     " promote demote suspend resume pause monitor validate-all meta-data".split()
 )
+SUBCOMMANDS = _ACTIONS | frozenset(
+    "add apply attach clean cleanup compose container create delete deploy detach disconnect down drain drop exec export"
+    " failover flush import install list migrate mount move offline online prune purge reboot remove reset restore rm"
+    " rollback run service set show standby switchover system takeover umount undefine unmount up update upgrade volume".split()
+)
+_OPTIONS_FOR_NAMES = ("--node", "--host", "--resource", "--name", "--service")
 _WORD = lazy_compile(r"[^ \t\r]+")
 _OPTION = lazy_compile(r"-[A-Za-z0-9]?$|--[a-z][a-z-]{0,40}(?:=|$)")
 _NAME = lazy_compile(r"[a-z][a-z0-9_.@-]{0,63}")  # of a container, a guest or a service
@@ -22,7 +28,18 @@ _PATH = lazy_compile(r"/[\w./@+*-]*")
 _BASE64_RUN = lazy_compile(r"[A-Za-z0-9+]{4,}")
 _CHARACTER_CLASS_CHANGE = lazy_compile(r"[a-z](?=[A-Z+])|[0-9+](?=[A-Za-z])")
 # Subcommands of known programs that take keys or an environment.
-_TAKES_KEYS = lazy_compile(r"(?:ip(?: -\S+){0,4} (?:xfrm|macsec|sr|l2tp)|systemctl(?: -\S+){0,4} set-environment) ")
+_TAKES_KEYS = lazy_compile(
+    r"(?:ip(?: -\S+){0,4} (?:xfrm|macsec|sr|l2tp)|systemctl(?: -\S+){0,4} set-environment"
+    r"|nmcli(?: \S+)*? [\w.+-]{0,60}(?:pass|psk|key|secret|pin|cak|\.data|peers)[\w.-]{0,60}"
+    r"|ethtool(?: \S+)*? sopass|sapcontrol(?: \S+)*? (?:-user|OSExecute)) "
+)
+# A shell up to the command line that it runs.  Newer versions of sudo put that in quotes.
+SHELL_CALL = lazy_compile(
+    r"(?:\S*/)?(?:(?:ba|da|z|k|t?c)?sh(?: -[a-z-]{1,12}){0,4}?|(?:su|runuser)(?: -l?| --login| -s /\S+| [a-z][\w-]{0,31}){0,4})"
+    r" -[a-z]{0,4}c '?"
+)
+_END_OF_COMMAND = lazy_compile(r"(?:[;|&`]|[$<>]\(|<<|#012|'(?!\S))+ *")  # sudo writes a newline as #012
+_PROGRAM_NAME = lazy_compile(r"(?:\./)?[a-z][a-z_.-]{0,40}\d?|HDB")
 # Wrappers that just run the command after them.
 _WRAPPER = lazy_compile(
     r"(?:\S*/)?(?:timeout [\d.]{1,9}[smhd]?|nice(?: -n -?\d\d?)?|nohup|setsid) (?=[/a-z][\w./-]*(?: |$))"
@@ -38,6 +55,8 @@ PROGRAMS_WITH_SAFE_ARGUMENTS = tuple(
         " systemctl service rc-service invoke-rc.d update-rc.d chkconfig kill pkill killall reboot shutdown poweroff halt"
         " apt apt-get aptitude dpkg dnf yum rpm zypper"
         " drbdadm drbdsetup mount umount lvchange vgchange lvremove vgremove multipath"
+        " zpool zfs mdadm multipathd lvcreate lvextend lvreduce lvresize lvrename vgexport vgimport vgrename pvremove"
+        " exportfs fsfreeze wipefs swapon swapoff nmcli networkctl wicked ifconfig route ethtool tc brctl sapcontrol"
         " ip ifup ifdown iptables ip6tables nft firewall-cmd ufw sysctl modprobe rmmod setenforce"
     ).split()
 )
@@ -55,18 +74,61 @@ def looks_generated(word: str) -> bool:
     return False
 
 
-def without_private_arguments(command: str) -> str:
-    """Replace the possibly private arguments of a command with "..."."""
+def without_private_arguments(command: str, names: Container[str] = ()) -> str:
+    """Replace the possibly private arguments of a command with "..."; `names` are those of nodes and resources."""
     pieces, copied_to = [], 0
-    for begin, end in private_arguments(command):
-        pieces += [command[copied_to:begin], LEFT_OUT]
-        copied_to = end
+    for first, end in private_arguments(command):
+        begin = first + length_of_names(command[copied_to:first], command[first:end], names)
+        if begin < end:
+            pieces += [command[copied_to:begin], LEFT_OUT]
+            copied_to = end
     return "".join((*pieces, command[copied_to:]))
+
+
+def length_of_names(before: str, arguments: str, names: Container[str]) -> int:
+    """Return how many characters at the start of private arguments are `names`, which are in lower case, and can stay.
+
+    A password may equal a name, so none stays as the value of an unknown option or after a private word.
+    """
+    previous = before[:-1].rpartition(" ")[2]
+    if previous not in _OPTIONS_FOR_NAMES and (previous.startswith("-") or not before.endswith(" ")):
+        return 0
+    return next((word.start() for word in _WORD.finditer(arguments) if word[0].lower() not in names), len(arguments))
 
 
 @lru_cache(maxsize=256)  # a monitor runs the same command all day
 def private_arguments(command: str) -> tuple[Span, ...]:
     """Return the spans of possibly private arguments; adjacent arguments form one span."""
+    begin = wrapper.end() if (wrapper := _WRAPPER.match(command)) else 0
+    shell = SHELL_CALL.match(command, begin)
+    if shell is None:
+        return _spans_of_program(command)
+    spans: list[Span] = []
+    for begin, end in _spans_of_script(command, shell.end()):
+        if spans and _END_OF_COMMAND.fullmatch(command[spans[-1][1] : begin].lstrip()):
+            spans[-1] = spans[-1][0], end
+        else:
+            spans.append((begin, end))
+    return tuple(spans)
+
+
+def _spans_of_script(line: str, first: int) -> Iterator[Span]:
+    """Yield the spans of each command from offset `first` on.
+
+    A ";" may be part of a password, so the word after it counts as a program only if it is a known one or a path.
+    """
+    separators = list(_END_OF_COMMAND.finditer(line, first))
+    begins = [first, *(separator.end() for separator in separators)]
+    ends = [*(separator.start() for separator in separators), len(line)]
+    for begin, end in zip(begins, ends, strict=True):
+        command = line[begin:end]
+        word = command.partition(" ")[0]
+        is_plain_name = _PROGRAM_NAME.fullmatch(word) and (begin == first or _is_safe_program(word))
+        spans = _spans_of_program(command) if is_plain_name or _is_path(word) else _private_spans(command, 0)
+        yield from ((begin + start, begin + stop) for start, stop in spans)
+
+
+def _spans_of_program(command: str) -> tuple[Span, ...]:
     begin = wrapper.end() if (wrapper := _WRAPPER.match(command)) else 0
     path, _, arguments = command[begin:].partition(" ")
     program, first = path.rpartition("/")[2], begin + len(path) + 1
@@ -94,7 +156,7 @@ def _is_safe_program(program: str) -> bool:
 
 
 def _private_spans(command: str, first: int) -> Iterator[Span]:
-    """Yield the spans from offset `first` on, except paths, option names, and actions with their targets."""
+    """Yield the spans from offset `first` on, except subcommands, paths, option names, and actions with their targets."""
     words = list(_WORD.finditer(command, first))
     kept = _kept_lengths([word[0] for word in words])
     begin = end = 0
@@ -110,8 +172,12 @@ def _private_spans(command: str, first: int) -> Iterator[Span]:
 
 def _kept_lengths(words: Sequence[str]) -> Iterator[int]:
     """Yield how many of the first characters of each word are not private."""
+    is_subcommand = True
     for before, word in zip(("", *words), words, strict=False):
-        if option := _OPTION.match(word):
+        is_subcommand = is_subcommand and word in SUBCOMMANDS
+        if is_subcommand:
+            yield len(word)
+        elif option := _OPTION.match(word):
             value = word[option.end() :]
             yield len(word) if _is_path(value) else option.end()
         elif word.lower() in _ACTIONS or _is_path(word) or (before in _ACTIONS and _NAME.fullmatch(word)):

@@ -4,12 +4,15 @@ from collections.abc import Collection, Sequence
 from datetime import timedelta, timezone
 
 from ha_report.files.rotation import file_order
+from ha_report.files.sudo_arguments import without_private_arguments
 from ha_report.incident.canonical_names import expand_clones_in_statuses, normalise_node_names
 from ha_report.incident.history.final_status import final_node_states, final_resource_states, last_status
 from ha_report.incident.history.hidden_resources import add_failed_and_inactive
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
 from ha_report.incident.lines.quotes import Quotes
+from ha_report.incident.model.configuration import Configuration
 from ha_report.incident.model.core import ClusterFacts, Event, FailCount, FailedOperation, InputFile, Snapshot
+from ha_report.incident.model.node_system import SystemFacts
 from ha_report.incident.nodes.leftover_nodes import nodes_unknown_to_corosync, split_off_leftovers
 from ha_report.incident.nodes.remote_node_actions import correct_remote_node_names
 from ha_report.incident.operations.assign_agent_lines import attribute_agent_lines
@@ -31,6 +34,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     A failure is filtered by its own time, not by the time of its reports: the scheduler repeats them much later.
     """
     normalise_node_names(readings)
+    _leave_out_private_arguments(readings)
     snapshots = sorted(readings.snapshots, key=_snapshot_sort_key)
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = split_off_leftovers(snapshot.nodes)
@@ -137,6 +141,18 @@ def covered_period(inputs: list[InputFile], failed: list[FailedOperation]) -> tu
     if not first_times:
         first_times = last_times = [microseconds(operation.time) for operation in failed if operation.time is not None]
     return min(first_times, default=None), max(last_times, default=None)
+
+
+def _leave_out_private_arguments(readings: Readings) -> None:
+    """Shorten sudo's commands, now that the names of nodes and resources are known."""
+    configurations = [file.facts for file in readings.facts if isinstance(file.facts, Configuration)]
+    names = {node.partition(".")[0].lower() for configuration in configurations for node in configuration.nodes}
+    names |= {resource.id.lower() for configuration in configurations for resource in configuration.resources}
+    for number, file in enumerate(readings.facts):
+        if isinstance(file.facts, SystemFacts):
+            rows = file.facts.sudo_commands
+            commands = tuple(row._replace(command=without_private_arguments(row.command, names)) for row in rows)
+            readings.facts[number] = file._replace(facts=file.facts._replace(sudo_commands=commands))
 
 
 def _cluster_facts(snapshots: list[Snapshot], events: Sequence[Event], programs: Collection[str]) -> ClusterFacts:

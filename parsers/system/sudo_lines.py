@@ -9,7 +9,6 @@ log_command_execution() of sudo-rs.
 from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.files.sudo_arguments import without_private_arguments
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import SudoCommand, SystemFacts
 from parsers.logs.line_headers import LineReader
@@ -38,10 +37,10 @@ def read(lines: Sequence[str], file: str, time: NodeTime) -> SystemFacts:
 
 
 def commands(lines: Iterable[tuple[int, str]], file: str, time: NodeTime) -> Iterator[tuple[str | None, SudoCommand]]:
-    """Yield the command of each line that has one, without its private arguments, and the host that wrote it."""
+    """Yield the command of each line that has one, and the host that wrote it."""
     reader = LineReader()
     for number, text in lines:
         line = reader.read(without_terminal_codes(text))
         if line.program in ("sudo", "sudo-rs") and (entry := _COMMAND_ENTRY.match(line.message)):
-            command = without_private_arguments(entry["command"])
+            command = entry["command"]
             yield line.host, SudoCommand(time.instant(line.stamp), entry["user"], command, Source(file, number))

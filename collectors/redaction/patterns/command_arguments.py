@@ -44,6 +44,8 @@ COMMANDS = (
     option_pattern("cookie", (b"beam", b"erl ", b"erlexec", b"rabbit", b"ejabberd"), (b"-setcookie",), SEPARATE, "beam.smp -name rabbit@node01 -setcookie «ZB1X99QKLM» -kernel"),
     option_pattern("password", (b"redis-cli",), (b"-a",), SEPARATE, "redis-cli -p 6379 -a «Kx7.pQ2» info"),
     option_pattern("password", (b"pcs ", b"stonith ", b"mongo", b"racadm", b"vmrun", b"sqlcmd", b"isql", b"hdbsql", b"useradd", b"usermod"), (b"-p", b"-P"), SEPARATE, "pcs host auth node01 -u hacluster -p «Kx7.pQ2»"),
+    option_pattern("password", (b"pcs ",), (b"-p",), ATTACHED, "pcs cluster auth -u hacluster -p«Kx7.pQ2»", rb"(?=[^\n|;]{0,200}auth\b)" + REST_OF_COMMAND),
+    option_pattern("password", (b"useradd", b"usermod", b"ipmi-", b"ipmipower", b"bmc-", b" login "), (b"-p",), ATTACHED, "docker login -u ha -p«Kx7.pQ2» registry"),
     SecretPattern("password", (b"rabbitmqctl",), rb"rabbitmqctl" + REST_OF_COMMAND + rb"(?:add_user|change_password|authenticate_user)[ ]+\S{1,80}[ ]+(?P<a>[^\s|;]{1,200})", "rabbitmqctl add_user ha «Kx7.pQ2»", (b"_user", b"_password")),
     SecretPattern("password", (b"lftp",), rb"lftp" + REST_OF_COMMAND + rb"""-u[ ]?["']?[^\s,"']{1,80},(?P<a>[^\s"']{1,200})""", "lftp -u ha,«Kx7.pQ2» sftp://x", (b"-u",)),
     SecretPattern("password", (b"freerdp",), rb"freerdp" + REST_OF_COMMAND + rb"/p:(?P<a>[^\s]{1,200})", "xfreerdp /u:ha /p:«Kx7.pQ2» /v:x", (b"/p:",)),

@@ -18,6 +18,10 @@ _PERL_FRAME = lazy_compile(rb"\w::\w+\(")
 _CALLED_AT = b") called at "
 _RADIUS_USER = lazy_compile(rb": \[[^\]/]{1,253}/")
 _RADIUS_NOTE = lazy_compile(rb"<(?:via |no |No |CHAP-)[^<>]{1,60}>")
+_DSN_LOGIN = lazy_compile(rb"""\w:(?!//)([^\s"']+)\Z""")
+_LONGEST_LOGIN = 200
+# Names and commands that take Oracle's user/password@service; by itself, that could be a Kerberos principal.
+_ORACLE_LOGINS = (b"onnect_str", b"ONNECT_STR", b"onnectStr", b"conn_str", b"connstr", b"userid", b"USERID", b"logon=", b'logon"', b"dsn=", b'dsn"', b"DSN=", b"sqlldr ", b"SQL> conn")  # fmt: skip
 _LONGEST_LINE = 1000
 _CALL = rb"(?P<a>[^\n]{1,4096}?)(?=#012|\\n#|$)"  # rsyslog and JSON put a whole trace on one line
 _LOGIN_CALLS = (b"onnect(", b"onnection(", b"ogin(", b"_bind(", b"bind_s(", b"uthenticate(")
@@ -43,12 +47,20 @@ def _radius_password_span(text: bytes, begin: int, _end: int) -> Iterator[Span]:
         yield user.end(), begin
 
 
+def _dsn_password_span(text: bytes, begin: int, _end: int) -> Iterator[Span]:
+    """Yield the password of "user:password", which ends at `begin`."""
+    if login := _DSN_LOGIN.search(text, max(_line_start(text, begin), begin - _LONGEST_LOGIN), begin):
+        yield login.span(1)
+
+
 def _line_start(text: bytes, offset: int) -> int:
     earliest = max(0, offset - _LONGEST_LINE)
     return max(earliest, text.rfind(b"\n", earliest, offset))
 
 
 LOGGED_CALLS = (
+    SecretPattern("password", (b"@tcp(", b"@tcp4(", b"@tcp6(", b"@unix("), rb"(?P<a>@)", "dial shop:«Kx7.pQ2»@tcp(db1:3306)/shop", narrow=_dsn_password_span),
+    SecretPattern("password", _ORACLE_LOGINS, rb"""(?:SQL> )?\w{1,30}(?:["']\s{1,80}value=|'\]: +@value=|["']? ?[=: ] ?)["']?[\w$#]{1,80}/(?P<a>[^\s@"'/]{1,200})@""", 'name="connect_string" value="shop/«Kx7.pQ2»@ORCL"'),
     SecretPattern(CALL_ARGUMENTS, (b".php(", b".inc(", b".phar(", b".phtml(", b".module("), rb"\.\w+\(\d+\): " + _CALL, "#0 /srv/shop/db.php(12): Db->open('10.0.0.1', '«Kx7.pQ2»')", narrow=_string_spans),
     SecretPattern(CALL_ARGUMENTS, (b"[internal function]: ",), rb"\[internal function\]: " + _CALL, "#1 [internal function]: open('«Kx7.pQ2»')", narrow=_string_spans),
     SecretPattern(CALL_ARGUMENTS, (_CALLED_AT,), rb"(?P<a>\)) called at ", '\tShop::open("«Kx7.pQ2»", 3) called at /opt/shop/run line 9', narrow=_perl_frame_spans),

@@ -9,7 +9,7 @@ from collectors.redaction.patterns.model import SecretPattern
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.sudo_arguments import Span, private_arguments
 
-NAME = "arguments of sudo"
+SUDO_ARGUMENTS = "arguments of sudo"
 MAX_PREFIX_BYTES = 600  # bytes before the command in which its message begins
 JSON_STRING_BODY = lazy_compile(rb'(?:[^"\\]|\\.)*')
 VARIABLE = lazy_compile(rb"[^=]*=(.*?)(?= [A-Z_][A-Z0-9_]{0,64}=|\Z)")
@@ -44,8 +44,8 @@ def _variable_spans(text: bytes, begin: int, end: int) -> Iterator[Span]:
 
 
 SUDO = (
-    SecretPattern(NAME, (b"; ENV=",), rb"; ENV=(?P<a>[^\n]+?)(?= ; COMMAND=|\r?$)", "USER=root ; ENV=TOK=«Kx7 pQ2» MODE=«live» ; COMMAND=/opt/deploy", masks_everywhere=False, narrow=_variable_spans),
-    SecretPattern(NAME, (b"; COMMAND=",), rb"; COMMAND=(?P<a>[^\n;]*(?:;(?! COMMAND=)[^\n;]*)*)", "USER=root ; COMMAND=/opt/shop/ctl --login «admin Kx7.pQ2»", masks_everywhere=False, narrow=_command_spans),
-    SecretPattern(NAME, (b"(command continued) ",), rb"\(command continued\) (?P<a>[^\n]+)", "alice : (command continued) «admin Kx7.pQ2»", masks_everywhere=False, narrow=_continuation_spans),
-    SecretPattern(NAME, (b'" cmd=',), rb'" cmd=(?P<a>[0-9A-F]{8,})(?= (?:exe|terminal)=)', """msg='cwd="/root" cmd=«63746C204B78372E705132» terminal=pts/0 res=success'""", masks_everywhere=False),
+    SecretPattern(SUDO_ARGUMENTS, (b"; ENV=",), rb"; ENV=(?P<a>[^\n]+?)(?= ; COMMAND=|\r?$)", "USER=root ; ENV=TOK=«Kx7 pQ2» MODE=«live» ; COMMAND=/opt/deploy", masks_everywhere=False, narrow=_variable_spans),
+    SecretPattern(SUDO_ARGUMENTS, (b"; COMMAND=",), rb"; COMMAND=(?P<a>[^\n;]*(?:;(?! COMMAND=)[^\n;]*)*)", "USER=root ; COMMAND=/opt/shop/ctl --login «admin Kx7.pQ2»", masks_everywhere=False, narrow=_command_spans),
+    SecretPattern(SUDO_ARGUMENTS, (b"(command continued) ",), rb"\(command continued\) (?P<a>[^\n]+)", "alice : (command continued) «admin Kx7.pQ2»", masks_everywhere=False, narrow=_continuation_spans),
+    SecretPattern(SUDO_ARGUMENTS, (b'" cmd=',), rb'" cmd=(?P<a>[0-9A-F]{8,})(?= (?:exe|terminal)=)', """msg='cwd="/root" cmd=«63746C204B78372E705132» terminal=pts/0 res=success'""", masks_everywhere=False),
 )  # fmt: skip

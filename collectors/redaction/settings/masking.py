@@ -50,8 +50,10 @@ class SettingsMask:
             if pattern:
                 self.others |= _lower(name for names in pattern.findall(text) for name in names.split())
             elif b"<cib" in text:
-                self.nodes |= _lower(_NODE.findall(text))
-                self.others |= _lower(_RESOURCE.findall(text))
+                nodes, resources = _lower(_NODE.findall(text)), _lower(_RESOURCE.findall(text))
+                self.nodes |= nodes
+                self.others |= resources
+                self._finder.cluster_names |= nodes | resources
 
     def sections(self, head: bytes) -> Sections:
         """Return a section splitter for the file that begins with `head`, using the names known so far."""

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.files.sudo_arguments import LEFT_OUT, SHELL_CALL
 from ha_report.incident.changes.model import BOOT, CHANGED, COMMAND, FILE, KERNEL, PACKAGE, Change
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.node_system import PathStatus, SystemFacts
@@ -28,9 +29,10 @@ _WRAPPERS = lazy_compile(
 _READ_ONLY_COMMAND = lazy_compile(
     r"(?:cat|less|more|head|tail|[ez]?grep|zcat|ls|stat|df|du|ps|top|ss|netstat|lsof|id|true|test|dmesg|journalctl|diff"
     r"|crm_mon|crm_verify|crm_simulate|crm_report|hb_report|ha-report|sos|sosreport|supportconfig|su|(?:ba|da|z)?sh)(?: |$)"
-    r"|(?:systemctl|service|crm|pcs|drbdadm|booth)(?: \S+){0,2}? (?:status|show|list\S*|is-\w+|cat|config$)(?: |$)"
+    r"|(?:systemctl|service|crm|pcs|drbdadm|booth|nmcli|networkctl|zpool|zfs)(?: \S+){0,2}? (?:status|show|list\S*|is-\w+|cat|config$)(?: |$)"
     r"|(?!crm_resource .*--(?:ban|move|clear|set-parameter|delete))"  # there -Q means --quiet
     r"(?:cibadmin|crm_\w+) (?:.* )?(?:-Q\w*|--query|-G|--list|--locate|--why|--info)(?: |$)|corosync-(?:cfg|quorum)tool -s"
+    r"|sapcontrol .*-function (?:HA)?(?:Get|Check)"
 )
 
 
@@ -78,13 +80,22 @@ def _owner_and_mode(status: PathStatus) -> str:
 
 def _sudo_changes(facts: SystemFacts) -> Iterator[Change]:
     for entry in facts.sudo_commands:
-        path, blank, arguments = _WRAPPERS.sub("", entry.command).partition(" ")
+        path, blank, arguments = _unwrapped(entry.command).partition(" ")
         program = path.rpartition("/")[2]
         command = f"{program}{blank}{arguments}"
         if entry.time_us is not None and not _READ_ONLY_COMMAND.match(command):
             yield Change(
                 entry.time_us, COMMAND, "ran", program, user=entry.user, command=command, sources=(entry.source,)
             )
+
+
+def _unwrapped(command: str) -> str:
+    """Return the command that wrappers or a shell's -c run; Ansible's scripts begin with an echo that tells nothing."""
+    command = _WRAPPERS.sub("", command)
+    shell = SHELL_CALL.match(command)
+    if shell is None or command.startswith((LEFT_OUT, "echo "), shell.end()):
+        return command
+    return _WRAPPERS.sub("", command[shell.end() :].removesuffix("'"))
 
 
 def _boot_changes(incident: Incident) -> Iterator[Change]:

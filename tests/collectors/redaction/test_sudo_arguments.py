@@ -15,7 +15,21 @@ COMMANDS = [
     "/opt/shop/bin/shop --config=/etc/shop.conf --code=«Kx7pQ2z -xKx7pQ2z»",
     "/opt/shop/bin/unlock «/Kx7pQ2z/Zk2»",
     "/etc/init.d/shop start «Kx7pQ2z»",
-    "/bin/sh -c «echo Kx7pQ2z ; tee» /etc/shop.conf",
+    "/bin/sh -c echo «Kx7pQ2z ; tee» /etc/shop.conf",
+    "/bin/bash --login -c 'sapcontrol -nr 00 -function Stop'",
+    "/usr/bin/su - ha1adm -c 'HDB stop'",
+    "/bin/sh -c 'cd /srv && systemctl stop shop; «unlock Kx7pQ2z»'",
+    "/bin/sh -c 'unlock «Kx7pQ2z;otter|maple»'",
+    "/bin/sh -c '«CODE=Kx7pQ2z shop»'",
+    "/bin/sh -c 'mount /srv $(«unlock Kx7pQ2z)»'",
+    "/bin/sh -c 'rm /run/shop' «shop Kx7pQ2z»",
+    "/bin/sh /opt/unlock -c «otter»",
+    "/usr/sbin/zpool export tank",
+    "/usr/bin/nmcli connection down bond0",
+    "/usr/bin/nmcli connection modify bond0 macsec.mka-cak «Kx7pQ2z»",
+    "/usr/bin/sapcontrol -nr 00 -user «ha1adm Kx7pQ2z -function» Stop",
+    "/usr/bin/docker compose down",
+    "/opt/shop/ctl add «ann upgrade»",
     "/usr/sbin/ip xfrm «state add proto esp enc aes 0xKx7pQ2z»",
     "/usr/bin/systemctl set-environment «LOGIN=Kx7pQ2z»",
     "/usr/bin/zypper ar https://updates/x?«Kx7pQ2z» shop",
@@ -57,6 +71,22 @@ def test_other_forms_of_the_line_are_masked(example):
     assert Redactor().mask_text(marked(example)) == marked(example, "******")
 
 
+@pytest.mark.parametrize(
+    "example",
+    [
+        "/opt/ctl failover till oak «Kx7pQ2z»",
+        "/opt/ctl --node oak --resource=till",
+        "/opt/ctl «ann till»",
+        "/opt/ctl -x «till» --code=«oak»",
+    ],
+)
+def test_nodes_and_resources_stay_unless_they_may_be_a_password(example):
+    redactor = Redactor()
+    redactor.learn("cib.xml", b'<cib><node uname="oak"/><primitive id="till"/></cib>')
+    assert redactor.mask_text(LINE.format(marked(example))) == LINE.format(marked(example, "******"))
+    assert without_private_arguments(marked(example), {"oak", "till"}) == marked(example, "...")
+
+
 def test_a_journal_in_json_keeps_its_syntax():
     entry = {"MESSAGE": 'alice : USER=root ; COMMAND=/opt/shop "Kx7pQ2z"', "_PID": "7"}
     masked = json.loads(Redactor().mask_text(json.dumps(entry)))
@@ -75,5 +105,6 @@ def test_a_report_on_a_bundle_that_was_never_masked_has_none_of_them(tmp_path, n
     (node / "syslog").write_text(result.format("01:00:00", "ok") + result.format("02:01:35", "error"))
     run("analyze", tmp_path / "in", "-o", tmp_path / "report")
     files = files_in(tmp_path / "report")
+    assert '"command": "sapcontrol -nr 00 -function Stop"' in files["report.json"]
     assert "shop --login ..." in files["report.json"]
     assert [name for name, text in files.items() if "Kx7pQ2z" in text] == []
