@@ -45,6 +45,7 @@ class _FollowUp(NamedTuple):
 
     paths: list[str]
     need_tests: list[str]
+    logs: list[str]
 
 
 @dataclass
@@ -170,11 +171,12 @@ class CollectionRun:
         record = receiver.record
         follow_up_receiver = NodeReceiver(NodeRecord(record.name), receiver.folder, self.redactor, receiver.store)
         if not self.stopped:
-            text = follow_up_program(self.window, request.paths, self.key, request.need_tests)
+            text = follow_up_program(self.window, request.paths, self.key, request.need_tests, request.logs)
             self.run_program(follow_up_receiver, text, time.monotonic() - record.seconds, reports_items=False)
         for name, questions, failure in (
             (collected_items.PATHS, request.paths, b"# the paths that other nodes name could not be looked at\n"),
             (collected_items.SERVICE_NEEDS, request.need_tests, b"# the needs could not be tested\n"),
+            (collected_items.MORE_LOGS, request.logs, b"# the logs that other nodes name could not be read\n"),
         ):
             if questions:
                 received = follow_up_receiver.files.get(name)
@@ -204,11 +206,29 @@ def _follow_ups(receivers: Mapping[str, NodeReceiver]) -> Iterator[tuple[NodeRec
         if recorded := need_questions.recorded_needs(_complete_file(receiver, collected_items.SERVICE_NEEDS)):
             needs[node] = recorded
     unexamined = shared_paths.unexamined_paths(paths_by_node)
+    unsent_logs = _unsent_logs(receivers)
     for node, receiver in receivers.items():
         can_test = node in needs and receiver.record.user_id == 0
-        request = _FollowUp(unexamined.get(node, []), need_questions.calls_for(node, needs) if can_test else [])
-        if request.paths or request.need_tests:
+        need_tests = need_questions.calls_for(node, needs) if can_test else []
+        request = _FollowUp(unexamined.get(node, []), need_tests, unsent_logs.get(node, []))
+        if any(request):
             yield receiver, request
+
+
+def _unsent_logs(receivers: Mapping[str, NodeReceiver]) -> dict[str, list[str]]:
+    """Return, for each node, the logs of failed services that only other nodes have sent."""
+    sent = {
+        node: shared_paths.logs_in(_complete_file(receiver, collected_items.MORE_LOGS))
+        for node, receiver in receivers.items()
+        if receiver.record.state == bundle_format.COMPLETE
+        and collected_items.MORE_LOGS in receiver.files
+        and receiver.status.get(collected_items.MORE_LOGS, ("",))[0] in ("0", "127")
+    }
+    unsent = {}
+    for node, logs in shared_paths.unexamined_paths(sent).items():
+        usual = shared_paths.logs_in(_complete_file(receivers[node], "service_logs.txt"))
+        unsent[node] = [log for log in logs if log not in usual]
+    return unsent
 
 
 def _complete_file(receiver: NodeReceiver, name: str) -> Iterable[bytes]:

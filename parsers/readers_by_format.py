@@ -37,7 +37,7 @@ SYSTEM_READERS = {
     "system-security": "system.security.modes",
     "system-denials": "system.security.denials",
     # These have no reader, and make no events, whatever their lines say.
-    **dict.fromkeys(("system-bonds", "system-sar", "system-culprits", "system-jobs"), ""),
+    **dict.fromkeys(("system-bonds", "system-sar", "system-culprits", "system-jobs", "system-last-starts"), ""),
 }
 # The readers of these also take the node's time.
 FORMATS_WITH_TIMES = (PACKAGE_LOG, "system-sudo-log", "system-sudo", "system-boots", "system-crash", "system-denials")

@@ -213,25 +213,30 @@ for file in /etc/booth/*.conf; do step booth list -c "$file" && step booth peers
 SERVICE_NEEDS = "needs.txt"
 NEEDS = (
     Item(SERVICE_NEEDS, "needs", f"asks the resolver for the services' hosts; {LOADS_UNITS}; {RPM_SIDE_EFFECTS}", 20),
-    Item("service_config.txt", "service_configurations | titled service-config", LOADS_UNITS, 15),
+    Item(
+        "service_config.txt", "service_configurations | titled service-config", f"{LOADS_UNITS}; {RPM_SIDE_EFFECTS}", 15
+    ),
     Item("accounts.txt", "accounts | titled accounts", NOTHING),
     Item("package_log.txt", "package_changes | titled package-log", NOTHING),
     Item("sudo.txt", "sudo_commands | titled sudo", NOTHING),
     Item("boot_ends.txt", "boot_ends", NOTHING, 20, needs="journalctl"),
 )
 
-# The first three need the resources that failed and their configurations, which service_config.txt has found by now.
+# Most need the resources that failed and their configurations, which service_config.txt has found by now.
 PATHS = "paths.txt"
+MORE_LOGS = "more_service_logs.txt"
 FILES = (
     Item(PATHS, "service_paths | titled paths", NOTHING, 15),
-    Item("more_service_logs.txt", 'configured_logs "$work/service_logs.txt"', LOADS_UNITS, 15),
+    Item(MORE_LOGS, 'configured_logs "$work/service_logs.txt"', LOADS_UNITS, 15),
     Item("data_folders.txt", "data_folders | titled data-folders", LOADS_UNITS, 15),
+    Item("last_starts.txt", "last_starts | titled last-starts", NOTHING, 20, needs="journalctl"),
     Item("jobs.txt", "unless_slow && jobs_that_ran | titled jobs", NOTHING, 20),
     Item("culprits.txt", "culprits | titled culprits", LOADS_UNITS, 20),
     Item("sar.txt", "unless_slow && sar_reports | titled sar", NOTHING, needs="sar"),
 )
-# Added to paths.txt in a second session, once all nodes have named their paths.
+# Added to these files in a second session, once all nodes have named their paths.
 PATHS_OF_OTHERS = Item(PATHS, """printf '%s\\n' "$paths_of_others" | statuses""", NOTHING, 15)
+LOGS_OF_OTHERS = Item(MORE_LOGS, 'logs_of_other_nodes "$logs_of_others"', NOTHING, 15)
 
 FOLDERS = (
     Folder("pengine", "/var/lib/pacemaker/pengine", 500),

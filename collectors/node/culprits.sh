@@ -3,24 +3,48 @@
 # jobs in the window act on.  Part of the node program; see node.sh.  It uses service_files.sh, failures.sh, changes.sh,
 # paths.sh, machine.sh and safe_reading.sh.
 
-: "${from:=0}" "${to:=0}" "${services=}"
+: "${from:=0}" "${to:=0}" "${services=}" "${work=}"
+
+max_lock_holders=100
+max_locks=100  # of one process
 
 # The slowest part is last, so that the time limit cuts off nothing else.
 culprits() {
     note_failed_services
     [ -n "$services" ] || return 0
     note_mounts
+    for culprit_kind in links changed jobs locks space inodes; do look_up $culprit_kind; done
+}
+
+# Runs culprit_$1 with a time limit of its own.  If it fails, the section "incomplete $1" has the reasons, without the
+# names of files.  What does not exist is no failure: many paths are guesses, and processes end.
+look_up() (
+    step "culprit_$1" 2>"$work/look-up"
+    [ $? != 124 ] || echo 'timed out' >>"$work/look-up"
+    reasons=$(head -n 1000 "$work/look-up" | while IFS= read -r error; do
+        case $error in *'No such '* | *'Broken pipe' | *'write error'*) ;; *) printf '%s\n' "${error##*: }" ;; esac
+    done | sort -u | head -n 5)
+    [ -n "$reasons" ] || exit 0
+    printf '==> incomplete %s\n%s\n' "$1" "$reasons"
+    printf 'the look-up "%s" is incomplete: %s\n' "$1" "$reasons" >&2
+)
+
+culprit_links() {
     { parameter_paths; paths_of_failures; configured_paths; } | head -n 200 | dangling_links | sort -u | culprit_section links
-    printf '%s\n' "$services" | data_paths | sort -u | head -n 10 | changed_data | culprit_section changed
+}
+
+culprit_changed() { printf '%s\n' "$services" | data_paths | sort -u | head -n 40 | changed_data | culprit_section changed; }
+
+culprit_jobs() {
     culprit_names=" $(names_in_cib)"
     { commands_of_units; commands_of_cron; } | while read -r culprit_job culprit_command; do
         what_it_acts_on "$culprit_command" </dev/null | culprit_section "job $culprit_job"
     done
-    held_locks </proc/locks | culprit_section locks
-    df -P -l -k | largest_of_full space -k
-    df -P -l -i | largest_of_full inodes --inodes
-    return 0
-} 2>/dev/null
+}
+
+culprit_locks() { held_locks </proc/locks | culprit_section locks; }
+culprit_space() { df -P -l -k | largest_of_full space -k; }
+culprit_inodes() { df -P -l -i | largest_of_full inodes --inodes; }
 
 # Passes standard input on, unless it is empty, below the heading $1.
 culprit_section() {
@@ -29,16 +53,32 @@ culprit_section() {
     cat
 }
 
-# Prints "PID PROGRAM PATH" for the lines of /proc/locks on standard input.
-held_locks() {
-    head -n 200 | while read -r _ _ _ _ lock_pid lock_file _; do
-        case $lock_pid in '' | *[!0-9]*) continue ;; esac
-        read -r lock_program <"/proc/$lock_pid/comm" || continue
-        stat -L -c '%i %n' "/proc/$lock_pid/fd/"* | while read -r lock_inode lock_link; do
-            [ "$lock_inode" != "${lock_file##*:}" ] || printf '%s %s %s\n' "$lock_pid" "${lock_program%% *}" "$(readlink "$lock_link")"
-        done
-    done | sort -u
-}
+# Prints "PID PROGRAM PATH" for the lines of /proc/locks on standard input.  Those of waiting processes have one more
+# word, "->", and so no number in the fifth place.
+held_locks() (
+    locks=$(tr -s ' ' | cut -d ' ' -f 5,6 | sort -u) count=0
+    for pid in $(echo "$locks" | cut -d ' ' -f 1 | uniq); do
+        case $pid in *[!0-9]*) continue ;; esac
+        [ $((count += 1)) -le $max_lock_holders ] || { echo "more than $max_lock_holders processes hold locks" >&2; break; }
+        echo "$locks" | matching "^$pid " | locks_of_process "$pid"
+    done
+)
+
+# Prints the locked files of the process $1, from "PID DEVICE:INODE" on standard input.  It lists the descriptors once.
+locks_of_process() (
+    read -r program <"/proc/$1/comm" || exit
+    cd "/proc/$1/fd" 2>/dev/null || { echo 'the descriptors of a process may not be read' >&2; exit; }
+    inodes=' ' count=0
+    while read -r pid file; do
+        [ "$pid" = "$1" ] || continue
+        [ $((count += 1)) -le $max_locks ] || { echo "a process holds more than $max_locks locks" >&2; break; }
+        inodes="$inodes${file##*:} "
+    done
+    descriptors=$(stat -L -c '%i %n' -- * | while read -r inode descriptor; do
+        case $inodes in *" $inode "*) echo "$descriptor" ;; esac
+    done | head -n $max_locks)
+    for descriptor in $descriptors; do printf '%s %s %s\n' "$1" "${program%% *}" "$(readlink "$descriptor")"; done | sort -u
+)
 
 # Prints "LINK<tab>TARGET" for each link without a target on the way to the paths on standard input.
 dangling_links() {
@@ -55,7 +95,7 @@ dangling_links() {
 # Prints "SECOND<tab>FOLDER" for each second of the window in which an entry below a directory on standard input
 # changed.
 changed_data() {
-    have find || return 0
+    have find || { echo 'find is not installed' >&2; return; }
     while IFS= read -r changed_folder; do
         case $changed_folder in /?*/?*) ! is_remote "$changed_folder" || continue ;; *) continue ;; esac
         find "$changed_folder" -xdev -maxdepth 5 -printf '%C@\n' | head -n 5000 | cut -d . -f 1 | sort -rnu | head -n 20 |
@@ -105,7 +145,7 @@ what_it_acts_on() {
 # Prints the scripts among the paths on standard input, without their comments.
 texts_of_scripts() {
     while IFS= read -r script_path; do
-        if is_remote "$script_path" || [ ! -f "$script_path" ]; then continue; fi
+        is_local_file "$script_path" || continue
         # shellcheck disable=SC2030,SC2034  # nothing is noted as left out
         (work='' && [ "$(read_file "$script_path" head -c 2)" = '#!' ] && read_file "$script_path" head -c 16384) </dev/null |
             cut -d '#' -f 1

@@ -5,7 +5,7 @@
 # Sources: services_log_output in lib/services/services_linux.c and daemons/controld/controld_execd.c of Pacemaker;
 # ocf_log and ocf_exit_reason in heartbeat/ocf-shellfuncs.in of resource-agents.
 
-: "${work=}" "${box=}" "${from:=0}"
+: "${work=}" "${box=}" "${from:=0}" "${scale:=1}"
 
 # Prints the output of failed agents: exit reasons in the CIB, and their output and errors in the logs of the window.
 failed_output() {
@@ -59,6 +59,7 @@ errors_of_services() {
 }
 
 latest_paths() {
+    note_scale
     paths_among '' | tac | {
         note_mounts
         latest_seen=' '
@@ -67,7 +68,7 @@ latest_paths() {
             latest_seen="$latest_seen$latest_path " latest_top=${latest_path#*/}
             [ ! -d "/${latest_top%%/*}" ] || is_cut "$latest_path" || printf '%s\n' "$latest_path"
         done
-    } | head -n 40
+    } | head -n $((40 * scale))
 }
 
 # Succeeds if the path $1 is the start of an existing path, cut off at a blank or punctuation.
@@ -91,6 +92,7 @@ auth* | secure* | audit* | sudo* | [bwu]tmp* | lastlog* | faillog* | faillock* |
 private/* | installer/* | anaconda* | cloud-init* | messages* | syslog* | *.gz | *.xz | *.bz2 | *.zst) exit 1 ;;
 esac
 case ${real##*/} in
+*[Aa]udit* | auth.* | auth[_-]* | *[._-]auth.* | 00000*) exit 1 ;;  # the last are segments of data, as in Kafka
 *.log | *[_-]log | log | *.log[.-][0-9]*[0-9] | *.log.[0-9] | *.err | *.out | *.trc | log.*d | errors | current) ;;
 *) exit 1 ;;
 esac
@@ -99,26 +101,66 @@ printf "==> %s\n" "$name"
 tail -c 65536 | tail -n 200
 echo'
 
-# Prints the last lines of up to five logs that failed operations name, unless the output $1 has them.  Fails if there is none.
+# Prints the last lines of the logs that failed operations name, unless the output $1 has them.  Fails if there is none.
 named_logs() { failed_output | latest_paths | logs_among "$1"; } 2>/dev/null
 
-# Does the same for the logs in the configurations of failed resources, except access and query logs.
+# Does the same for the logs that failed resources have open, or name in a configuration, a command line or a unit.
 configured_logs() {
-    configured_paths | while IFS= read -r configured_log; do
-        case ${configured_log##*/} in *access* | *quer* | *xfer* | *slow*) ;; *) printf '%s\n' "$configured_log" ;; esac
-    done | logs_among "$1" || return 127
+    note_failed_services
+    note_scale
+    note_mounts
+    { paths_needed_by_failed writes; configured_paths; paths_needed_by_failed names made; logs_of_failed_units; } |
+        with_logs_in_folders | without_request_logs | logs_among "$1" || return 127
 } 2>/dev/null
 
+# Does the same for the logs $1, one per line, which other nodes have sent: only where a service runs does it have them open.
+logs_of_other_nodes() {
+    scale=4
+    printf '%s\n' "$1" | without_request_logs | logs_among /dev/null
+}
+
+# Prints where the failed units send their output, and the logs that are named after them.
+logs_of_failed_units() {
+    failed_units | while read -r logging_unit; do
+        unit_prerequisites "${logging_unit%.service}" | matching '^Standard' | paths_among ''
+        printf '%s\n' "/var/log/${logging_unit%%[@.]*}" "/var/log/${logging_unit%%[@.]*}.log"
+    done
+}
+
+# Passes on paths; a directory below /var/log is replaced by its three newest entries.
+# shellcheck disable=SC2046,SC2012  # list_folder prints only plain names
+with_logs_in_folders() (
+    while IFS= read -r path; do
+        case ${path#\?} in /var/log/?*) path=${path#\?} ;; *) printf '%s\n' "$path"; continue ;; esac
+        if is_remote "$path" || [ ! -d "$path" ]; then printf '%s\n' "$path"; continue; fi
+        set -- $(list_folder "${path%/}" '*log *.err *.out' '' </dev/null | without_request_logs | tail -n 1000)
+        [ $# = 0 ] || ls -dt -- "$@" | head -n 3
+    done
+)
+
+# Passes on paths, except those of access and query logs, which hold the data of a service's users.
+without_request_logs() {
+    while IFS= read -r request_log; do
+        case ${request_log##*/} in
+        *access* | *quer* | *xfer* | *transfer* | *slow* | *request* | *general*) ;;
+        *) printf '%s\n' "$request_log" ;;
+        esac
+    done
+}
+
 logs_among() {
+    note_mounts
     named_shown=$(matching '^==> ' <"$1")
-    {
+    local_first | {
         named_count=0
-        while IFS= read -r named_path && [ $named_count -lt 5 ]; do
+        while IFS= read -r named_path && [ $named_count -lt $((5 * scale)) ]; do
             case "$named_shown
 " in *"==> $named_path
 "*) continue ;; esac
             case $named_path in \?*) continue ;; */log/* | */logs/* | *.log | *.err | *.out) ;; *) continue ;; esac
             [ -f "$named_path" ] || continue
+            named_shown="$named_shown
+==> $named_path"
             # shellcheck disable=SC2046  # paths without blanks
             (work='' && read_file "$named_path" /bin/sh -c "$end_of_named_log" sh "$(readlink -f /var/log)" "$named_path" \
                 $(login_logs; log_paths)) && named_count=$((named_count + 1))

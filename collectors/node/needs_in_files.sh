@@ -6,7 +6,7 @@
 
 # shellcheck disable=SC2016,SC2030,SC2031  # programs for awk and another shell; subshells that note nothing as left out
 
-: "${work=}" "${need_rows=}" "${needs_in_text=}" "${checksum_key=}" "${nodes=}" "${own_id=}" "${switcher=}"
+: "${work=}" "${need_rows=}" "${needs_in_text=}" "${checksum_key=}" "${nodes=}" "${own_id=}" "${switcher=}" "${remote_path=}"
 
 # Processes the new intermediate (upper-case) rows, until they lead to no further file.
 needs_in_files() {
@@ -43,12 +43,20 @@ found_pattern() {
     /?*) ;;
     *) return ;;
     esac
-    if is_remote "$found_thing"; then echo "remote $found_id $found_thing $found_origin"; return; fi
+    ! found_remote "$found_thing" || return
     case $found_thing in
-    *'*'*) [ "$found_kind" = mentions ] || for found_file in $found_thing; do found_path config "$found_file"; done ;;
+    *'*'*) [ "$found_kind" = mentions ] || for found_file in $found_thing; do found_configuration "$found_file"; done ;;
     *) found_path "$found_kind" "${found_thing%/}" ;;
     esac
 }
+
+# Prints the path $1 by its name on a network file system; fails if it is not on one.
+found_remote() {
+    is_remote "$1" || return 1
+    case $remote_path in *[!A-Za-z0-9._@+~/*-]*) ;; *) echo "remote $found_id $remote_path $found_origin" ;; esac
+}
+
+found_configuration() { found_remote "$1" || found_path config "$1"; }
 
 # Prints the path $2 as a need of the kind $1, and whether to read it.  A word that does not exist may not be a path.
 found_path() {
@@ -74,16 +82,27 @@ by_soname() {
 }
 
 found_folder() {
-    for found_entry in "$2"/postmaster.pid "$2/${2##*/}.pid"; do [ ! -f "$found_entry" ] || echo "PIDFILE $found_id $found_entry"; done
+    for found_entry in "$2"/postmaster.pid "$2/${2##*/}.pid"; do ! is_local_file "$found_entry" || echo "PIDFILE $found_id $found_entry"; done
     case $1:$2 in
     required:* | cwd:*) echo "HOME $found_id $2" ;;
     usual:* | names:/etc/*/* | names:*.d)
-        for found_entry in "$2"/*.conf "$2"/*.cfg "$2"/*.cnf "$2"/*.cf "$2"/*.ini "$2"/*.y*ml "$2"/*.toml "$2"/*.xml "$2"/*.json \
-            "$2"/conf/*.conf "$2"/*/*/postgresql.conf; do
-            [ ! -f "$found_entry" ] || found_path config "$found_entry"
-        done ;;
-    names:*) found_path config "$2/postgresql.conf"; echo "HOME $found_id $2" ;;
+        for found_entry in "$2"/*.conf "$2"/*.cfg "$2"/*.cnf "$2"/*.cf "$2"/*.ini "$2"/*.y*ml "$2"/*.toml "$2"/*.xml "$2"/*.json "$2"/config; do
+            found_remote "$found_entry" || [ ! -f "$found_entry" ] || found_path config "$found_entry"
+        done
+        found_deeper "$2" ;;
+    names:*) found_configuration "$2/postgresql.conf"; echo "HOME $found_id $2" ;;
     esac
+}
+
+# Prints conf/*.conf and */*/postgresql.conf of the directory $1, level by level: a pattern would follow any link.
+found_deeper() {
+    for deeper_folder in "$1"/*; do
+        ! is_remote "$deeper_folder" || continue
+        for deeper_entry in "$deeper_folder"/*; do
+            case $deeper_entry in "$1"/conf/*.conf) ;; *) deeper_entry=$deeper_entry/postgresql.conf ;; esac
+            ! is_local_file "$deeper_entry" || found_path config "$deeper_entry"
+        done
+    done
 }
 
 found_regular_file() {
@@ -120,7 +139,7 @@ found_module() {
     esac
     for found_site in "${found_origin%/*}" $found_homes "$@"; do
         for found_file in "$found_site/$found_thing/__init__.py" "$found_site/$found_thing.py" "$found_site/$found_thing.pm"; do
-            [ -f "$found_file" ] || continue
+            is_local_file "$found_file" || continue
             echo "module $found_id $found_file $found_origin $found_thing"
             case $found_file in /usr/share/* | /usr/lib*) ;; *) echo "READ $found_id $found_file script" ;; esac
             return
@@ -130,7 +149,7 @@ found_module() {
 
 found_command() {
     for found_site in /usr/local/sbin /usr/local/bin /usr/sbin /usr/bin /sbin /bin; do
-        [ -f "$found_site/$found_thing" ] || continue
+        is_local_file "$found_site/$found_thing" || continue
         echo "command $found_id $found_site/$found_thing $found_origin $found_thing"
         return
     done

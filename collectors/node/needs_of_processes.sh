@@ -7,7 +7,7 @@
 
 : "${work=}" "${need_rows=}"
 
-# Prints "PID RESOURCE" for the processes in a resource's unit, with its name in their environment or in its pid file,
+# Prints "PID RESOURCE PLACE THREADS" for the processes in a resource's unit, with its name in their environment or in its pid file,
 # and for their children.  Monitor operations are excluded, and so are processes that just reuse the number in a stale
 # pid file.
 members_of_resources='
@@ -25,7 +25,7 @@ part[4] ~ /^cgroup:/ {
 }
 part[4] ~ /^stat:/ {
     if (/\((pacemaker.*|lrmd|corosync)\)/) is_cluster[pid]
-    sub(/.*\) /, ""); parent[pid] = $2; pids[++total] = pid
+    sub(/.*\) /, ""); parent[pid] = $2; threads[pid] = $18; pids[++total] = pid
 }
 END {
     for (pid in in_pid_file) if (!(pid in is_foreign) && !(pid in owner) && pid + 0 > 2) owner[pid] = in_pid_file[pid]
@@ -35,7 +35,7 @@ END {
             if (pid in is_cluster) { id = ""; break }
             if (id == "" && pid in owner) id = owner[pid]
         }
-        if (id != "" && ++count[id] <= 100) print pids[i], id, count[id]
+        if (id != "") print pids[i], id, ++count[id], threads[pids[i]]
     }
 }'
 
@@ -51,7 +51,7 @@ function endpoint(text,  i, address) {
 function use(kind, path) {
     if (!seen[id, kind, path]++ && ++count[id, kind] <= (kind == "code" ? 200 : 40)) print "PATH", id, kind, path, "process"
 }
-NR == FNR { owner[$1] = $2; next }
+NR == FNR { owner[$1] = $2; processes[$2]++; threads[$2] += $4; next }
 /^\/proc\/stat:/ { booted = $2; next }
 /^\/proc\/net\// {
     if ($5 == "0A") listens[substr($3, length($3) - 3)]
@@ -74,10 +74,10 @@ part[4] == "maps" && NF == 6 && $6 !~ /libnss_|\/gconv\// { use("code", $6) }
 part[5] == "Name" { print "process", id, pid, $2 }
 part[5] == "Groups" { for (i = 2; i <= NF; i++) print "gid", id, $i }
 part[5] == "RssAnon" && $2 > memory[id] { memory[id] = $2 }
-part[4] == "stat" { sub(/.*\) /, ""); threads[id] += $18; if (!(id in ticks) || $20 < ticks[id]) ticks[id] = $20 }
+part[4] == "stat" { sub(/.*\) /, ""); if (!(id in ticks) || $20 < ticks[id]) ticks[id] = $20 }
 END {
     for (id in ticks) printf "started %s %d\nmemory %s %d\ndescriptors %s %d\n", id, booted + ticks[id] / 100, id, memory[id], id, max_open[id]
-    for (id in threads) print "threads", id, threads[id]
+    for (id in threads) printf "threads %s %d\nprocesses %s %d\n", id, threads[id], id, processes[id]
     for (inode in peers) if (!(local[inode] in listens) && !seen[socket[inode], peers[inode]]++ && ++count[socket[inode]] <= 20)
         print "peer", socket[inode], peers[inode]
 }'
@@ -99,11 +99,12 @@ numbers_in_pid_files() {
     done
 }
 
-# Prints what /proc has on the members; files and libraries only of the first of each resource, as workers are alike.
+# Prints what /proc has on the first 100 members of each resource; files and libraries only of six, as workers are alike.
 # shellcheck disable=SC2086  # lists of paths in /proc
 views_of_processes() {
     view_folders='' view_states='' view_maps='' view_links=''
-    while read -r view_pid _ view_place; do
+    while read -r view_pid _ view_place _; do
+        [ "$view_place" -le 100 ] || continue
         view_pid=/proc/$view_pid
         view_folders="$view_folders $view_pid" view_states="$view_states $view_pid/status $view_pid/stat"
         [ "$view_place" -gt 6 ] || view_maps="$view_maps $view_pid/maps" view_links="$view_links $view_pid/exe $view_pid/cwd $view_pid/fd"

@@ -119,7 +119,7 @@ send_finished() {
 
 # Keeps the files of the phase $1 that later items read, and notes whether the node is slow.
 end_phase() {
-    for kept in cib.xml agents.txt service_logs.txt; do
+    for kept in cib.xml agents.txt service_logs.txt needs.txt; do
         [ ! -s "$box/out/$kept" ] || mv "$box/out/$kept" "$work/"
     done
     rm -rf "$box"

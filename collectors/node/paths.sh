@@ -8,7 +8,7 @@
 # Sources: stat(1); where Debian, Red Hat and SUSE have the configurations of services.
 
 : "${checksum_key=}" "${work=}" "${stamp=}" "${leaf=}" "${link=}" "${strict=}" "${account=}" "${agent_file=}"
-: "${item_timeout:=10}"
+: "${item_timeout:=10}" "${scale:=1}"
 
 max_paths=400
 max_seconds=8
@@ -60,6 +60,7 @@ usual_configuration() {
     for usual_name; do
         [ -z "$usual_name" ] || printf '%s\n' "/etc/$usual_name" "/etc/$usual_name.conf" "/etc/default/$usual_name" \
             "/etc/sysconfig/$usual_name"
+        case $usual_name in ?*d) echo "/etc/${usual_name%d}/$usual_name.conf" ;; esac
     done
 }
 
@@ -162,7 +163,7 @@ note_mounts() {
     remote_folders='' automatic_folders=''
     while read -r _ mount_folder mount_type _; do
         case $mount_type:$mount_folder in
-        *:/ | *[*?[]*) ;;
+        *:/ | *:/proc/* | *[*?[]*) ;;
         autofs:*) automatic_folders="$automatic_folders $mount_folder" ;;
         nfs:* | nfs4:* | cifs:* | smb3:* | ceph:* | fuse.*) remote_folders="$remote_folders $mount_folder" ;;
         esac
@@ -179,14 +180,41 @@ is_below() {
     return 1
 }
 
+# Succeeds if the path $1 leads to a network or automatic mount, also through links, and then sets remote_path to its
+# name there.  No step touches such a mount.
 # shellcheck disable=SC2086  # lists of directories
-is_remote() { is_below "$1" $remote_folders $automatic_folders; }
+is_remote() {
+    case ${remote_folders-}${automatic_folders-}:$1 in ?*:/*) ;; *) return 1 ;; esac
+    remote_path='' remote_rest=${1#/}/ remote_links=0
+    while [ -n "$remote_rest" ]; do
+        remote_step=${remote_rest%%/*} remote_rest=${remote_rest#*/}
+        case $remote_step in '' | .) continue ;; ..) remote_path=${remote_path%/*}; continue ;; esac
+        remote_path=$remote_path/$remote_step
+        if is_below "$remote_path" $remote_folders $automatic_folders; then
+            remote_path=$remote_path/$remote_rest remote_path=${remote_path%/}
+            return 0
+        fi
+        [ -h "$remote_path" ] || continue
+        [ $((remote_links += 1)) -le 40 ] && remote_step=$(readlink "$remote_path") || return 1
+        case $remote_step in /*) remote_path='' ;; *) remote_path=${remote_path%/*} ;; esac
+        remote_rest=$remote_step/$remote_rest
+    done
+    return 1
+}
+
+# shellcheck disable=SC2086  # a list of directories
+is_automatic() { is_remote "$1" && is_below "$remote_path" $automatic_folders; }
+
+is_local_file() { ! is_remote "$1" && [ -f "$1" ]; }
 
 # Prints the status of all relevant paths on this node, the most important first.
 # shellcheck disable=SC2031  # see list_folder
 service_paths() {
     note_mounts
     max_seconds=$((max_seconds + $(agents_in_use | wc -l)))  # a second more for each agent
+    note_failed_services
+    note_scale
+    max_paths=$((max_paths + 100 * (scale - 1)))
     {
         parameter_paths "$work/with-blanks"
         while IFS= read -r whole_value; do printf '?%s\n' "$whole_value"; done <"$work/with-blanks"
@@ -194,6 +222,8 @@ service_paths() {
         printf '?%s\n' /etc/corosync/authkey /etc/pacemaker/authkey
         configured_paths
         program_paths
+        paths_needed_by_failed required names config reads writes | paths_among '?'
+        gathered_configurations
         configuration_paths
     } 2>/dev/null | statuses
 }
@@ -211,8 +241,7 @@ statuses() {
 "; else with_parents "$status_path" || return 0; fi
     done
     printf %s "$status_later" | while IFS= read -r status_path; do
-        # shellcheck disable=SC2086  # a list of directories
-        is_below "${status_path#\?}" $automatic_folders || with_parents "$status_path" || break
+        is_automatic "${status_path#\?}" || with_parents "$status_path" || break
     done
 }
 
@@ -252,7 +281,7 @@ status_of() {
     # shellcheck disable=SC2030  # nothing is noted as left out: the line says that it is unknown
     status_output=$(work='' && reach "$1" && status_of_leaf "$1" 2>&1)
     case $status_output in
-    [-dbcsp][-r][-w]*) printf '%s\t%s\n' "$status_output" "$1"; return ;;
+    [-dbcsp][-r][-w]*) printf '%s\n' "$status_output"; return ;;
     *': No such file or directory' | *': Not a directory') status_output=missing ;;
     *) status_output=unknown ;;
     esac
@@ -275,8 +304,24 @@ status_of_leaf() {
         [ "$status_size" = 0 ] || [ "$status_size" -ge $smallest_measured ] || status_size=- ;;
     *) status_size=- ;;
     esac
-    printf '%s\t%s\t%.23s\n' "${status_line%	*}" "$status_size" "$status_sum"
+    printf '%s\t%s\t%.23s\t%s\n' "${status_line%	*}" "$status_size" "$status_sum" "$1"
+    case $status_line in -??-*) kind_of_content "$1" ;; esac
 }
+
+# Prints a line with the kind of the file $1, after `reach`: one of a few fixed words, chosen by its first bytes.
+kind_of_content() {
+    case $1 in /run/* | /var/run/* | /var/log/* | /lib/* | /usr/lib/* | /usr/share/* | *.pid | *.log) return 0 ;; esac
+    case $(opened od -A n -v -t x1 -N 256) in
+    '') return 0 ;;
+    ' 2d 2d 2d 2d 2d 42 45 47 49 4e'*) content_kind=pem ;;
+    ' 53 51 4c 69 74 65 20 66 6f 72 6d 61 74 20 33 00'*) content_kind=sqlite ;;
+    ' 1f 8b 08'*) content_kind=gzip ;;
+    ' ff fe '??' 00'* | ' fe ff 00'*) content_kind=utf-16 ;;
+    *' 0'[0-8ef]* | *' 1'[0-9c-f]*) content_kind=binary ;;
+    *) content_kind=text ;;
+    esac
+    printf 'content\t%s\t%s\n' $content_kind "$1"
+} 2>/dev/null
 
 # Sets status_sum for the file $1, after `reach`.  The hash includes the path, so it does not reveal that two files are
 # equal.

@@ -31,6 +31,7 @@ SCRIPTS = (
     "machine.sh",
     "service_files.sh",
     "service_config.sh",
+    "last_starts.sh",
     "culprits.sh",
     "needs.sh",
     "needs_of_processes.sh",
@@ -82,16 +83,24 @@ def program(window: CollectionScope, only: Collection[str] | None = None, key: s
 
 
 def follow_up_program(
-    window: CollectionScope, paths: Collection[str], key: str, need_tests: Collection[str] = ()
+    window: CollectionScope,
+    paths: Collection[str],
+    key: str,
+    need_tests: Collection[str] = (),
+    logs: Collection[str] = (),
 ) -> str:
-    """Return the program that looks at paths which other nodes have named, and runs the commands `need_tests`."""
+    """Return the program that looks at the paths and logs which other nodes have named, and runs `need_tests`."""
     quoted_paths = shlex.quote("\n".join(paths))
+    quoted_logs = shlex.quote("\n".join(logs))
     rows = [collected_items.PATHS_OF_OTHERS] if paths else []
+    if logs:
+        rows.append(collected_items.LOGS_OF_OTHERS)
     if need_tests:
         calls = "\n".join(["note_mounts", *need_tests, "echo end - tests"])
         command = f"{{ {calls}; }} 2>/dev/null | as_need_lines"
         rows.append(collected_items.ITEMS[collected_items.SERVICE_NEEDS]._replace(command=command))
-    return assemble_program(window, {"paths": tuple(rows)}, [f"paths_of_others={quoted_paths}", "phase paths"], key)
+    commands = [f"paths_of_others={quoted_paths} logs_of_others={quoted_logs}", "phase paths"]
+    return assemble_program(window, {"paths": tuple(rows)}, commands, key)
 
 
 def discovery_program() -> str:

@@ -7,7 +7,7 @@
 #
 # A comment becomes an empty line, so that the line N of a file appears N lines below its name.
 
-: "${service_config:=failed}" "${work=}" "${agent_file=}" "${account=}" "${link=}" "${automatic_folders=}"
+: "${service_config:=failed}" "${work=}" "${agent_file=}" "${account=}" "${link=}" "${scale:=1}"
 
 max_configurations=100  # files
 deepest_include=5
@@ -41,6 +41,39 @@ unit_configurations() {
         EnvironmentFile*=/*) unit_setting=${unit_setting#*=}; printf '%s\n' "${unit_setting% (*}" ;;
         Environment=*) printf '%s\n' "$unit_setting" | like_configurations by-ending ;;
         *) printf '%s\n' "$unit_setting" | like_configurations ;;
+        esac
+    done
+}
+
+# Prints what the packages of the failed units have in /etc: a program needs no argument to find its default configuration.
+packaged_configurations() {
+    failed_units | while read -r packaged_unit; do
+        unit_needs "${packaged_unit%.service}" FragmentPath | cut -d = -f 2- | while read -r packaged_file; do
+            [ -z "$packaged_file" ] || files_of_package "$packaged_file" </dev/null
+        done | matching '^/etc/' | without_system_settings | head -n 12
+    done
+} 2>/dev/null
+
+# Prints the paths of the package that owns the file $1.  dpkg-query would first load the lists of all packages.
+files_of_package() {
+    if have dpkg-query; then
+        grep -l -x -F -e "$1" -e "${1#/usr}" /var/lib/dpkg/info/*.list | while IFS= read -r package_list; do cat "$package_list"; done
+    elif have rpm; then
+        rpm -q -l -f "$1"
+    fi
+}
+
+# Passes on the paths in /etc, except what belongs to the system or to other programs.
+without_system_settings() {
+    while IFS= read -r system_path; do
+        case ${system_path%/}/ in
+        /etc/ | /etc/default/ | /etc/sysconfig/ | /etc/hosts/ | /etc/group/ | /etc/machine-id/ | /etc/services/ | *mime.types/ | */../*) continue ;;
+        /etc/?*) system_top=${system_path#/etc/} ;;
+        *) continue ;;
+        esac
+        case ${system_top%%/*} in
+        *.d | cron* | init | systemd | ssl | pki | security | ufw | firewalld | logcheck | network | ppp | resolvconf | dbus-1 | sv) ;;
+        *) printf '%s\n' "$system_path" ;;
         esac
     done
 }
@@ -146,8 +179,7 @@ included_files() {
 # Prints the files that match the pattern $1, and those in directories that do; fails if nothing fits.  $2 and $3 are as
 # above.
 configurations_at() {
-    # shellcheck disable=SC2086  # a list of directories
-    ! is_below "$1" $automatic_folders || return 0
+    ! is_automatic "$1" || return 0
     at_separators=$IFS IFS=$newline
     # shellcheck disable=SC2086  # a pattern
     set -- "$@" $1
@@ -165,7 +197,7 @@ configurations_at() {
 # each instance of PostgreSQL.
 configurations_in() {
     for in_file in "$1"/*.conf "$1"/*.cfg "$1"/*.cnf "$1"/*.cf "$1"/*.ini "$1"/*.y*ml "$1"/*.toml "$1"/server.xml "$1"/conf/*.conf \
-        "$1"/*/*/postgresql.conf; do
+        "$1"/config "$1"/*/*/postgresql.conf; do
         [ "$4" != 0 ] || config_top=${in_file%/*}
         configuration_file "$in_file" "$2" "$3" "$4"
     done
@@ -184,6 +216,7 @@ without_comments() {
         fi
         printf '%s\n' "$text_line"
         case $text_line in *[Ii]nclude* | *conf-* | *_file*) note_include ;; esac
+        case $text_line in */etc/*) note_named_file ;; esac
     done
 }
 
@@ -244,6 +277,26 @@ note_include() {
     case $include_rest in '' | *[*?[]*/*[*?[]*/*) ;; *) printf '%s\n' "${include_rest%/}" >&4 ;; esac
 }
 
+# Prints the file in /etc that text_line names, such as rules or a zone, unless the line suggests secrets or accounts.
+note_named_file() {
+    case $text_line in
+    *[Pp][Aa][Ss][Ss]* | *[Pp][Ww]* | *[Ss][Ee][Cc][Rr][Ee][Tt]* | *[Tt][Oo][Kk][Ee][Nn]* | *[Kk][Ee][Yy]* | *[Aa][Uu][Tt][Hh]*) return ;;
+    *[Cc][Rr][Ee][Dd]* | *[Cc][Ee][Rr][Tt]* | *[Uu][Ss][Ee][Rr]* | *[Pp][Ss][Kk]* | *[Ll][Oo][Gg][Ii][Nn]*) return ;;
+    esac
+    file_prefix=${text_line%%/etc/*} file_name=${text_line#*/etc/}
+    file_prefix=${file_prefix##*[!A-Za-z0-9._@+~/-]} file_name=/etc/${file_name%%[!A-Za-z0-9._@+~/-]*}
+    case $file_prefix$file_name in /*) ;; *) return ;; esac
+    is_local_file "$file_prefix$file_name" || return
+    [ -z "$(echo "$file_name" | without_system_settings)" ] || printf '%s\n' "$file_prefix$file_name" >&4
+}
+
+# Prints the names of the configuration files, as guesses for `statuses`.
+gathered_configurations() {
+    service_configurations | matching '^==> /' | while read -r gathered_mark gathered_path; do
+        [ "$gathered_mark" != '==>' ] || printf '?%s\n' "${gathered_path% (not gathered: *}"
+    done
+}
+
 # Prints the paths that the configurations of the resources that failed name.
 configured_paths() {
     note_failed_services
@@ -270,7 +323,9 @@ all_configurations() {
     newline='
 ' no_text=$(printf '\001\002\003\004\005\006\007\010\016\017\020\021\022\023\024\025\026\027\030\031\032') config_seen='' config_count=0
     note_mounts
-    printf '%s\n' "$services" | configuration_candidates | local_first | while IFS= read -r config_path; do
+    note_scale
+    max_configurations=$((max_configurations * scale))
+    { printf '%s\n' "$services" | configuration_candidates; packaged_configurations; } | local_first | while IFS= read -r config_path; do
         config_top=${config_path%/*}
         if [ -d "$config_path" ]; then configurations_in "${config_path%/}" 0 "$config_path" 0
         else configuration_file "$config_path" 0 "$config_path" 0

@@ -4,7 +4,7 @@
 #
 # Sources: "Failure Counts" and "Operation History" of Pacemaker Explained; systemd.exec(5).
 
-: "${work=}" "${value=}" "${agent_file=}" "${link=}" "${automatic_folders=}"
+: "${work=}" "${value=}" "${agent_file=}" "${link=}"
 
 max_data_folders=10
 
@@ -34,9 +34,38 @@ failed_resources() {
 note_failed_services() {
     if [ -e "$work/failed-services" ]; then services=$(cat "$work/failed-services"); return; fi
     services=$(failed_resources)
+    echo "$services" >"$work/failed.${lane-}" && mv "$work/failed.${lane-}" "$work/failed-names"
     [ -z "$services" ] || services=$(services_named "$services" | with_defaults)
     printf %s "$services" >"$work/failed.${lane-}" && mv "$work/failed.${lane-}" "$work/failed-services"
 }
+
+# Sets scale, by which the limits on files, paths and logs are multiplied: the number of failed services, from 1 to 4.
+note_scale() {
+    scale=0
+    [ ! -s "$work/failed-services" ] || while read -r scale_kind _ || [ -n "$scale_kind" ]; do
+        [ "$scale_kind" != agent ] || [ $((scale += 1)) -lt 4 ] || break
+    done <"$work/failed-services"
+    [ $scale != 0 ] || scale=1
+}
+
+# Prints the units of the resources that failed.
+failed_units() {
+    note_failed_services
+    printf '%s\n' "$services" | while read -r failed_kind failed_agent; do
+        [ "$failed_kind" != agent ] || echo "$failed_agent"
+    done | sort -u | units_of_agents | head -n 30
+}
+
+# Prints the paths of the kinds $@ that needs.txt has for the resources that failed.
+paths_needed_by_failed() (
+    note_failed_services
+    [ -n "$services" ] && [ -s "$work/needs.txt" ] || exit 0
+    read -r names <"$work/failed-names"
+    while read -r kind resource path _; do
+        case " $* " in *" $kind "*) ;; *) continue ;; esac
+        case " $names " in *" $resource "*) printf '%s\n' "$path" ;; esac
+    done <"$work/needs.txt"
+)
 
 # Prints "agent CLASS PROVIDER TYPE" and "parameter NAME VALUE" of the resources $1, or of all for "*", and of the
 # templates that they refer to.  Fence devices are not services, and those in containers have their files there.
@@ -148,7 +177,8 @@ data_folders() {
     note_mounts
     printf '%s\n' "$services" | data_paths | sort -u | local_first | {
         folders_count=0
-        while IFS= read -r folders_path && [ $folders_count -lt $max_data_folders ]; do
+        note_scale
+        while IFS= read -r folders_path && [ $folders_count -lt $((max_data_folders * scale)) ]; do
             case ${folders_path%/}/ in
             [!/]* | / | /var/ | /var/lib/ | /home/ | /root/ | /tmp/ | /run/ | /var/run/ | /usr/ | /etc/ | /proc/* | /sys/* | /dev/*) continue ;;
             esac
@@ -167,8 +197,7 @@ data_folders() {
 local_first() {
     first_later=''
     while IFS= read -r first_path; do
-        # shellcheck disable=SC2086  # a list of directories
-        if is_below "$first_path" $automatic_folders; then continue
+        if is_automatic "$first_path"; then continue
         elif is_remote "$first_path"; then first_later="$first_later$first_path
 "
         else printf '%s\n' "$first_path"

@@ -8,9 +8,11 @@
 
 : "${unit_settings=}"
 
-# Prints the units of the resources.  Pacemaker takes a name without the type of a unit for a service.
-units_in_use() {
-    agents_in_use | while read -r used_class _ used_type; do
+units_in_use() { agents_in_use | units_of_agents; }
+
+# Prints the units among the agents on standard input.  Pacemaker takes a name without the type of a unit for a service.
+units_of_agents() {
+    while read -r used_class _ used_type; do
         case $used_class:$used_type in
         *:*/*) ;;
         systemd:*.service | systemd:*.socket | systemd:*.mount | systemd:*.timer | systemd:*.path) echo "$used_type" ;;

@@ -13,6 +13,7 @@ _PATHS_TXT_ROW = lazy_compile(
     rf"{_MODE}\tuid=(?P<uid>\d+)\((?P<owner>[^\t]*)\)\tgid=(?P<gid>\d+)\((?P<group>[^\t]*)\)\t(?P<modified>-?\d{{1,11}})"
     r"\t(?P<changed>-?\d{1,11})\t(?:-|(?P<size>\d{1,20}))\t(?:(?P<checksum>[0-9a-f]+-[0-9a-f]+)|[^\t]*)\t(?P<path>/.*)"
 )
+_CONTENT_ROW = lazy_compile(r"content\t(?P<kind>[a-z0-9-]+)\t(?P<path>/.*)")
 # With -s the blocks come first, and with -Z the context follows the group.
 _LS_ROW = lazy_compile(
     rf" *(?:[\d.,]+[KMGT]? +)?{_MODE}[.+]? +\d+ +(?P<owner>\S+) +(?P<group>\S+) +(?:(?:\?|\w+:\S+) +)?(?:\d+, +)?[\d.,]+[KMGT]? "
@@ -49,6 +50,7 @@ def _parse_ls(lines: Sequence[str], file: str) -> Iterator[PathStatus]:
 
 
 def _parse_paths_txt(lines: Sequence[str], file: str) -> Iterator[PathStatus]:
+    contents = {row["path"]: row["kind"] for row in map(_CONTENT_ROW.fullmatch, lines) if row}
     for number, line in enumerate(lines, start=1):
         if line.startswith("missing\t/"):
             yield PathStatus(line.partition("\t")[2], exists=False, source=Source(file, number))
@@ -60,6 +62,7 @@ def _parse_paths_txt(lines: Sequence[str], file: str) -> Iterator[PathStatus]:
                 modified_us=int(row["modified"]) * SECOND,
                 changed_us=int(row["changed"]) * SECOND,
                 checksum=row["checksum"],
+                content=contents.get(row["path"]),
             )
 
 

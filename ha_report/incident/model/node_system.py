@@ -22,6 +22,7 @@ class PathStatus(NamedTuple):
     modified_us: int | None = None  # mtime
     changed_us: int | None = None  # ctime
     checksum: str | None = None  # comparable only within one bundle
+    content: str | None = None  # by its first bytes: "text", "utf-16", "pem", "sqlite", "gzip" or "binary"
 
 
 class Account(NamedTuple):

@@ -2,6 +2,7 @@
 
 import fcntl
 import os
+from contextlib import ExitStack
 
 import pytest
 
@@ -59,3 +60,24 @@ def test_the_jobs_of_the_window_are_described_after_a_failure(node, description)
     said = node.sh(f"{fakes}\nculprits")
     assert "==> job tidy.service\n/data/ /tidy" in said
     assert " gzip\n" in said
+
+
+def test_a_process_with_many_locks_is_listed_once_and_its_list_is_marked_as_cut(node):
+    with ExitStack() as stack:
+        for number in range(120):
+            fcntl.flock(stack.enter_context((node.root / f"t{number}.ibd").open("w")), fcntl.LOCK_EX)
+        said = node.sh(f"""
+            stat() {{ echo >>{node.root}/calls; command stat "$@"; }}
+            culprit_locks() {{ grep ' {os.getpid()} ' /proc/locks | held_locks; }}
+            look_up locks 2>/dev/null""")
+    assert (node.root / "calls").read_text() == "\n"
+    assert said.count(".ibd\n") > 90
+    assert said.endswith("==> incomplete locks\na process holds more than 100 locks\n")
+
+
+@pytest.mark.parametrize(
+    ("error", "expected"),
+    [("Input/output error", "==> incomplete space\nInput/output error\n"), ("No such file or directory", "")],
+)
+def test_a_look_up_that_fails_says_so_without_naming_files(node, error, expected):
+    assert node.sh(f"df() {{ echo 'df: /srv/alice: {error}' >&2; }}; look_up space 2>/dev/null") == expected

@@ -19,6 +19,7 @@ HEADER = b"2026-05-04T10:00:00+0000 red shop[8]: "
         (b"\x1b[1;31mfailed\x1b[0m\tagain", "failed        again"),
         ("größer".encode(), "größer"),
         (b"\x01\x02key", "[5B blob data]"),
+        (b"unknown option '\xff a \x01' at line 3", "unknown option [7B blob data] at line 3"),
         (b"\xff\xfe", "[2B blob data]"),
         (b"\x1b]0;title\x07", "[10B blob data]"),
     ],
@@ -35,6 +36,10 @@ def test_no_control_character_remains(message, expected):
         b"\x1b[1mpassword\x1b[0m=Kx7pQ2zz",
         b"GET /\r\n  Authorization: Bearer Kx7pQ2zz\r",
         b"cannot reach postgres://shop:Kx7pQ2zz\r@db/shop",
+        b"got \x01password: Kx7pQ2zz",
+        b"password: \x01 Kx7pQ2zz",
+        b"got \x00shop\x00Kx7pQ2zz",
+        b"password=Kx7pQ2zz is \xff",
         b"mysql --password Kx7pQ2zz\r failed",
     ],
 )

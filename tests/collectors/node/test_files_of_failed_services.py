@@ -1,0 +1,78 @@
+"""Configurations, logs and starts of a failed service that neither its parameters nor its errors name."""
+
+import gzip
+
+import pytest
+
+from collectors.node.shared_paths import logs_in
+from tests.collectors.node.fake_node import FAILED, facts, with_config
+
+UNIT = 'class="systemd" type="ledger"'
+
+
+def test_a_file_that_a_setting_names_is_gathered_unless_it_may_hold_logins(node):
+    rules, logins = (node.write(f"etc/app/{name}", "x") for name in ("rules", "list"))
+    with_config(node, f"filter = '{rules}'\nauth_file = {logins}\nstore = {node.write('data/rows', 'x')}\n")
+    assert list(node.files()) == ["/app/app.conf", "/etc/app/rules"]
+
+
+def test_of_a_unit_s_package_only_its_own_settings_are_candidates(node):
+    node.configure(UNIT, FAILED)
+    node.write("work/unit.ledger", "FragmentPath=/usr/lib/systemd/system/ledger.service\n")
+    paths = "/etc /etc/default /etc/books /etc/books/main /etc/init.d/ledger /lib/systemd/system/ledger.service"
+    node.write("var/lib/dpkg/info/books.list", paths.replace(" ", "\n") + "\n")
+    node.write("var/lib/dpkg/info/other.list", "/etc/other.conf\n")
+    assert node.sh("have() { true; }; packaged_configurations").split() == ["/etc/books", "/etc/books/main"]
+
+
+def test_logs_are_found_by_descriptors_and_command_lines_but_never_those_of_audits_or_data(node):
+    node.configure(status=FAILED)
+    rows = {
+        "writes\tr": ["log/open.log", "log/db/audit.log", "log/auth.log", "log/access.log", "lib/db/redo.log"],
+        "names\tr": ["log/argument.log", "log/open.log"],
+        "writes\thealthy": ["log/other.log"],
+    }
+    needs = [f"{start}\t{node.write(f'var/{name}', 'x')} -\n" for start, names in rows.items() for name in names]
+    needs.append(f"made\tr\t{node.write('var/log/own/server.log', 'x').parent}\n")
+    node.write("work/needs.txt", "".join(needs))
+    said = node.sh("configured_logs /dev/null")
+    assert logs_in([said.encode()]) == ["/var/log/open.log", "/var/log/argument.log", "/var/log/own/server.log"]
+
+
+def test_another_node_can_ask_only_for_logs(node):
+    (node.root / "var/log/link.log").symlink_to(node.write("etc/shadow", "hidden"))
+    paths = [node.root / "var/log/link.log", node.write("var/log/secure", "hidden"), node.write("var/log/a.log", "x")]
+    assert node.sh("logs_of_other_nodes '{}'".format("\n".join(map(str, paths)))) == "==> /var/log/a.log\nx\n"
+
+
+def test_the_kind_of_a_file_is_told_without_its_content(node):
+    contents = {
+        "pem": b"-----BEGIN PRIVATE KEY-----\nhidden\n",
+        "text": "größe\thidden\r\n".encode(),
+        "utf-16": "hidden".encode("utf-16"),
+        "sqlite": b"SQLite format 3\0hidden",
+        "gzip": gzip.compress(b"hidden"),
+        "binary": b"hidden\x93\x02",
+        None: b"",
+    }
+    for kind, content in contents.items():
+        (node.root / f"{kind}.state").write_bytes(content)
+    said = node.sh(f"ls {node.root}/*.state | statuses | titled paths")
+    kinds = {row.path: row.content for row in facts(said).paths if row.kind == "file"}
+    assert kinds == {f"/{kind}.state": kind for kind in contents}
+    assert "hidden" not in said
+
+
+@pytest.mark.parametrize(
+    ("after_second_start", "since"),
+    [("Stopping ledger", 2000), ("ledger.service: Failed with result", 995)],
+)
+def test_the_last_start_before_the_window_counts_unless_the_unit_failed_right_after(node, after_second_start, since):
+    node.configure(UNIT, FAILED)
+    (node.root / "run/systemd/system").mkdir(parents=True)
+    journal = f"""journalctl() {{ case $* in
+        *$unit_started) printf '__REALTIME_TIMESTAMP=%s000000\\n' 2000 1000 ;;
+        *$unit_starting) echo __REALTIME_TIMESTAMP=995000000 ;;
+        *'cat --since @2000'*) echo 'Started ledger'; echo '{after_second_start}' ;;
+        *short-iso*) echo "$5 $6" ;; esac; }}"""
+    assert node.sh(f"{journal}; last_starts") == f"==> ledger.service\n--since @{since}\n\n"
