@@ -18,6 +18,7 @@ COMMANDS = {
     "demo": "Write a report on a sample incident that ships with the program.",
     "diff": "Show what changed between two bundles of one cluster.",
     "fleet": "Index the bundles of many clusters, and find what they have in common.",
+    "lines": "Print the logs of all nodes, merged in order of time.",
     "mcp": "Let an AI assistant read and search bundles, with their secrets masked.",
     "redact": "Write a copy of a bundle or file without its secrets.",
     "rules": "List or search what ha-report can find, or explain one rule or symptom.",

@@ -16,6 +16,7 @@ from reports.text.language import LANGUAGES, language_of
 if TYPE_CHECKING:
     from reports.terminal.style import Terminal
 
+ZONE_NAME = "zone name"  # the key of --timezone as it was typed, in the context's `meta`
 FROM_FILES = "from the files, otherwise local"
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
@@ -32,7 +33,7 @@ def combined(*options: Decorator) -> Decorator:
     return decorate
 
 
-def zone_of(_context: click.Context | None, _parameter: click.Parameter | None, name: str | None) -> tzinfo | None:
+def zone_of(context: click.Context | None, _parameter: click.Parameter | None, name: str | None) -> tzinfo | None:
     """Return the zone that the user names."""
     if name is None:
         return None
@@ -42,6 +43,8 @@ def zone_of(_context: click.Context | None, _parameter: click.Parameter | None, 
             f"{name!r} is not a time zone; use a name or offset such as Asia/Tokyo, UTC or +09:00.",
             param_hint="--timezone",
         )
+    if context:
+        context.meta[ZONE_NAME] = name
     return zone
 
 

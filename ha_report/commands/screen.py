@@ -6,13 +6,15 @@ import os
 import shutil
 import stat
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
+from itertools import chain, islice
 
 import click
 
 PIPED_WIDTH = 80
 MIN_WIDTH = 40
+_LINES_AT_ONCE = 500
 PAGER_HELP = "On a terminal, show long output in a pager. [default: yes]"
 # As in git: quit if the text fits, pass colours on, and leave the text on the screen.
 _LESS_OPTIONS = "-FRX"
@@ -58,7 +60,25 @@ def print_paged(text: str, *, pager: bool = True) -> None:
     """Print a text; through the user's pager if it is too long for the terminal."""
     if not (pager and supports_escapes()) or text.count("\n") + 1 < shutil.get_terminal_size().lines:
         click.echo(text)
+    else:
+        _page(text)
+
+
+def stream_paged(lines: Iterator[str], *, pager: bool) -> None:
+    """Like `print_paged`, for more lines than memory holds: they are made as fast as they are read."""
+    head = list(islice(lines, _LINES_AT_ONCE))
+    if len(head) < _LINES_AT_ONCE:
+        print_paged("\n".join(head), pager=pager)
         return
+    blocks = map("\n".join, chain([head], iter(lambda: list(islice(lines, _LINES_AT_ONCE)), [])))
+    if pager and supports_escapes():
+        _page(f"{block}\n" for block in blocks)
+    else:
+        for block in blocks:
+            click.echo(block)
+
+
+def _page(text: Iterable[str]) -> None:
     os.environ.setdefault("LESS", _LESS_OPTIONS)
     with _stdin_from_terminal():
         click.echo_via_pager(text)

@@ -4,7 +4,9 @@ Each output imports its own modules: loading them takes longer than a small repo
 """
 
 import sys
+from collections.abc import Sequence
 from datetime import tzinfo
+from pathlib import Path
 
 import click
 
@@ -91,7 +93,7 @@ def show(
         elif everything:
             text = _full_report(incident, diagnosis, mask, language)
         else:
-            text = _default_report(incident, diagnosis, mask, language)
+            text = _default_report(incident, diagnosis, mask, language, _arguments(sources, cluster))
     screen.print_paged(text, pager=pager and not brief and form == "text")
     if form == "nagios":
         exit_with_problems(problems, nagios_and_prometheus.status_of(summary.state).value)
@@ -112,12 +114,27 @@ def _short_report(summary: Summary, form: str, language: str) -> str:
     return nagios_and_prometheus.nagios(summary) if form == "nagios" else nagios_and_prometheus.prometheus(summary)
 
 
-def _default_report(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
+def _arguments(sources: Sequence[str], cluster: str | None) -> list[str]:
+    """Return the arguments with which another command reads the same files; none if they came through a pipe."""
+    paths = [Path(source) for source in sources]
+    if not sources or STDIN in sources or not all(path.is_file() or path.is_dir() for path in paths):
+        return []
+    arguments = [f"./{source}" if source.startswith("-") else source for source in sources]
+    if zone_name := click.get_current_context().meta.get(options.ZONE_NAME):
+        arguments.append(f"--timezone={zone_name}")
+    if cluster:
+        arguments.append(f"--cluster={cluster}")
+    return arguments
+
+
+def _default_report(
+    incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str, arguments: Sequence[str]
+) -> str:
     from reports.content.build_report import build_without_timeline  # noqa: PLC0415
     from reports.terminal import default_view  # noqa: PLC0415
 
     report = mask(build_without_timeline(incident, diagnosis.findings, version=__version__))
-    return "\n".join(default_view.lines(report, options.terminal(language)))
+    return "\n".join(default_view.lines(report, options.terminal(language), arguments))
 
 
 def _full_report(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:

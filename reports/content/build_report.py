@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.limits import notes_on_limits
+from ha_report.incident.evidence.gather import with_evidence
 from ha_report.incident.facts.of_runs import corrected_downtimes, corrected_run_intervals
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.lines.line_map import in_original_lines
@@ -53,6 +54,7 @@ def build_report(
     """
     from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
+    findings = with_evidence(incident, findings)
     story_steps = with_change_steps(incident, fact_steps(incident))
     report = _base_report(incident, findings, version, story_steps)
     report.timeline = _focused_timeline(incident, report, for_terminal=False)
@@ -73,6 +75,7 @@ def build_report(
 
 def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
+    findings = with_evidence(incident, findings)
     report = _base_report(incident, findings, version, with_change_steps(incident, fact_steps(incident)))
     report.timeline = _focused_timeline(incident, report, for_terminal=True)
     if not report.story:
@@ -82,6 +85,7 @@ def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, versi
 
 def build_without_timeline(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
     """Return as much of the report as `show` prints by default."""
+    findings = with_evidence(incident, findings, most=1)
     report = _base_report(incident, findings, version, with_change_steps(incident, fact_steps(incident)))
     return in_original_lines(report, incident.line_maps)
 

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from ha_report.incident.history.service_state import Outage
 from ha_report.times import SECOND, utc
 from reports.content.node_cards import counts_by_node, counts_by_resource
+from reports.exports.observed_json import observed_entry
 from reports.text.control_characters import encodable
 from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_time, iso_times
 
@@ -266,6 +267,7 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
         "time": iso_or_none(finding.time),
         "facts": list(dict.fromkeys((*finding.claim.facts, *finding.claim.stated))),
         "evidence": [line._asdict() for line in finding.evidence],
+        "observed": observed_entry(finding.observed) if finding.observed else None,
         "remedy": list(finding.remedy),
         "restore": [line for line in finding.remedy if line in (*finding.restore, *finding.workaround)],
         "verify": list(finding.verify),

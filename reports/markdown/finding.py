@@ -6,6 +6,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Finding
 from reports.content.report_data import Report
+from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import certainty_label, further_reading, labelled_parts, short_title
 from reports.findings.remedy_steps import MILD_EFFECTS, RemedyStep, StepCommand, group_under_headings, numbered_steps
 from reports.markdown.escaping import code_block, escaped, shortened
@@ -39,13 +40,19 @@ def finding_lines(
 
 def explanation_blocks(subject: Finding | Verdict, say: Language, printed: set[str]) -> Iterator[list[str]]:
     """Yield the lines of each part of an explanation, without the sentences that are in `printed`."""
-    for labelled in labelled_parts(subject):
+    own_parts = labelled_parts(subject)
+    for labelled in with_clues(own_parts, subject.finding if isinstance(subject, Verdict) else subject):
         label = f"**{prose(labelled.label, say)}:**"
         if labelled.aspect is Aspect.SAID:
             quotations = [prose(part.words or part.sentence, say) for part in labelled.parts]
             new = [line for words in quotations if words not in printed for line in (f"> {words}", "")]
             printed.update(quotations)
             yield [label, "", *new] if new else []
+        elif labelled not in own_parts:
+            items = [
+                item for part in labelled.parts if (item := take_new_sentences(prose(part.sentence, say), printed))
+            ]
+            yield [label, "", *(f"- {item}" for item in items), ""] if items else []
         elif text := take_new_sentences(prose(labelled.text, say), printed):
             yield [text if isinstance(subject, Verdict) and not subject.finding else f"{label} {text}", ""]
 

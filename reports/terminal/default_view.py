@@ -10,6 +10,7 @@ from ha_report.incident.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.excerpts import key_steps
 from reports.content.report_data import Report, StoryStep
+from reports.findings.evidence_parts import MOST_CLUES, with_clues
 from reports.findings.labelled_parts import parts_not_in_state_lines, short_title
 from reports.findings.remedy_steps import RemedyStep, numbered_steps
 from reports.summary.unread_files import unread_file_notes
@@ -17,6 +18,7 @@ from reports.terminal.finding import (
     file_and_line,
     headline_lines,
     labelled_lines,
+    lines_command,
     plan_lines,
     quotation,
     state_lines,
@@ -30,6 +32,8 @@ MAX_FACTS = 5
 MAX_OTHER_FINDINGS = 3
 MAX_FURTHER_OUTAGES = 20
 MAX_NOTES = 3
+_CLUES_BEFORE_STEPS = 5  # that matter more than the later steps, while the cause is not known
+_CITING_ASPECTS = (Aspect.SAID, Aspect.DIFFERS, Aspect.CHANGED)  # their parts are printed with their places
 _ESSENTIAL_ASPECTS = frozenset({Aspect.CAUSE, Aspect.SAID, Aspect.CHANGED})
 
 
@@ -39,12 +43,14 @@ class _Selection(NamedTuple):
     aspects: frozenset[Aspect]
     step_count: int
     event_count: int
+    clue_count: int = MOST_CLUES
 
 
-def lines(report: Report, terminal: Terminal) -> list[str]:
+def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> list[str]:
     """Return as much as fits into MAX_LINES; the cause and the steps up to the first command are always there.
 
     The headlines of further outages come on top of that, so that they do not displace the steps.
+    With `arguments`, another command reads the same files.
     """
     report = report.in_local_time
     finding = report.verdict.finding or report.verdict.reminder
@@ -53,35 +59,41 @@ def lines(report: Report, terminal: Terminal) -> list[str]:
         return _healthy_lines(report, len(plan), terminal)
     unmentioned, printed = _unmentioned_story_steps(report), []
     most_lines = MAX_LINES + len([*_headlines(_further_outage_findings(report), terminal)])
-    for selection in _selections(plan):
+    for selection in _selections(plan, knows_cause=finding is not None and finding.basis.names_cause):
         printed = [
             *state_lines(report, terminal),
             "",
             *headline_lines(report.verdict, terminal),
-            *_explanation_lines(report, terminal, selection.aspects),
+            *_explanation_lines(report, terminal, selection),
             *_other_finding_lines(report, terminal),
             *plan_lines(plan[: selection.step_count], terminal),
             *_other_event_lines(unmentioned, selection.event_count, report, terminal),
             "",
             *_note_lines(report, terminal),
             *_footer(len(plan) - selection.step_count, terminal),
+            *lines_command(report.verdict.finding, arguments, terminal),
         ]
         if len(printed) <= most_lines:
             break
     return printed
 
 
-def _selections(plan: Sequence[RemedyStep]) -> Iterator[_Selection]:
+def _selections(plan: Sequence[RemedyStep], *, knows_cause: bool) -> Iterator[_Selection]:
     """Yield shorter and shorter selections.  Steps are dropped from the end, as each may rely on those before it."""
     aspects = frozenset(Aspect) - {Aspect.RULED_OUT}
     for facts in range(MAX_FACTS, -1, -1):
         yield _Selection(aspects, len(plan), facts)
     remedy_count = sum(step.kind != "verify" for step in plan)
     yield _Selection(aspects, remedy_count, 0)
+    needed_clues = 3 if knows_cause else _CLUES_BEFORE_STEPS
     yield _Selection(aspects - {Aspect.IMPACT, Aspect.MEANING}, remedy_count, 0)
+    for clues in range(MOST_CLUES, needed_clues - 1, -1):
+        yield _Selection(_ESSENTIAL_ASPECTS | {Aspect.DIFFERS}, remedy_count, 0, clues)
     first_command = next((step.number for step in plan[:remedy_count] if step.commands), min(remedy_count, 1))
     for count in range(remedy_count, first_command - 1, -1):
-        yield _Selection(_ESSENTIAL_ASPECTS, count, 0)
+        yield _Selection(_ESSENTIAL_ASPECTS, count, 0, needed_clues)
+    for clues in reversed(range(needed_clues)):
+        yield _Selection(_ESSENTIAL_ASPECTS, first_command, 0, clues)
 
 
 def _healthy_lines(report: Report, optional_steps: int, terminal: Terminal) -> list[str]:
@@ -96,16 +108,17 @@ def _healthy_lines(report: Report, optional_steps: int, terminal: Terminal) -> l
     return [*head, *details, *foot]
 
 
-def _explanation_lines(report: Report, terminal: Terminal, aspects: frozenset[Aspect]) -> Iterator[str]:
+def _explanation_lines(report: Report, terminal: Terminal, selection: _Selection) -> Iterator[str]:
     """Yield the chosen parts of the explanation, and the deciding line unless one of them cites it."""
-    groups = [group for group in parts_not_in_state_lines(report.verdict, report) if group.aspect in aspects]
+    groups = [group for group in parts_not_in_state_lines(report.verdict, report) if group.aspect in selection.aspects]
+    groups = with_clues(groups, report.verdict.finding, selection.clue_count)
     title = short_title(report.verdict.sentence)
     yield from labelled_lines(groups, terminal, "  ", title=title)
     proof = report.proof(report.verdict.evidence)
-    if not proof.first or any(group.aspect is Aspect.SAID for group in groups):
+    if not proof.first or any(part.words for group in groups for part in group.parts):
         return
     line = (proof.deciding or proof.first)[0]
-    if any(line in part.proof[:1] for group in groups if group.aspect is Aspect.CHANGED for part in group.parts):
+    if any(line in part.proof[:1] for group in groups if group.aspect in _CITING_ASPECTS for part in group.parts):
         return
     words = " … ".join(proof.highlighted_words) or line.text.strip()
     if words in title or not proof.deciding:

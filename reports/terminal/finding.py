@@ -1,11 +1,13 @@
 """Renders the state lines and the leading finding for a terminal: headline, explanation, steps and proof."""
 
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from ha_report.incident.model.core import Evidence
-from ha_report.incident.results.finding import Aspect, Finding
+from ha_report.incident.results.finding import Aspect, Basis, Finding
 from ha_report.translation import Phrase
+from reports.findings.evidence_parts import with_clues
 from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts, short_title
 from reports.findings.remedy_steps import RemedyStep, StepCommand, group_under_headings, numbered_steps
 from reports.summary.summary_data import Summary, Verdict
@@ -65,7 +67,7 @@ def verdict_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
 
 def explanation_lines(finding: Finding, terminal: Terminal, indent: str = "") -> Iterator[str]:
     """Yield all parts of a finding."""
-    return labelled_lines(labelled_parts(finding), terminal, indent, title=finding.title)
+    return labelled_lines(with_clues(labelled_parts(finding), finding), terminal, indent, title=finding.title)
 
 
 def labelled_lines(groups: Sequence[LabelledParts], terminal: Terminal, indent: str, *, title: str) -> Iterator[str]:
@@ -89,8 +91,9 @@ def labelled_lines(groups: Sequence[LabelledParts], terminal: Terminal, indent: 
 
 def _without_quotations(group: LabelledParts, title: str) -> LabelledParts:
     """Replace quotations with their file and line number if the title already contains them."""
-    if not all(part.words and part.proof and part.words in title for part in group.parts):
-        return group
+    new = tuple(part for part in group.parts if not (part.words and part.proof and part.words in title))
+    if new:
+        return group._replace(parts=new)
     places = (part._replace(sentence=file_and_line(part.proof[0]), words=None, proof=()) for part in group.parts)
     return group._replace(label=Phrase("Logged in"), parts=tuple(places))
 
@@ -100,14 +103,27 @@ def _part_lines(group: LabelledParts, margin: str, terminal: Terminal) -> Iterat
     if group.aspect in _PARAGRAPH_ASPECTS:
         yield from terminal.wrapped(group.text, margin)
         return
+    cited_files = set()
     for part in group.parts:
         lines = terminal.wrapped(quotation(part.words) if part.words else part.sentence, margin)
         place = file_and_line(part.proof[0]) if part.proof else ""
         if place and lines and display_width(f"{lines[-1]}  {place}") <= terminal.width:
             lines[-1] += "  " + terminal.paint(place, "soft")
-        elif place:
+        elif place and part.proof[0].file not in cited_files:  # a passage needs no line for each of its places
             lines.append(margin + terminal.paint(place, "soft"))
+        cited_files.update(line.file for line in part.proof[:1])
         yield from lines
+
+
+def lines_command(finding: Finding | None, arguments: Sequence[str], terminal: Terminal) -> Iterator[str]:
+    """Yield the command that prints the logs around a trouble whose cause is not confirmed."""
+    if not arguments or finding is None or finding.observed is None or finding.basis is Basis.CONFIRMED:
+        return
+    moment = finding.observed.time.isoformat(timespec="seconds").replace("+00:00", "Z")
+    command = shlex.join(("ha-report", "lines", *arguments, "--unusual", "--around", moment))
+    if finding.observed.has_logs and command.isprintable():
+        yield from terminal.wrapped(Phrase("For the logs of all nodes at that moment:"), style="soft")
+        yield f"$ {command}"
 
 
 def quotation(words: str) -> str:

@@ -121,13 +121,34 @@ class _Comparison:
             return Phrase("{path} is a directory, but a file on {peer}", path=path, peer=peer)
         if own.kind == "file" and other.kind == "directory":
             return Phrase("{path} is a file, but a directory on {peer}", path=path, peer=peer)
+        return self._content_sentence(own, other) or self._rights_sentence(own, other)
+
+    def _content_sentence(self, own: PathStatus, other: PathStatus) -> Phrase | None:
+        if own.kind != "file" or is_log_path(own.path):
+            return None
+        if own.size == 0 and other.size:
+            return Phrase("{path} is empty, but not on {peer}", path=own.path, peer=self.peer)
+        if own.content and other.content and own.content != other.content:
+            return Phrase(
+                "{path} holds {content} data; on {peer}: {other}",
+                path=own.path,
+                content=own.content,
+                peer=self.peer,
+                other=other.content,
+            )
+        return None
+
+    def _rights_sentence(self, own: PathStatus, other: PathStatus) -> Phrase | None:
         rights, other_rights = owner_and_mode_of(own), owner_and_mode_of(other)
         if rights and other_rights and rights != other_rights:
             return Phrase(
-                "{path} is {rights}; on {peer}: {other}", path=path, rights=rights, peer=peer, other=other_rights
+                "{path} is {rights}; on {peer}: {other}",
+                path=own.path,
+                rights=rights,
+                peer=self.peer,
+                other=other_rights,
             )
-        is_emptied = own.kind == "file" and own.size == 0 and other.size and not is_log_path(path)
-        return Phrase("{path} is empty, but not on {peer}", path=path, peer=peer) if is_emptied else None
+        return None
 
     def _differing_lines(self, path: str) -> list[LineDifference]:
         if self.peer is None:

@@ -10,8 +10,8 @@ from ha_report.incident.evidence.unusual import messages_before, unusual_among
 from ha_report.incident.evidence.used_things import used_things
 from ha_report.incident.evidence.voice import voice_of
 from ha_report.incident.facts.episodes import episodes
-from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.incident import Incident, Window, per_incident
+from ha_report.incident.model.core import InputFile, Source, base_name
 from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.results.finding import Finding, Topic
 from ha_report.incident.results.trouble_evidence import TroubleEvidence
@@ -46,12 +46,20 @@ def evidence_of(incident: Incident, trouble: Trouble) -> TroubleEvidence | None:
     before, shapes = messages_before(incident, trouble, period), {message.shape for message in passage}
     others = (message for message in before if not is_activity(message) and message.shape not in shapes)
     return TroubleEvidence(
-        node=trouble.node,
         time=instant(trouble.time_us),
+        has_logs=any(_covers(entry, trouble.time_us) for entry in incident.inputs),
         said=said,
         unusual=unusual_clues(unusual_among(incident, trouble, period, used, others)),
         done=done_before(incident, trouble, period, used, before),
         differs=differences_for(incident, trouble, period, used),
+    )
+
+
+def _covers(entry: InputFile, time_us: int) -> bool:
+    return (
+        entry.is_log
+        and entry.first_time_us is not None
+        and Window(entry.first_time_us, entry.last_time_us).holds(time_us)
     )
 
 

@@ -7,13 +7,15 @@ from pathlib import PurePosixPath
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.evidence.voice import Voice, voice_of
 from ha_report.incident.incident import Incident, Window, per_incident
+from ha_report.incident.lines.gathered_sections import gathered_sections
 from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.nodes.node_paths import cluster_mounts, is_below
 from ha_report.incident.operations.failed_and_healthy_periods import good_periods
 from ha_report.incident.operations.folded_failures import agent_message
 from ha_report.incident.reader.line_times import SERVICE_LOGS_FILE
-from ha_report.incident.reader.merged_logs import log_reader
-from ha_report.incident.reader.message import LogMessage, text_and_level
+from ha_report.incident.reader.log_text import after_header
+from ha_report.incident.reader.merged_logs import log_reader, nodes_of
+from ha_report.incident.reader.message import LogMessage, shape_of, text_and_level
 from ha_report.incident.reader.routine import is_login
 from ha_report.incident.time_tolerances import START_MESSAGES_END
 from ha_report.incident.troubles.model import TimeRange, Trouble
@@ -95,9 +97,9 @@ def _before_recovery(trouble: Trouble, messages: list[LogMessage]) -> list[LogMe
 
 
 def _usual_shapes(incident: Incident, trouble: Trouble, failed: TimeRange) -> set[object]:
-    shapes: set[object] = set()
     if trouble.failure is None:
-        return shapes
+        return set()
+    shapes = set(_shapes_of_earlier_starts(incident, voice_of(incident, trouble).unit))
     for node, (begin_us, end_us) in good_periods(incident, trouble.failure):
         settled_us = end_us + START_MESSAGES_END
         if begin_us <= failed.end_us:
@@ -109,6 +111,18 @@ def _usual_shapes(incident: Incident, trouble: Trouble, failed: TimeRange) -> se
 @per_incident  # the failures of a resource share its good starts
 def _shapes_in(incident: Incident, voice: Voice, node: str | None, period: TimeRange) -> set[object]:
     return {message.shape for message in _own_messages(incident, voice, node, period)}
+
+
+@per_incident
+def _shapes_of_earlier_starts(incident: Incident, unit: str | None) -> set[object]:
+    """Return the shapes of a unit's last good starts before the logs begin, which the collector adds."""
+    shapes: set[object] = set()
+    for node in nodes_of(incident):
+        for line in gathered_sections(incident, node, "last_starts.txt").get(str(unit), ()):
+            fields = incident.fields_of(line.text)
+            text, _ = text_and_level(after_header(line.text, fields))
+            shapes.add((fields.program, shape_of(text)))
+    return shapes
 
 
 def _agent_output(incident: Incident, trouble: Trouble, period: TimeRange, known: list[LogMessage]) -> list[LogMessage]:

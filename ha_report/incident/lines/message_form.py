@@ -103,10 +103,10 @@ def clause_of(text: str) -> str:
     severe = (line for line in lines if level_of(line) >= LogLevel.ERROR or clarity(line) >= Clarity.REASON)
     message = _TAGS.sub("", _TIMESTAMP.sub("", next(severe, " ".join(lines)) if len(lines) > 1 else lines[0]))
     message = "; ".join(dict.fromkeys(message.split("; ")))  # an agent's output can repeat a line many times
-    return _elide_middle(message.rstrip(".! "), _MAX_CLAUSE_LENGTH)
+    return elide_middle(message.rstrip(".! "), _MAX_CLAUSE_LENGTH)
 
 
-def _elide_middle(message: str, max_length: int) -> str:
+def elide_middle(message: str, max_length: int) -> str:
     """Return a long message with its beginning, which says what failed, and its end, which says why."""
     if len(message) <= max_length:
         return message
@@ -177,7 +177,7 @@ def bare_message(text: str) -> str:
     message = _MESSAGE_PREFIX.sub("", join_escaped_lines(without_traceback(_AGENT_OUTPUT.sub(r"\1", text)))).partition(
         _DEBUG_SEPARATOR
     )[0]
-    return _elide_middle(message, _MAX_BARE_LENGTH)
+    return elide_middle(message, _MAX_BARE_LENGTH)
 
 
 def is_mentioned(message: str, *known: str) -> bool:

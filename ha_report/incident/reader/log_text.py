@@ -14,6 +14,7 @@ from ha_report.times import SECOND
 
 LineFilter = Callable[[str], object]  # says whether a message is wanted, given its first line
 MAX_MESSAGE_LINES = 500  # further lines make another message
+_MAX_SEARCHED_LINES = 4096
 _TAG = lazy_compile(r" ([^\s\[]{1,80})\[\d+\]: ")
 # What follows the header in the later lines of a stack trace or a report.
 _CONTINUES = lazy_compile(r"\]: (?:[ \t]|#011|Caused by: |[\w$.]+(?:Error|Exception)(?::|$))")
@@ -75,7 +76,7 @@ class MessageParser:
             fields = LineFields(forked["message"], forked["host"], forked["program"])
         node = self._node_of(log, fields.node)
         if node in self.nodes.values() or not log.is_of_one_service(lines[0].line):
-            program, text = fields.program, _after_header(first, fields)
+            program, text = fields.program, after_header(first, fields)
         else:  # a service's own log, whose first words only look like a host and a program
             origin = origin or log.file.name
             node, program, text = None, PurePosixPath(origin).name, first
@@ -100,7 +101,17 @@ class MessageParser:
         return log.file.node if name == _LOCALHOST else self.nodes.get(name, host)
 
 
-def _after_header(line: str, fields: LineFields) -> str:
+def may_have_words(log: LineTimes, numbers: range, words: Sequence[str]) -> bool:
+    """Say whether a message that begins in some lines may have one of `words`; a long range is not searched."""
+    if not words or len(numbers) > _MAX_SEARCHED_LINES:
+        return True
+    text, after = "\n".join(log.file.lines(numbers)).lower(), numbers.stop
+    if any(word in text for word in words):
+        return True
+    return log.written_time(after) is None or _continues_behind_header(log, after, log.file.line(after))
+
+
+def after_header(line: str, fields: LineFields) -> str:
     """Return the message of a line, with a label such as "bind:" that the parser of headers takes for a level."""
     tag = None if fields.level else _TAG.search(line, 0, MAX_QUOTE_LENGTH)
     if tag and tag[1] == fields.program:

@@ -15,7 +15,7 @@ from ha_report.incident.incident import ALL_TIMES, Incident, Window, per_inciden
 from ha_report.incident.model.core import Evidence, LineFields, Source
 from ha_report.incident.reader.input_logs import InputLog, input_logs
 from ha_report.incident.reader.line_times import LineTimes, overlaps
-from ha_report.incident.reader.log_text import LineFilter, MessageParser, short_host
+from ha_report.incident.reader.log_text import LineFilter, MessageParser, may_have_words, short_host
 from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.reader.twins import without_twins
 from ha_report.incident.time_tolerances import LINES_OUT_OF_ORDER, LINES_SLIGHTLY_OUT_OF_ORDER
@@ -42,6 +42,7 @@ class LogReader:
         """A line is found even if it is `disorder_us` earlier or later than those around it."""
         self.logs = {log.name: log for log in logs}
         self._parser = MessageParser(fields_of, {short_host(node): node for node in nodes})
+        self._opened: dict[str, LineTimes] = {}
         self._disorder_us = disorder_us
 
     def messages(
@@ -51,15 +52,18 @@ class LogReader:
         *,
         files: Collection[str] | None = None,
         wanted: LineFilter | None = None,
+        near_words: Sequence[str] = (),
         backwards: bool = False,
     ) -> Iterator[LogMessage]:
         """Yield the messages of a period in order of time, each once.  Lines are read as they are asked for.
 
         `wanted` sees the first line of a message before it is parsed, which makes it cheaper than a later filter.
         It is not asked about the lines of a service's own log, which do not name their program.
+        With `near_words`, which are in lower case, stretches of a log that have none of them are passed over.
         """
         logs = [log for log in self.logs.values() if (files is None or log.name in files) and log.covers(period, nodes)]
-        messages = self._in_order([log.open() for log in logs], period, wanted, -1 if backwards else 1)
+        self._opened |= {log.name: log.open() for log in logs}
+        messages = self._in_order([log.open() for log in logs], period, wanted, near_words, -1 if backwards else 1)
         of_nodes = (message for message in messages if not nodes or message.node in nodes)
         return without_twins(of_nodes, backwards=backwards)
 
@@ -74,8 +78,24 @@ class LogReader:
         """Return the message in some lines of a log.  Their text may have been masked since they were read."""
         return self._parser.message_of(self.logs[lines[0].file].open(), time_us, lines)
 
+    def problems(self) -> list[str]:
+        """Return what went wrong with the logs that were read."""
+        return [f"{name}: {remark}" for name, log in self._opened.items() for remark in log.file.remarks]
+
+    def undated_parts(self) -> list[str]:
+        """Return the place of each service's own log that was passed over, as it has no times."""
+        return [
+            f"{name}:{numbers.start} ({origin})"
+            for name, log in self._opened.items()
+            for numbers, origin in log.sections
+            if origin
+            and origin[0] == "/"
+            and any(log.file.lines(numbers)[1:])
+            and not any(map(log.written_time, numbers))
+        ]
+
     def _in_order(
-        self, logs: Iterable[LineTimes], period: Window, wanted: LineFilter | None, direction: int
+        self, logs: Iterable[LineTimes], period: Window, wanted: LineFilter | None, words: Sequence[str], direction: int
     ) -> Iterator[LogMessage]:
         heap: list[tuple[float, int, _Range | LogMessage]] = []
         serial = count()
@@ -83,7 +103,7 @@ class LogReader:
         def add(log: LineTimes, numbers: range, parts: int) -> None:
             for part in _parts(numbers, parts):
                 span = log.span_of(part, self._disorder_us)
-                if span is None or overlaps(span, period):
+                if (span is None or overlaps(span, period)) and may_have_words(log, part, words):
                     earliest = min(direction * span[0], direction * span[1]) if span else -inf
                     heappush(heap, (earliest, -next(serial), _Range(log, part)))
 

@@ -58,7 +58,7 @@ class LogMessage(NamedTuple):
     @property
     def shape(self) -> tuple[str | None, str]:
         """What its repeats have in common: the program, and the text without numbers other than exit codes."""
-        return self.program, _shape_of(self.text[:_SHAPE_LENGTH])
+        return self.program, shape_of(self.text)
 
     @property
     def is_from_cluster(self) -> bool:
@@ -72,8 +72,18 @@ def is_cluster_program(program: str | None) -> bool:
     return program is not None and re.fullmatch(CLUSTER_PROGRAMS, program) is not None
 
 
+def shape_of(text: str) -> str:
+    """Return a text without its numbers.  Of a long one, both ends count: a stack trace has its reason at either."""
+    if len(text) > 2 * _SHAPE_LENGTH:
+        return (
+            _without_numbers(text[: 2 * _SHAPE_LENGTH])[:_SHAPE_LENGTH]
+            + _without_numbers(text[-2 * _SHAPE_LENGTH :])[-_SHAPE_LENGTH:]
+        )
+    return _without_numbers(text)
+
+
 @lru_cache(maxsize=4096)
-def _shape_of(text: str) -> str:
+def _without_numbers(text: str) -> str:
     return " ".join(_VARYING.sub("0", text).split())
 
 

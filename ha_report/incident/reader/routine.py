@@ -49,8 +49,10 @@ class Baseline:
             return self._counts[message.shape] >= _REPEATED
         if is_login(message):
             return True
-        if not self._counts:
-            return message.level in ("info", "debug")
+        # Agents narrate each monitor, in words that vary with the roles of the nodes.
+        is_detail = message.level in ("info", "debug") and not is_complaint(message.text[:MAX_QUOTE_LENGTH])
+        if is_detail and (message.resource or not self._counts):
+            return True
         return self.has_seen(message)
 
     def has_seen(self, message: LogMessage) -> bool:

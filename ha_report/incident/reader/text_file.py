@@ -70,10 +70,13 @@ class TextFile:
 
     def lines(self, numbers: range) -> list[str]:
         """Return consecutive lines."""
-        page = self._page_at(numbers.start)
-        if page.first <= numbers.start and numbers.stop <= page.first + page.length:
-            return _lines_of(page)[numbers.start - page.first : numbers.stop - page.first]
-        return [*map(self.line, numbers)]
+        lines: list[str] = []
+        while (number := numbers.start + len(lines)) < numbers.stop:
+            page = self._page_at(number)
+            lines += (
+                _lines_of(page)[number - page.first : numbers.stop - page.first] if number in page.numbers else [""]
+            )
+        return lines
 
     def _page_at(self, number: int) -> TextPage:
         return self.pages[bisect_right(self.pages, number, key=_FIRST_LINE) - 1]

@@ -20,8 +20,8 @@ class Clue(NamedTuple):
 class TroubleEvidence(NamedTuple):
     """The four parts, each in the order in which it is read."""
 
-    node: str | None
-    time: datetime | None
+    time: datetime
+    has_logs: bool  # whether any log covers that time
     said: tuple[Clue, ...]  # by the service and its agent in this attempt, and not in a good one
     unusual: tuple[Clue, ...]  # logged by other programs shortly before, and not usually
     done: tuple[Clue, ...]  # commands, jobs, packages and changes

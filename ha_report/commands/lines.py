@@ -1,0 +1,143 @@
+"""The command `lines`: prints the logs of all nodes, merged in order of time."""
+
+import re
+from contextlib import ExitStack
+from datetime import tzinfo
+from itertools import chain
+
+import click
+
+from collectors.archives.limits import UnpackLimits
+from ha_report.commands import options, screen
+from ha_report.commands.incomplete_input import exit_with_problems, print_problems
+from ha_report.commands.lines_selection import LineChoice, chosen_messages, moment_of
+from ha_report.commands.progress import progress_bar
+from ha_report.disruptions.choice import chosen_disruption, period_of
+from ha_report.errors import ReversedWindow, UserError
+from ha_report.files.bundle_format import first_names
+from ha_report.incident.incident import ALL_TIMES, Incident, Window
+from ha_report.incident.reader.merged_logs import thorough_log_reader
+from ha_report.incident.requested_window import AskedWindow
+from ha_report.incident.time_tolerances import RECOVERY_SETTLED, TROUBLE_ONSET
+from ha_report.masking.mask import Mask
+from ha_report.open_sources import STDIN
+from ha_report.reading import read_incident
+from ha_report.times import SECOND, TimeWord
+from reports.terminal.log_lines import json_lines, text_lines
+from reports.text.control_characters import one_line
+
+
+def _pattern(_context: click.Context, _parameter: click.Parameter, text: str | None) -> re.Pattern[str] | None:
+    try:
+        return None if text is None else re.compile(text, re.IGNORECASE)
+    except (re.error, OverflowError, RecursionError) as problem:
+        raise click.BadParameter(f"{problem}. Put a backslash before ( ) [ ] + * ? to find them.") from problem
+
+
+@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.argument("sources", nargs=-1, metavar="[SOURCE]...")
+@options.incident
+@click.option("--around", metavar="TIME|FILE:LINE",
+              help="Print the 2 minutes before a time or a cited line, and the 30 seconds after it.")  # fmt: skip
+@click.option("--node", "nodes", multiple=True, metavar="NODE", help="Print only this node's lines. Can be repeated.")
+@click.option("--resource", "resources", multiple=True, metavar="RESOURCE",
+              help="Print only the lines of this resource's agent and service, and those that name it. Can be repeated.")  # fmt: skip
+@click.option("--grep", "pattern", callback=_pattern, metavar="REGEX", help="Print only matching messages; case is ignored.")  # fmt: skip
+@click.option("-u", "--unusual", is_flag=True, help="Leave out what the nodes also log while all is well.")
+@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
+              help="With json, each line of the output is one object.")  # fmt: skip
+@options.reading
+@options.redact
+@options.pager
+def lines(
+    sources: tuple[str, ...],
+    choice: str | None,
+    around: str | None,
+    nodes: tuple[str, ...],
+    resources: tuple[str, ...],
+    pattern: re.Pattern[str] | None,
+    unusual: bool,
+    form: str,
+    begin: str | None,
+    end: str | None,
+    zone: tzinfo | None,
+    cluster: str | None,
+    language: str,
+    limits: UnpackLimits | None,
+    jobs: int | None,
+    redact: bool,
+    pager: bool,
+) -> None:
+    """Print the logs of all nodes, merged in order of time.
+
+    A line that stands in two logs is printed once, and a message of several lines stays whole. --from and --to move the
+    ends of the period of --incident or --around. Times are read and printed in the zone of the logs, or of --timezone.
+
+    \b
+    ha-report lines incident.tar.xz --incident 1 --unusual
+    ha-report lines incident.tar.xz --around node02/journal.log:426
+    ha-report lines incident.tar.xz -f 03:10 -t 03:20 --grep 'denied|refused'
+    """  # noqa: D301 - click needs a literal backspace
+    if choice is not None and around is not None:
+        raise click.UsageError("Give --incident or --around, not both.")
+    if not (sources or screen.has_piped_input()):
+        raise click.UsageError("Give a SOURCE, or pipe a log into the command.")
+    asked = options.window_of(begin, end, zone)
+    with ExitStack() as files:
+        with progress_bar() as progress:
+            # All of the logs is scanned: secrets, and what is usual, also stand outside the period.
+            reading = read_incident(
+                sources or (STDIN,),
+                zone,
+                progress.opening,
+                ALL_TIMES,
+                limits,
+                jobs,
+                cluster=cluster,
+                on_read=progress.reading,
+            )
+            incident, problems = files.enter_context(reading)
+        reader, zone = thorough_log_reader(incident), zone or incident.zone
+        if not reader.logs:
+            raise UserError("The files hold no log with times. `ha-report show` reads them as they are.")
+        period, cited = ALL_TIMES, None
+        if choice is not None:
+            period = _with_margins(period_of(incident, chosen_disruption(incident, choice, zone)))
+        elif around is not None:
+            moment_us, cited = moment_of(incident, around, zone)
+            period = _with_margins(Window(moment_us, moment_us))
+        period = _with_ends(incident, period, asked._replace(zone=zone))
+        mask = Mask(incident, secrets=redact)
+        wanted = LineChoice(
+            period=period, nodes=nodes, resources=resources, pattern=pattern, only_unusual=unusual, cited=cited
+        )
+        messages = chosen_messages(incident, wanted, mask)
+        rows = json_lines(messages, zone) if form == "json" else text_lines(messages, zone, options.terminal(language))
+        if (first := next(rows, None)) is None:
+            print_problems([_nothing_found(incident, zone)])
+        else:
+            screen.stream_paged(chain([first], rows), pager=pager and form == "text")
+        if undated := mask(reader.undated_parts()):
+            print_problems([one_line(f"lines without a time are left out: {first_names(undated)}")])
+        problems += reader.problems()
+    exit_with_problems(problems)
+
+
+def _with_margins(period: Window) -> Window:
+    begin_us, end_us = period
+    return Window(begin_us and begin_us - TROUBLE_ONSET, end_us and end_us + RECOVERY_SETTLED)
+
+
+def _with_ends(incident: Incident, period: Window, asked: AskedWindow) -> Window:
+    """Replace the ends of a period by --from and --to, which includes its second.  A time of day is on the period's day."""
+    first_us, last_us = incident.window_us
+    begin_us, end_us = asked.for_logs((first_us, period.end_us or last_us), incident.zone)
+    period = Window(begin_us or period.begin_us, end_us + SECOND - 1 if end_us else period.end_us)
+    if period.is_reversed:
+        raise ReversedWindow
+    return period
+
+
+def _nothing_found(incident: Incident, zone: tzinfo) -> str:
+    times = [TimeWord(time_us, dated=True, zone=zone) for time_us in incident.window_us if time_us]
+    return f"no line matches; the logs cover {' to '.join(times)}" if times else "no line matches"

@@ -1,0 +1,143 @@
+"""Resolves the options of `lines` against an incident, and yields the masked messages that they choose."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import tzinfo
+from itertools import islice
+from typing import NamedTuple
+
+from ha_report.errors import UserError
+from ha_report.files.bundle_format import first_names
+from ha_report.incident.cluster_config.lookups import configured_resources, primitives_in
+from ha_report.incident.evidence.voice import voice_of_resource
+from ha_report.incident.incident import Incident, Window
+from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.incident.model.core import Evidence, Source, base_name
+from ha_report.incident.reader.input_logs import end_of_logs
+from ha_report.incident.reader.log_text import short_host
+from ha_report.incident.reader.merged_logs import LogReader, nodes_of, thorough_log_reader
+from ha_report.incident.reader.message import LogMessage
+from ha_report.incident.reader.routine import baseline
+from ha_report.incident.time_tolerances import AROUND_WINDOW
+from ha_report.masking.mask import Mask
+from ha_report.times import instant, is_time_of_day, microseconds, parse_time
+from reports.terminal.log_lines import ShownMessage
+from reports.text.control_characters import one_line
+
+_BATCH = 2000  # messages that are masked at once
+_MAX_NAMED = 20
+_PLAIN_WORDS = r"[A-Za-z0-9 _/:=|-]+"  # a pattern that cannot match a mask
+
+
+class LineChoice(NamedTuple):
+    """Which messages are wanted."""
+
+    period: Window
+    nodes: Sequence[str]
+    resources: Sequence[str]
+    pattern: re.Pattern[str] | None
+    only_unusual: bool
+    cited: Source | None
+
+
+def time_in_logs(incident: Incident, text: str, zone: tzinfo) -> int:
+    """Return the time that `text` means; a time of day is in the last 24 hours of the logs.  Raises ValueError."""
+    grace_us = AROUND_WINDOW if is_time_of_day(text) else 0
+    return microseconds(parse_time(text, instant(end_of_logs(incident) + grace_us), zone))
+
+
+def moment_of(incident: Incident, text: str, zone: tzinfo) -> tuple[int, Source | None]:
+    """Return the time that --around names, and its line if it is given as FILE:LINE."""
+    name, _, number = text.rpartition(":")
+    paths = [entry.path for entry in incident.inputs]
+    files = [name] if name in paths else [path for path in paths if path.endswith(f"/{name}")]
+    if not (files and re.fullmatch(r"[0-9]{1,12}", number)):
+        try:
+            return time_in_logs(incident, text, zone), None
+        except (ValueError, OverflowError, OSError) as problem:
+            logs = _listed(thorough_log_reader(incident).logs)
+            raise UserError(f"--around: {text!r} is neither a time nor FILE:LINE. The logs are: {logs}.") from problem
+    if len(files) > 1:
+        raise UserError(f"--around: several files are called {name!r}. Give one of: {_listed(files)}.")
+    reader = thorough_log_reader(incident)
+    if files[0] not in reader.logs:
+        raise UserError(f"--around: {name!r} is not a log with times. The logs are: {_listed(reader.logs)}.")
+    numbers = reader.logs[files[0]].open().file.numbers(int(number), int(number))
+    if not numbers or numbers[0] < 1:
+        raise UserError(f"--around: {name!r} has no line {number}.")
+    source = Source(files[0], numbers[0])
+    if (time_us := reader.time_of(source)) is None:
+        raise UserError(f"--around: line {number} of {name!r} has no time. Give another line, or a time.")
+    return time_us, source
+
+
+def chosen_messages(incident: Incident, choice: LineChoice, mask: Mask) -> Iterator[ShownMessage]:
+    """Yield the messages in order of time.  The pattern sees only masked text."""
+    reader, usual, pattern = thorough_log_reader(incident), baseline(incident), choice.pattern
+    words = pattern.pattern.lower().split("|") if pattern and re.fullmatch(_PLAIN_WORDS, pattern.pattern) else []
+    messages = reader.messages(choice.period, [_node_named(incident, name) for name in choice.nodes], near_words=words)
+    if choice.resources:
+        messages = filter(_resource_filter(incident, choice.resources), messages)
+    marked = (ShownMessage(each, not usual.is_routine(each), _has_line(each, choice.cited)) for each in messages)
+    wanted = (shown for shown in marked if shown.is_unusual or shown.is_cited or not choice.only_unusual)
+    names = {name: short for name, short in zip(reader.logs, mask(list(reader.logs)), strict=True) if name != short}
+    while batch := list(islice(wanted, _BATCH)):
+        for shown, message in zip(batch, _masked(reader, [shown.message for shown in batch], mask), strict=True):
+            if pattern is None or any(pattern.search(line.text) for line in message.lines):
+                cited = _renamed(in_original_lines(message, incident.line_maps), names)
+                yield ShownMessage(cited, shown.is_unusual, shown.is_cited)
+
+
+def _masked(reader: LogReader, messages: Sequence[LogMessage], mask: Mask) -> Iterator[LogMessage]:
+    lines = sorted(line for message in messages for line in message.lines)
+    texts = zip(lines, mask.lines([line.text for line in lines]), strict=True)
+    changed = {line: line._replace(text=text) for line, text in texts if text != line.text}
+    for message in messages:
+        if changed and not changed.keys().isdisjoint(message.lines):
+            masked_lines = [changed.get(line, line) for line in message.lines]
+            yield reader.message_of(masked_lines, message.time_us)._replace(twins=message.twins)
+        else:
+            yield message
+
+
+def _renamed(message: LogMessage, names: dict[str, str]) -> LogMessage:
+    if not names:
+        return message
+    return message._replace(
+        lines=tuple(Evidence(names.get(file, file), line, text) for file, line, text in message.lines),
+        twins=tuple(Source(names.get(file, file), line) for file, line in message.twins),
+    )
+
+
+def _has_line(message: LogMessage, source: Source | None) -> bool:
+    return source is not None and (source in message.twins or any(line[:2] == source for line in message.lines))
+
+
+def _node_named(incident: Incident, name: str) -> str:
+    nodes = nodes_of(incident)
+    matching = [node for node in nodes if short_host(node) == short_host(name)]
+    if not matching:
+        raise UserError(f"There is no node {name!r} in the files. They have: {_listed(nodes)}.")
+    return name if name in matching else matching[0]
+
+
+def _resource_filter(incident: Incident, names: Sequence[str]) -> Callable[[LogMessage], bool]:
+    """Return a test for the messages of resources, or of the members of groups and clones, and for those that name them."""
+    known = {base_name(event.resource) for event in incident.event_rows if event.resource}
+    known |= {base_name(state.id) for state in incident.resources}
+    known |= {resource.id for resource in configured_resources(incident)}
+    chosen = set(map(base_name, names))
+    if unknown := chosen - known:
+        raise UserError(f"There is no resource {min(unknown)!r} in the files. They have: {_listed(known)}.")
+    primitives = {primitive for name in chosen for primitive in primitives_in(incident, name)}
+    voices = [voice_of_resource(incident, name) for name in primitives]
+    chosen |= primitives
+    # Also within the key of an operation or the name of an attribute: web_start_0, fail-count-web#start_0.
+    named = re.compile(
+        rf"(?:(?<![\w-])|fail-count-|last-failure-|master-)(?:{'|'.join(map(re.escape, chosen))})(?:_[a-z_]+_\d+)?(?![\w-])"
+    )
+    return lambda message: bool(named.search(message.text)) or any(voice.wrote(message) for voice in voices)
+
+
+def _listed(names: Iterable[str]) -> str:
+    return one_line(first_names(sorted(names), _MAX_NAMED)) or "none"
