@@ -82,8 +82,9 @@ def _treat_signals_as_interrupts() -> None:
         signal.signal(number, signal.SIG_IGN)  # a terminal that closes may send it twice
         raise KeyboardInterrupt
 
-    for number in (signal.SIGTERM, signal.SIGHUP):
-        if signal.getsignal(number) == signal.SIG_DFL:  # nohup ignores SIGHUP
+    for name in ("SIGTERM", "SIGHUP"):
+        number = getattr(signal, name, None)  # only POSIX has SIGHUP
+        if number and signal.getsignal(number) == signal.SIG_DFL:  # nohup ignores SIGHUP
             signal.signal(number, interrupt)
 
 

@@ -224,7 +224,7 @@ def _save_pipe(source: str, into: Path) -> Path:
 def _open_pipe(source: str) -> BinaryIO:
     """Open a pipe without waiting for a writer; some daemons keep an idle FIFO among their logs."""
     if source != STDIN:
-        descriptor = os.open(source, os.O_RDONLY | os.O_NONBLOCK)
+        descriptor = os.open(source, os.O_RDONLY | getattr(os, "O_NONBLOCK", 0))
         os.set_blocking(descriptor, True)
     elif sys.stdin is None:
         raise OSError(errno.EBADF, "it is closed")

@@ -4,6 +4,7 @@ import os
 import signal
 import sys
 from collections.abc import Callable, Iterator, Sequence
+from functools import cache
 from threading import Thread, active_count
 from typing import TypeVar
 
@@ -17,6 +18,18 @@ def cores() -> int:
         return len(os.sched_getaffinity(0))
     except AttributeError:  # not every system has it
         return os.cpu_count() or 1
+
+
+@cache
+def has_threads() -> bool:
+    """Return whether threads can be started; in a browser they cannot, and the caller does the work itself."""
+    thread = Thread()
+    try:
+        thread.start()
+    except RuntimeError:
+        return False
+    thread.join()
+    return True
 
 
 def may_fork() -> bool:

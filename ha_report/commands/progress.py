@@ -63,9 +63,15 @@ class CommandProgress:
 def progress_bar(*, quiet: bool = False, prints_steps: bool = False) -> Iterator[CommandProgress]:
     """Yield a progress tracker; on a terminal it is shown as a bar, which is erased at the end.
 
-    `prints_steps` applies where there is no terminal.
+    `prints_steps` applies where there is no terminal.  A program that runs a command, such as the page for browsers, can
+    pass its own tracker as click's `obj`.
     """
-    if quiet or not supports_escapes(errors=True) or threading.current_thread() is not threading.main_thread():
+    context = click.get_current_context(silent=True)
+    if context and (given := context.find_object(CommandProgress)):
+        yield given
+        return
+    has_timer = hasattr(signal, "setitimer") and threading.current_thread() is threading.main_thread()
+    if quiet or not supports_escapes(errors=True) or not has_timer:
         yield CommandProgress(prints_steps=prints_steps and not quiet)
         return
     progress = CommandProgress()

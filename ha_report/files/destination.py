@@ -2,8 +2,10 @@
 
 import errno
 import os
+import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp, mkstemp
 from typing import BinaryIO
@@ -57,7 +59,7 @@ def temporary_folder(prefix: str = "ha-report-") -> Iterator[Path]:
 
 def create_private_file(path: Path) -> BinaryIO:
     """Open a new file that only its owner may read."""
-    return os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL | os.O_NOFOLLOW, 0o600), "wb")
+    return open(path, "xb", opener=partial(os.open, mode=0o600))  # "x" is O_EXCL, which follows no link
 
 
 def write_private(path: Path, text: str | Iterable[str]) -> None:
@@ -101,7 +103,7 @@ def exchange(new: Path, old: Path) -> None:
     On OSError both are unchanged, unless the rollback of a non-atomic swap fails too; then `old` is left in a hidden
     sibling directory.
     """
-    if not _try_atomic_exchange(new, old):
+    if sys.platform != "linux" or not _try_atomic_exchange(new, old):
         exchange_in_steps(new, old)
 
 

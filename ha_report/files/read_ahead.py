@@ -12,6 +12,7 @@ from pathlib import Path
 from queue import Empty, Queue
 
 from ha_report.files.compression import MAGIC_BYTES, DecompressedStream, compression_of
+from ha_report.processes import has_threads
 
 _LARGE_BYTES = 1 << 20  # of the compressed file
 _STEP_BYTES = 1 << 17  # compressed bytes per read; each read waits for the GIL, and decoders ask for only 8 kB
@@ -76,11 +77,11 @@ def start_early(paths: Iterable[str]) -> None:
 
 
 def read_ahead(path: Path) -> ReadAhead | None:
-    """Return the contents of a large xz file, which the caller must close; None for any other file."""
+    """Return the contents of a large xz file, which the caller must close; None for other files, or without threads."""
     if path in _started_streams:
         return _started_streams.pop(path)
     with suppress(OSError):  # it is reported when the file is opened in the usual way
-        if path.stat().st_size >= _LARGE_BYTES:
+        if path.stat().st_size >= _LARGE_BYTES and has_threads():
             with path.open("rb") as file:
                 return ReadAhead(path) if compression_of(file.read(MAGIC_BYTES)) == "xz" else None
     return None

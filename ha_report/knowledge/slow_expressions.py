@@ -72,6 +72,9 @@ def _timer() -> Iterator[Callable[[], object]]:
     def give_up(_number: int, _frame: object) -> None:
         raise _SearchTimeout
 
+    if not hasattr(signal, "setitimer"):  # only POSIX can interrupt a search
+        yield lambda: None
+        return
     previous_handler = signal.signal(signal.SIGVTALRM, give_up)
     try:
         yield lambda: signal.setitimer(signal.ITIMER_VIRTUAL, _GIVE_UP_S)

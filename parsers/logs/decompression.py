@@ -4,6 +4,7 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
+from ha_report.processes import has_threads
 from parsers.logs.scan import BLOCK
 
 _READ_AHEAD_BLOCKS = 6  # blocks; with only one, the two threads wait for each other, and take a sixth longer
@@ -14,6 +15,9 @@ Readinto = Callable[[memoryview], int]  # fills a buffer and returns the byte co
 @contextmanager
 def blocks_ahead(fill: Readinto) -> Iterator[Readinto]:
     """Yield a read-ahead version of `fill`, for buffers of at least BLOCK bytes."""
+    if not has_threads():
+        yield fill
+        return
     from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - only for large logs
 
     with ThreadPoolExecutor(1) as thread:

@@ -49,7 +49,7 @@ class Prober:
         """Yield the offset and text of each following line that contains a time of day."""
         size, end = _FIRST_READ_BYTES, 0
         while size <= _MAX_READ_BYTES:
-            piece = os.pread(self._descriptor, size, offset)
+            piece = self._read(offset, size)
             end = end or (offset and piece.find(b"\n") + 1)
             while (clock := _TIME_OF_DAY.search(piece, end)) and (newline := piece.find(b"\n", clock.end())) >= 0:
                 begin, end = piece.rfind(b"\n", 0, clock.end()) + 1, newline + 1
@@ -59,8 +59,12 @@ class Prober:
     def last_before(self, end: int) -> LineTime | None:
         """Return the last time shortly before the byte `end`."""
         begin = max(end - _TAIL_BYTES, 0)
-        lines = os.pread(self._descriptor, end - begin, begin).split(b"\n")
+        lines = self._read(begin, end - begin).split(b"\n")
         return next(filter(None, map(self._time_in, reversed(lines))), None)
+
+    def _read(self, offset: int, size: int) -> bytes:
+        os.lseek(self._descriptor, offset, os.SEEK_SET)  # only POSIX has os.pread
+        return os.read(self._descriptor, size)
 
     def _time_in(self, raw: bytes) -> LineTime | None:
         header, second, fraction, _ = self._line_reader.split(without_terminal_codes(raw.decode("utf-8", "replace")))

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ha_report.incident.time_tolerances import AROUND_WINDOW, HOSTS_OUT_OF_ORDER, MAX_ZONE_OFFSET
+from ha_report.processes import has_threads
 from ha_report.times import SECOND, instant
 from parsers.logs.newlines import count_newlines
 from parsers.logs.time_probes import OffsetSearch, Prober
@@ -76,6 +77,8 @@ def find_section(path: Path, window: ReadWindow, collected_us: int) -> LogSectio
 
 def count_lines_before(path: Path, end: int, threads: int) -> int:
     """Return how many lines appear before the byte `end` of a file."""
+    if not has_threads():
+        return _count_newlines(path, 0, end)
     from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - only for large logs
 
     borders = [end * part // threads for part in range(threads + 1)]
