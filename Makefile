@@ -1,6 +1,10 @@
 # Everything that a developer or CI does, and the two commands of the README.  `make` alone lists it.
 
-PYTHON ?= python3
+# The default python3 of RHEL 8 and 9 and of SLES 15 is too old, but a newer one can be installed beside it.
+ifndef PYTHON
+PYTHON := $(shell for name in python3 python3.14 python3.13 python3.12 python3.11 python3.10; do \
+    $$name -c 'import sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null && echo $$name && exit; done; echo python3)
+endif
 VENV := .venv
 BIN := $(VENV)/bin
 PIP := $(BIN)/python -m pip install --quiet --disable-pip-version-check
@@ -22,7 +26,7 @@ PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 2),auto)
 
 .DEFAULT_GOAL := help
 .PHONY: help venv demo test pytest mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages truth bench locked lock audit clean \
-        wheelhouse pyz deb rpm
+        dist portable web wheelhouse pyz deb rpm
 
 help:
 	@echo 'make demo             report on a sample incident, into ha-report-demo/'
@@ -44,7 +48,10 @@ help:
 	@echo 'make venv             only set up .venv, with all tools; PYTHON=python3.10 for another version'
 	@echo 'make locked           the same with the very versions of requirements-dev.txt, proved by their hashes'
 	@echo 'make lock             write requirements-dev.txt anew'
-	@echo 'make pyz              dist/ha-report.pyz: one file that runs where there is no package registry'
+	@echo 'make portable         a tarball with its own Python, to unpack and run on Linux (needs micromamba)'
+	@echo 'make web              dist/ha-report.html: the program as one page, to drop a bundle on (needs npm)'
+	@echo 'make dist             the wheel, the tarball, the page and their checksums, in dist/'
+	@echo 'make pyz              dist/ha-report.pyz: one file for machines with the same version of Python'
 	@echo 'make wheelhouse       dist/wheelhouse/: all wheels, for pip install --no-index'
 	@echo 'make deb, make rpm    a package for the release of Debian, or of a distribution with RPM, that this machine runs'
 	@echo 'make audit            look for known vulnerabilities in them (needs pip-audit and the network)'
@@ -53,6 +60,7 @@ help:
 venv: $(TOOLS)
 
 $(EMPTY):
+	@$(PYTHON) -B -c 'import ha_report'  # says so if this Python is too old
 	@echo 'Setting up $(VENV) with Python $(VERSION) ...'
 	@$(PYTHON) -m venv --clear $(VENV)
 	@touch $@
@@ -93,7 +101,7 @@ $(ESLINT)/.installed: $(wildcard tools/eslint/*) $(EMPTY)
 	@touch $@
 
 lint-scripts: $(ESLINT)/.installed
-	$(ESLINT)/node_modules/.bin/eslint --config $(ESLINT)/eslint.config.mjs --max-warnings 0 reports/templates/scripts
+	$(ESLINT)/node_modules/.bin/eslint --config $(ESLINT)/eslint.config.mjs --max-warnings 0 reports/templates/scripts installers/web
 
 format: $(TOOLS)
 	$(BIN)/ruff check --fix .
@@ -148,6 +156,15 @@ lock: $(TOOLS)
 	@echo '# All that development and CI use, with hashes, for Python 3.10 to 3.14.  Made anew by `make lock`.' >requirements-dev.txt
 	$(BIN)/uv pip compile --universal --python-version 3.10 --extra dev --generate-hashes --no-emit-index-url --no-annotate \
 	    --no-header --quiet pyproject.toml >>requirements-dev.txt
+
+dist: $(TOOLS)
+	@$(BIN)/python -m installers.build wheel portable web --checksums
+
+portable: $(TOOLS)
+	@$(BIN)/python -m installers.build $@
+
+web: $(TOOLS)
+	@$(BIN)/python -m installers.build $@
 
 wheelhouse: $(TOOLS)
 	@$(BIN)/python -m installers.build $@

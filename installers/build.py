@@ -1,6 +1,6 @@
 """Builds what installs ha-report without a package registry.
 
-    python -m installers.build wheelhouse pyz deb rpm [--into dist]
+    python -m installers.build wheel portable web wheelhouse pyz deb rpm [--checksums] [--into dist]
 
 What several of them need is made once.
 """
@@ -8,6 +8,7 @@ What several of them need is made once.
 from __future__ import annotations
 
 import argparse
+import hashlib
 import shutil
 import subprocess
 import sys
@@ -15,17 +16,28 @@ from functools import cached_property
 from importlib.metadata import distributions
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from zipfile import ZIP_DEFLATED, ZipFile
 
 from installers import system_package
+from installers.portable.tarball import build_tarball
+from installers.programs import ROOT, run
+from installers.web.page import build_page
 
-ROOT = Path(__file__).resolve().parents[1]
 SYSTEM_PYTHON = "/usr/bin/python3"  # that a Debian or RPM package is for
 # No command needs them, only `ha_report.load`; they are four fifths of the size.
 FOR_NOTEBOOKS = {"numpy", "pandas", "pytz"}
-# Runs once all is unpacked, before the program.  Compiled packages are for one version of Python.
-PREAMBLE = """import sys
-if sys.version_info[:2] != ({version}):
-    sys.exit("ha-report.pyz needs Python {name}. Run it by: python{name} " + sys.argv[0])
+# Compiled packages are for one version of Python.  This runs before shiv's own code, which old versions cannot read.
+VERSION_CHECK = """import sys
+found = "%d.%d" % sys.version_info[:2]
+if found != "{version}":
+    sys.exit(
+        "This ha-report.pyz needs Python {version}, and this is %s: run it with python{version}, "
+        "or use the portable tarball, which has its own Python." % found
+    )
+"""
+# Without its own version, any python3 starts the file, so that the check above can say what is missing.
+PYZ_LAUNCHER = """#!/bin/sh
+exec "$(command -v python{version} || echo python3)" "$0" "$@"
 """
 
 
@@ -37,18 +49,35 @@ class Builder:
         self.scratch = scratch
 
     @cached_property
-    def wheel(self) -> Path:
+    def built_wheel(self) -> Path:
         """The wheel of ha-report."""
         folder = self.scratch / "wheel"
         run(sys.executable, "-m", "build", "--wheel", "--no-isolation", "--outdir", folder, ROOT)
         [wheel] = folder.iterdir()
         return wheel
 
+    @property
+    def version(self) -> str:
+        """The version of ha-report."""
+        return self.built_wheel.name.split("-")[1]
+
+    def wheel(self) -> Path:
+        """Build the wheel."""
+        return Path(shutil.copy(self.built_wheel, self.dist))
+
+    def portable(self) -> Path:
+        """Build the tarball that has its own Python."""
+        return build_tarball(self.built_wheel, self.version, self.scratch / "portable", self.dist)
+
+    def web(self) -> Path:
+        """Build the page that runs the program in a browser."""
+        return build_page(self.built_wheel, self.version, self.scratch / "web", self.dist)
+
     def wheels(self, python: str) -> Path:
         """Return a folder with all wheels that an interpreter needs."""
         folder = self.scratch / f"wheels-{version_of(python)}"
         if not folder.exists():
-            pip(python, "download", "--only-binary", ":all:", "--dest", folder, f"{self.wheel}[fast]")
+            pip(python, "download", "--only-binary", ":all:", "--dest", folder, f"{self.built_wheel}[fast]")
         return folder
 
     def site(self, python: str, name: str, without: set[str]) -> Path:
@@ -56,7 +85,7 @@ class Builder:
         installed = self.scratch / f"installed-{version_of(python)}"
         if not installed.exists():
             offline = ("--no-index", "--find-links", self.wheels(python))
-            pip(python, "install", "--no-compile", *offline, "--target", installed, f"{self.wheel}[fast]")
+            pip(python, "install", "--no-compile", *offline, "--target", installed, f"{self.built_wheel}[fast]")
             remove_packages(installed, FOR_NOTEBOOKS)
         folder = Path(shutil.copytree(installed, self.scratch / name))
         remove_packages(folder, without)
@@ -67,17 +96,22 @@ class Builder:
         return Path(shutil.copytree(self.wheels(sys.executable), self.dist / "wheelhouse", dirs_exist_ok=True))
 
     def pyz(self) -> Path:
-        """Build the single file, which needs nothing but Python."""
-        name = version_of(sys.executable)
-        preamble = self.scratch / "preamble.py"
-        preamble.write_text(PREAMBLE.format(version=name.replace(".", ", "), name=name))
-        product = self.dist / "ha-report.pyz"
+        """Build the single file, which needs the version of Python that builds it."""
+        version = version_of(sys.executable)
+        unchecked, product = self.scratch / "shiv.pyz", self.dist / "ha-report.pyz"
         site = self.site(sys.executable, "pyz", without=set())
         run(
             sys.executable, "-m", "shiv.cli", "--site-packages", site, "--entry-point", "ha_report.__main__:main",
-            "--preamble", preamble, "--python", f"/usr/bin/env python{name}", "--compressed", "--reproducible",
-            "--output-file", product,
+            "--uncompressed", "--reproducible", "--output-file", unchecked,
         )  # fmt: skip
+        product.write_text(PYZ_LAUNCHER.format(version=version))
+        with ZipFile(unchecked) as source, ZipFile(product, "a") as archive:
+            for member in source.infolist():
+                content = source.read(member)
+                if member.filename == "__main__.py":
+                    content = VERSION_CHECK.format(version=version).encode() + content
+                archive.writestr(member, content, ZIP_DEFLATED)
+        product.chmod(0o755)
         return product
 
     def deb(self) -> Path:
@@ -91,7 +125,7 @@ class Builder:
     @cached_property
     def package(self) -> system_package.Package:
         """What the packages of both kinds say of themselves."""
-        return system_package.Package(self.wheel.name.split("-")[1], version_of(SYSTEM_PYTHON))
+        return system_package.Package(self.version, version_of(SYSTEM_PYTHON))
 
     @cached_property
     def tree(self) -> Path:
@@ -122,26 +156,29 @@ def pip(python: str, *arguments: object) -> None:
     run(sys.executable, "-m", "pip", "--python", python, "--quiet", "--disable-pip-version-check", *arguments)
 
 
-def run(*command: object) -> None:
-    """Run a command; what it prints is shown only if it fails."""
-    done = subprocess.run(
-        list(map(str, command)), check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
-    )
-    if done.returncode:
-        sys.exit(f"{done.stdout}\n{command[0]} ended with exit status {done.returncode}.")
+def write_checksums(products: list[Path], dist: Path) -> Path:
+    """Write the checksums of the products' files, as `sha256sum --check` reads them."""
+    files = sorted(path for product in products for path in (product, *product.glob("*")) if path.is_file())
+    lines = [f"{hashlib.sha256(file.read_bytes()).hexdigest()}  {file.relative_to(dist)}\n" for file in files]
+    checksums = dist / "SHA256SUMS"
+    checksums.write_text("".join(lines))
+    return checksums
 
 
 def main() -> None:
     """Build what the command line names."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("products", nargs="+", choices=["wheelhouse", "pyz", "deb", "rpm"])
+    parser.add_argument("products", nargs="+", choices=["wheel", "portable", "web", "wheelhouse", "pyz", "deb", "rpm"])
+    parser.add_argument("--checksums", action="store_true", help="also write SHA256SUMS")
     parser.add_argument("--into", type=Path, default=ROOT / "dist", metavar="FOLDER")
     arguments = parser.parse_args()
     arguments.into.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(prefix="ha-report-build-") as scratch:
         builder = Builder(arguments.into.resolve(), Path(scratch))
-        for product in arguments.products:
-            print(getattr(builder, product)())
+        products = [getattr(builder, product)() for product in arguments.products]
+    if arguments.checksums:
+        products.append(write_checksums(products, builder.dist))
+    print(*products, sep="\n")
 
 
 if __name__ == "__main__":

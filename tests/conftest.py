@@ -5,6 +5,7 @@ A suite whose parts are missing is left out, and the last lines of a run say so.
 unless all that it lacks is outside data.
 """
 
+import fcntl
 import gc
 import os
 import shutil
@@ -162,6 +163,25 @@ def sources(tmp_path_factory):
 
 
 @pytest.fixture(scope="session")
+def downloads(sources, tmp_path_factory, request):
+    """A folder with what `make dist` builds; all processes of a run share one build."""
+    if given := request.config.getoption("downloads"):
+        return given.resolve()
+    if reason := programs_missing("micromamba", "npm", "strip"):
+        pytest.skip(f"the tarball and the page for browsers; see docs/reference/downloads.md ({reason})")
+    shared = tmp_path_factory.getbasetemp()
+    if hasattr(request.config, "workerinput"):
+        shared = shared.parent
+    folder = shared / "downloads"
+    with (shared / "downloads.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not (folder / "SHA256SUMS").exists():
+            build = [sys.executable, "-m", "installers.build", "wheel", "portable", "web", "--checksums"]
+            subprocess.run([*build, "--into", folder], cwd=sources, check=True)
+    return folder
+
+
+@pytest.fixture(scope="session")
 def scheduler_cases():
     """The test data of Pacemaker's scheduler: CIBs, and the scores and actions that it computes for them."""
     return SHARED / "scheduler" / "cases.tar.xz"
@@ -224,6 +244,9 @@ def case(request, latest_case):
 
 
 def pytest_addoption(parser):
+    parser.addoption(
+        "--downloads", type=Path, help="test what `make dist` wrote to this folder, instead of building it"
+    )
     parser.addoption("--invariant", action="append", help="let test_invariants.py check only this one; may be repeated")
     parser.addoption(
         "--complete", action="store_true", help="a test that is left out is a failure, but for outside data"

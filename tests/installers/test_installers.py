@@ -77,7 +77,13 @@ def test_the_single_file_says_which_python_it_needs(products, clean):
         [PYTHON / "python3", "-c", other.format(program)], check=False, capture_output=True, text=True, env=clean
     )
     assert done.returncode == 1
-    assert f"needs Python {sys.version_info[0]}.{sys.version_info[1]}" in done.stderr
+    assert f"needs Python {sys.version_info[0]}.{sys.version_info[1]}, and this is 3.99" in done.stderr
+    assert "portable tarball" in done.stderr
+
+
+def test_the_single_file_starts_with_python3_where_no_command_names_the_version(products, clean, tmp_path):
+    (tmp_path / "python3").symlink_to(PYTHON / "python3")
+    assert "ha-report" in run(products / "ha-report.pyz", "--version", environment=clean | {"PATH": str(tmp_path)})
 
 
 def test_the_wheel_installs_from_the_wheelhouse_without_a_registry(products, clean, tmp_path):

@@ -11,4 +11,6 @@ export default [
   },
   // This one makes the object.
   { files: ["**/page_data.js"], languageOptions: { globals: { haReport: "off" } } },
+  { files: ["**/worker.mjs"], languageOptions: { sourceType: "module", globals: globals.worker } },
+  { files: ["**/precompile.mjs"], languageOptions: { sourceType: "module", globals: globals.node } },
 ];

@@ -1,0 +1,32 @@
+// Shows a report in a frame, where it works as it does from a file.
+"use strict";
+
+haReport.save = (blob, name) => {
+  const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(blob), download: name });
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+};
+
+// Returns the frame's document. `files` are those that lie beside the report when it is in a folder.
+haReport.showInFrame = (container, html, files) => {
+  const frame = document.createElement("iframe");
+  container.replaceChildren(frame);
+  // A written document takes the address of this page. With a blob or srcdoc, links to anchors would fail.
+  const report = frame.contentDocument;
+  report.open();
+  report.write(html);
+  report.close();
+  frame.title = report.title;
+
+  report.addEventListener("click", (event) => {
+    const link = event.target.closest("a[href]");
+    const address = link?.getAttribute("href");
+    if (files.has(address)) {
+      event.preventDefault();
+      haReport.save(files.get(address), address);
+    } else if (address?.startsWith("https://")) {
+      link.target = "_blank"; // the policy lets the frame load nothing
+    }
+  });
+  return report;
+};
