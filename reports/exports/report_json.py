@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from reports.content.report_data import Report, StoryStep
 
 SCHEMA = "ha-report/1"  # report.json begins with it
+_BROADER_ASPECTS = {"meaning": "impact"}  # the list of aspects is closed, so finer ones are only in "kind"
 
 
 def render(report: Report) -> str:
@@ -278,7 +279,8 @@ def finding_entry(finding: Finding) -> dict[str, Any]:
 def part_entry(part: Part) -> dict[str, Any]:
     """Return a part of a finding's explanation."""
     return {
-        "aspect": part.aspect.value,
+        "aspect": _BROADER_ASPECTS.get(part.aspect.value, part.aspect.value),
+        "kind": part.aspect.value,
         "text": part.sentence,
         "speaker": part.speaker,
         "words": part.words,
