@@ -1,7 +1,7 @@
 """Determines the year and time zone of each file, and adds notes about guesses and corrections."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta, tzinfo
 from functools import cache
@@ -52,11 +52,9 @@ class DatedFile:
 class BundleDates:
     """Dates all files.  The zone comes from the user, else from the file, its node or the bundle, else it is `local_zone`."""
 
-    def __init__(
-        self, files: Sequence[BundleFile], user_zone: tzinfo | None, local_zone: tzinfo, aliases: Mapping[str, str]
-    ) -> None:
+    def __init__(self, files: Sequence[BundleFile], user_zone: tzinfo | None, local_zone: tzinfo) -> None:
         self.files = [DatedFile(file, user_zone or local_zone) for file in files]
-        self._user_zone, self._local_zone, self._aliases = user_zone, local_zone, aliases
+        self._user_zone, self._local_zone = user_zone, local_zone
         self._logs = [dated for dated in self.files if dated.file.log is not None]
         self._clues_by_node: dict[str | None, DateClues] = defaultdict(DateClues)
         self._bundle_clues = DateClues()
@@ -98,8 +96,8 @@ class BundleDates:
                 date = add_years(latest_us, dated.quoted_year.years) + _LOG_OVERHANG
                 (file.clues.dates if dated.quoted_year.is_exact else self._guessed_dates).append(date)
             for clues in (self._clues_by_node[file.input.node], self._bundle_clues):
-                clues.add(file.clues.dates, [] if file.has_viewer_times else file.clues.offsets)
-        if not self._bundle_clues.offsets:  # the zone of a viewer may be that of the nodes
+                clues.add(file.clues.dates, file.clues.offsets if file.shows_zone_of_node else [])
+        if not self._bundle_clues.offsets:  # the zone of a viewer or a service may be that of the nodes
             self._bundle_clues.add([], chain.from_iterable(dated.file.clues.offsets for dated in self.files))
 
     def _clues_for(self, dated: DatedFile) -> tuple[DateClues, ...]:
@@ -117,7 +115,7 @@ class BundleDates:
         assert file.log is not None  # noqa: S101 - only logs come here
         years = year_shift_of(file.log, dated.quoted_year, self.collected_us(dated))
         dating = DatingParameters(dated.zone, years, self._shifts, file.found.path, file.has_viewer_times)
-        dated.log = DatedLog(file.log, file.input.node, dating, self._aliases)
+        dated.log = DatedLog(file.log, file.input.node, dating, file.aliases)
         return dated.log
 
     def _make_events(self) -> None:
@@ -164,7 +162,10 @@ class BundleDates:
     def _align_nodes(self) -> list[str]:
         """Shift the times of nodes with an unknown zone if they differ from their peers' by a zone offset."""
         hosts = {
-            self._aliases.get(host, host) for dated in self._logs if dated.file.log for host in dated.file.log.hosts
+            dated.file.aliases.get(host, host)
+            for dated in self._logs
+            if dated.file.log
+            for host in dated.file.log.hosts
         }
         hosts |= {dated.file.input.node for dated in self._logs if dated.file.input.node}
         nodes_without_zone = hosts - self._nodes_with_zone()

@@ -1,7 +1,7 @@
 """Recognises the files of a bundle, and decides how to read each one."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from pathlib import Path
@@ -66,6 +66,7 @@ class BundleFile:
     has_snapshot: bool = False  # it contains crm_mon text, or is an XML document with a snapshot
     clues: DateClues = field(default_factory=DateClues)
     layout_node: str | None = None  # its node according to the bundle's layout
+    aliases: Mapping[str, str] = field(default_factory=dict)  # the cluster's names for the hosts of its lines
     restored: RestoredText | None = None  # its text, if the file is not plain text
     looks_wrapped: bool = False  # its lines seem to be broken, and could not be joined
     is_journal: bool = False  # it is a binary journal, and its text is journalctl's
@@ -89,6 +90,17 @@ class BundleFile:
     def has_viewer_times(self) -> bool:
         """Whether the times of its lines are in the zone of a log viewer, or in the journal's UTC."""
         return self.restored is not None and (self.restored.export.has_viewer_times or bool(self.journal_form))
+
+    @property
+    def shows_zone_of_node(self) -> bool:
+        """Whether any zone in it is that of its node; a service's own log is often in UTC, whatever the node's zone."""
+        is_in_utc = self.log is not None and self.log.clock.offsets == [0]
+        return not self.has_viewer_times and not (is_in_utc and self.input.format in (None, "dated"))
+
+    @property
+    def is_gathered(self) -> bool:
+        """Whether it is in a bundle or a node's folder, as opposed to an excerpt that a person selected."""
+        return bool(self.found.bundles) or self.input.node in self.found.folders
 
     @property
     def journal_form(self) -> str | None:

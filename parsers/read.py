@@ -4,7 +4,7 @@ Logs are read first, since they show the zone and the nodes' names, which the ot
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import timedelta, tzinfo
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -31,7 +31,7 @@ from parsers.logs import event_limit
 from parsers.logs.convert_to_utc import DatedLog, LogCalendar, clues_of
 from parsers.logs.line_counts import LineCounter
 from parsers.logs.line_headers import fields_of
-from parsers.logs.node_names import file_node, node_aliases
+from parsers.logs.node_names import file_node, localhost_aliases, node_aliases
 from parsers.logs.parallel import Log, OnRead, Sift, ignore_progress, read_logs
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.rotated_logs import LogHead, logs_outside, remove_overlap, remove_quoted
@@ -98,9 +98,8 @@ def read(
             file.found.name: file.restored.lines for file in files if file.restored and file.restored.lines.is_needed
         },
     )
-    aliases = node_aliases(logs)
-    _set_nodes(files, aliases)
-    dates = BundleDates(files, zone, local, aliases)
+    _set_nodes(files)
+    dates = BundleDates(files, zone, local)
     dates.date(readings, lambda file: _read_logs([file], _WHOLE_LOG, options))
     quoted = remove_quoted(
         [dated.events for dated in dates.files if dated.file.found.kind == OUTPUT],
@@ -110,7 +109,7 @@ def read(
         duplicates = remove_overlap([dated.events for dated in rotated]) if len(rotated) > 1 else set()
         for dated in rotated:
             _add_content(dated, duplicates | quoted, dates.collected_us(dated), readings)
-            _add_sudo_commands(dated, dates.collected_us(dated), aliases, readings)
+            _add_sudo_commands(dated, dates.collected_us(dated), readings)
             add_original_size(dated.file)
     _date_facts(files, readings)
     _assign_facts_to_nodes(files, readings)
@@ -174,12 +173,15 @@ def _section_to_read(file: BundleFile, window: ReadWindow) -> LogSection | None:
         return None
 
 
-def _set_nodes(files: Iterable[BundleFile], aliases: Mapping[str, str]) -> None:
+def _set_nodes(files: Sequence[BundleFile]) -> None:
     """Set the node of each file, by the name that the cluster uses."""
     known_nodes = _known_nodes(files)
+    aliases = node_aliases(file.log for file in files if file.log is not None)
+    localhosts = localhost_aliases({file.found.name: file.log for file in files if file.log is not None})
     for file in files:
+        file.aliases = aliases | localhosts.get(file.found.name, {})
         node = file_node(file.found.folders, file.log, known_nodes) or file.layout_node or file.host_folder
-        file.input.node = aliases.get(node or "", node)
+        file.input.node = file.aliases.get(node or "", node)
 
 
 def _known_nodes(files: Iterable[BundleFile]) -> Counter[str]:
@@ -214,7 +216,7 @@ def _add_content(dated: DatedFile, duplicates: set[Source], collected_us: int, r
         readings.records += [record for record in dated.log.records() if record.source not in duplicates]
         file.input.events -= len(file.log.times) - len(dated.events)
         _add_log(file, file.log, dated.log, dated.events, readings)
-    if file.found.bundles or file.input.node in file.found.folders:
+    if file.is_gathered:
         readings.gathered.add(file.found.name)
     _add_document(file, dated.document_zone, collected_us, readings)
     local = instant(file.input.last_time_us or file.modified_us()).astimezone(dated.zone)
@@ -226,14 +228,14 @@ def _add_log(file: BundleFile, log: ParsedLog, dated_log: DatedLog, events: list
         readings.foreign.add(file.found.name)
     readings.programs |= log.programs
     file.input.gaps_us = dated_log.gaps(events)
-    file.input.first_time_us, file.input.last_time_us = dated_log.span()
+    file.input.first_time_us, file.input.last_time_us = dated_log.span(is_excerpt=not file.is_gathered)
     if log.line_offsets.checkpoints and log.first is not None and not file.has_snapshot:
         readings.counters[file.found.name] = _line_counter(file.found.path, log, dated_log.calendar).lines_before
 
 
-def _add_sudo_commands(dated: DatedFile, collected_us: int, aliases: Mapping[str, str], readings: Readings) -> None:
+def _add_sudo_commands(dated: DatedFile, collected_us: int, readings: Readings) -> None:
     """Add the commands in a log as facts of the hosts that ran them."""
-    entry, log = dated.file.input, dated.file.log
+    entry, log, aliases = dated.file.input, dated.file.log, dated.file.aliases
     if log is None or dated.log is None or not log.sudo_lines:
         return
     last_us = log.last and not log.last.dated and dated.log.with_year(log.last.time_us)

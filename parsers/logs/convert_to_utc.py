@@ -19,6 +19,7 @@ from ha_report.times import SECOND
 from parsers.logs.daylight_saving import naive_line_times, resolve_repeated_hour
 from parsers.logs.parsed_log import ParsedLog
 from parsers.logs.timestamps_and_year_rollover import (
+    DAY,
     QUARTER_S,
     CachedZone,
     LineTime,
@@ -30,6 +31,7 @@ from parsers.logs.timestamps_and_year_rollover import (
 
 _QUARTER_US = QUARTER_S * SECOND
 _MAX_LAG_S = 150  # seconds between a failure and the line that gives its time
+_MAX_DISORDER_US = 30 * DAY  # a line that is farther from both ends of its file probably has a wrong date
 _GAP_FACTOR = 20  # a gap is notable if it is this many times as long as the usual one of the file
 _MAX_UTC_OFFSET_S = 15 * 3600  # no zone is farther from UTC
 
@@ -289,9 +291,16 @@ class DatedLog:
         """Return the cluster's name for the host of a line; the file's node where the line names no host."""
         return self._node if host is None else self._aliases.get(host, host)
 
-    def span(self) -> tuple[int | None, int | None]:
-        """Return the earlier and the later of the file's first and last time: its parts may be out of order."""
+    def span(self, *, is_excerpt: bool = False) -> tuple[int | None, int | None]:
+        """Return the earlier and the later of the file's first and last time: its parts may be out of order.
+
+        People paste excerpts in any order, so there the lines in between count too.
+        """
         edges = self._to_instants([edge for edge in (self._log.first, self._log.last) if edge])
+        if is_excerpt and edges:
+            times = filter(None, (*self._to_instants(self._log.samples), *self._instants))
+            earliest_us, latest_us = min(edges) - _MAX_DISORDER_US, max(edges) + _MAX_DISORDER_US
+            edges += [time_us for time_us in times if earliest_us <= time_us <= latest_us]
         if self._repeated_hour_shifts:
             edges += filter(None, (self._instants[index] for index in self._repeated_hour_shifts))
         return min(edges, default=None), max(edges, default=None)

@@ -71,7 +71,7 @@ _LEVEL = r"(?P<level>(?i:emerg|alert|crit|error|err|warning|warn|notice|info|deb
 # As in "crmd[129]:  notice: text", "crmd: [129]: info: text", "IPaddr2(vip)[3495]: ERROR: text" or "corosync[1]:   [TOTEM ] text".
 _TAG = (
     # Some versions of Python name a fence agent "/fence_azure_arm" in syslog.
-    r"(?:/(?=fence_))?(?P<program>[^\s\[\]():]+)(?:\((?P<instance>[^()\s]+)\))?(?:\[(?P<pid>\w*)\])?:"
+    r"(?:/(?=fence_))?(?P<program>[^\s\[\]():]+)(?:\((?P<instance>[^()\s]+)\))?(?:\[(?P<pid>\w*)\])?:,?"
     r"(?:\s*\[\d*\]:)?(?:\s*<\d+>)?(?:\s*" + _LEVEL + r"\s*:)?(?P<message>.*)"
 )
 
@@ -189,6 +189,13 @@ FORMATS = (
         example="2026-11-23T02:07:12.604217+08:00 node01 pacemaker-controld[912]:  notice: Peer node02 was terminated",
     ),
     LineFormat(
+        name="syslog-iso",  # a template with commas between priority, facility, host, tag and message
+        marker=":, ",
+        stamp=_ISO,
+        after=rf"{_ZONE}, (?:[a-z0-9.]{{1,16}}, ){{0,2}}(?P<host>[^\s:,]+), {_TAG}",
+        example="2026-11-23T02:07:12.604217+08:00, notice, daemon, node01, pacemaker-controld[912]:,  notice: Quorum lost",
+    ),
+    LineFormat(
         name="journal-short-full",
         before=r"[^\W\d_]{1,4}\.? ",  # the day of the week, in the user's locale
         stamp=_ISO,
@@ -252,7 +259,7 @@ FORMATS = (
     LineFormat(
         name="dated",
         stamp=_ISO,
-        after=r"\S* (?P<message>.*)",
+        after=r"(?=(?: ?(?P<zone>Z|UTC|[+-]\d\d:?\d\d)[\s,;:|\]])?)\S* (?P<message>.*)",
         example="2026-11-23T02:59:03+01:00 node02 last message repeated 2 times",
     ),
 )

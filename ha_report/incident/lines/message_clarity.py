@@ -36,7 +36,7 @@ _PATTERNS_BY_CLARITY = {
         r"|(?:older|newer) than|can(?:no|')t locate|is required|is not empty|exists,? but|\bbad (?:file )?format|outdated|verification failed|certificate|no module named"
     ),
     Clarity.EVENT: lazy_compile(
-        r"timed?[ -]?out|i/o error|\bh[au]ng\b|stuck|\bblocked\b|unexpected|disconnected|is down\b|link down|offline|degraded|\bdisabled (?:since|due)|crash|segfault|killed"
+        r"timed?[ -]?out|i/o error|\bh[au]ng\b|stuck|\bblocked\b|unexpected|disconnected|is down\b|link down|offline|degraded|\bdisabled (?:since|due)|crash(?!kernel=)|segfault|killed"
         r"|\babort|panic|\bbug:|limit (?:\w+ )?reached|interrupt|traceback \(most recent"
     ),
     Clarity.TROUBLE: lazy_compile(
