@@ -116,7 +116,7 @@ def absences_of(incident: Incident, node: str) -> list[Absence]:
     boots = _split_by_absence(end_times, boots_by_node(incident).get(node, []), lambda item: item.time_us)
     node_absences = []
     for number, run in enumerate(runs):
-        ends = tuple(boot_ends(incident)[boot] for boot in boots[number])
+        ends = tuple(boot_ends(incident)[boot] for boot in boots[number] if boot.time_us >= run.joined_us)
         draft = Absence(node, Onset.UNKNOWN, Bounds(), None, Bounds(), run.periods, boots=ends)
         current = (
             departure

@@ -21,18 +21,24 @@ class AwayPeriods(NamedTuple):
     before: NodePeriod | None
     periods: tuple[NodePeriod, ...]
     after: NodePeriod | None
+    joined_us: int  # when it had last become a member; 0 if that is not known
 
 
 def away_periods(incident: Incident, node: str) -> Iterator[AwayPeriods]:
     """Yield each sequence of periods in which the node was not a member, from the first that proves its absence."""
     periods = history_of(incident).nodes.get(node, ())
     indexes = range(len(periods))
+    joined_us = 0
     for is_member, group in groupby(indexes, key=lambda index: _is_member(incident, periods[index])):
         run = list(group)
+        if is_member and periods[run[0]].is_exact:
+            joined_us = periods[run[0]].begin_us or joined_us
         first = None if is_member else next((index for index in run if _begins_absence(incident, periods, index)), None)
         if first is not None:
             after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
-            yield AwayPeriods(periods[first - 1] if first else None, tuple(periods[first : run[-1] + 1]), after)
+            yield AwayPeriods(
+                periods[first - 1] if first else None, tuple(periods[first : run[-1] + 1]), after, joined_us
+            )
 
 
 def _is_member(incident: Incident, period: NodePeriod) -> bool:

@@ -64,7 +64,7 @@ def without_pacemaker_since(incident: Incident, node: str) -> float:
 
 
 def _node_boots(incident: Incident, node: str) -> list[Boot]:
-    journal_boots = sorted(system_of(incident, node).boots, key=lambda row: row.first_us)
+    journal_boots = _listed_boots(incident, node)
     starts = sorted(_boot_reports(incident, node, journal_boots), key=lambda start: start.time_us)
     boots: list[Boot] = []
     for reports in in_runs(starts, _is_same_boot):
@@ -79,6 +79,20 @@ def _node_boots(incident: Incident, node: str) -> list[Boot]:
             boots[-1] = boots[-1]._replace(until_us=boot.last_us or 0)
         boots.append(boot._replace(until_us=_last_seen_up_us(incident, node)))
     return boots
+
+
+def _listed_boots(incident: Incident, node: str) -> list[ListedBoot]:
+    """Return the boots in the lists of the journal and of wtmp, each once."""
+    boots: list[ListedBoot] = []
+    for row in sorted(system_of(incident, node).boots, key=lambda row: (row.first_us, row.last_us is None)):
+        if not boots or not _is_listed_again(boots[-1], row):
+            boots.append(row)
+    return boots
+
+
+def _is_listed_again(earlier: ListedBoot, row: ListedBoot) -> bool:
+    is_within = row.last_us is None and earlier.last_us is not None and row.first_us < earlier.last_us
+    return is_within or row.first_us == earlier.first_us
 
 
 def _boot_reports(incident: Incident, node: str, journal_boots: list[ListedBoot]) -> Iterator[Boot]:
