@@ -23,15 +23,17 @@ from ha_report.incident.history.log_times import CONTROLLER_EVENTS, LogTimes
 from ha_report.incident.history.model import AWAY_STATES, Membership, NodePeriod
 from ha_report.incident.history.statuses import ClusterStatus, statuses
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import ACTIVE_NODE_STATES, SCHEDULER_INPUT, Event, Source
+from ha_report.incident.model.core import ACTIVE_NODE_STATES, SCHEDULER_INPUT, Event, OcfRc, Source
 from ha_report.incident.nodes.boots import Boot, boots_by_node, without_pacemaker_since
 from ha_report.incident.nodes.daemon_deaths import corosync_deaths
+from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.fencing import Fencing, fencings, fencings_while_away
 from ha_report.incident.nodes.membership_changes import LOST_STATES
 from ha_report.incident.nodes.node_views import separate_memberships
 from ha_report.incident.nodes.partitions import departures_of_absent, partitions
 from ha_report.incident.nodes.remote_nodes import remote_nodes
 from ha_report.incident.time_tolerances import (
+    CLOCK_SKEW,
     FENCING_PENDING,
     LOGGING_AFTER_STOP,
     LONGEST_TOKEN,
@@ -269,6 +271,19 @@ def _from_peer_logs(incident: Incident) -> Iterator[_Sighting]:
         )
         if departure.back_us is not None and (departure.node, departure.back_us) not in gone_again:
             yield _Sighting(departure.back_us, _REJOINED, departure.back_us, departure.node, Membership.ONLINE, None)
+        elif result := _result_after_loss(incident, departure):
+            yield _sighting_from(result, departure.node, Membership.ONLINE, _MEMBER_LIST, result.time_us)
+
+
+def _result_after_loss(incident: Incident, departure: Departure) -> Event | None:
+    """Return a later success on a lost remote node: one side of a split can lose it while the other stays connected."""
+    if departure.kind != "lost" or departure.back_us or departure.node not in remote_nodes(incident):
+        return None
+    reporters = {report.writer for report in departure.reports}
+    results = logged_about(
+        incident, departure.node, departure.time_us + CLOCK_SKEW, END_OF_TIME - 1, "operation-result"
+    )
+    return next((result for result in results if result.rc == OcfRc.OK and result.writer not in reporters), None)
 
 
 def _from_fencing(incident: Incident, times: LogTimes) -> Iterator[_Sighting]:
