@@ -95,7 +95,7 @@ class BundleFile:
     def shows_zone_of_node(self) -> bool:
         """Whether any zone in it is that of its node; a service's own log is often in UTC, whatever the node's zone."""
         is_in_utc = self.log is not None and self.log.clock.offsets == [0]
-        return not self.has_viewer_times and not (is_in_utc and self.input.format in (None, "dated"))
+        return not self.has_viewer_times and not (is_in_utc and self.input.format in (None, "dated", "date"))
 
     @property
     def is_gathered(self) -> bool:

@@ -181,7 +181,7 @@ def _set_nodes(files: Sequence[BundleFile]) -> None:
     for file in files:
         file.aliases = aliases | localhosts.get(file.found.name, {})
         node = file_node(file.found.folders, file.log, known_nodes) or file.layout_node or file.host_folder
-        file.input.node = file.aliases.get(node or "", node)
+        file.input.node = file.aliases.get(node or "localhost", node)
 
 
 def _known_nodes(files: Iterable[BundleFile]) -> Counter[str]:

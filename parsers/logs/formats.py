@@ -259,7 +259,7 @@ FORMATS = (
     LineFormat(
         name="dated",
         stamp=_ISO,
-        after=r"(?=(?: ?(?P<zone>Z|UTC|[+-]\d\d:?\d\d)[\s,;:|\]])?)\S* (?P<message>.*)",
+        after=r"(?: ?(?P<zone>(?<! )Z|[+-][01]\d:?(?:00|30|45))\b)?\S* (?P<message>.*)",
         example="2026-11-23T02:59:03+01:00 node02 last message repeated 2 times",
     ),
 )

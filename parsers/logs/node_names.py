@@ -43,7 +43,7 @@ def localhost_aliases(logs: Mapping[str, ParsedLog]) -> dict[str, dict[str, str]
     node that other such logs have results for: those in the same directory, if any.
     """
     results = {
-        name: _nodes_of_results(log) for name, log in logs.items() if not log.hosts.keys().isdisjoint(_LOCALHOST_NAMES)
+        name: _nodes_of_results(log) for name, log in logs.items() if {*log.hosts, log.edge_host} & {*_LOCALHOST_NAMES}
     }
     if not results:
         return {}

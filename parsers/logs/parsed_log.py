@@ -40,6 +40,7 @@ class ParsedLog:
     # In a later part of a file: indexes of the results whose request may appear in an earlier part.
     unrequested: list[int] | None = None
     hosts: Counter[str] = field(default_factory=Counter)  # the number of candidate lines by host
+    edge_host: str | None = None  # of its first or last line; a log may have no candidate line
     programs: set[str] = field(default_factory=set)  # cluster daemons that wrote lines
     formats: Counter[str] = field(default_factory=Counter)  # of the candidate lines
     first: LineTime | None = None  # first time of the file

@@ -125,6 +125,7 @@ class Sampler:
             if not self._edges_only:
                 self._log.note_program(header)
             if moment := self._log.clock.read_text(second, fraction, header.offset_s):
+                self._log.edge_host = self._log.edge_host or header.host
                 return moment
         return None
 

@@ -47,6 +47,7 @@ EXPECTED = (
     },
     {"host": "node01", "program": "pacemaker-controld", "level": "warning", "message": "Quorum lost"},
     {"host": "node01", "program": "pacemaker-controld", "level": "notice", "message": "Peer node02 was terminated"},
+    {"host": "node01", "program": "pacemaker-controld", "level": "notice", "message": "Quorum lost"},
     {"host": "node01", "program": "corosync", "level": None, "message": "[QUORUM] Members[1]: 1"},
     {"host": None, "program": None, "level": "error"},
     {"host": "node02", "program": "crmd", "level": "info", "message": "process_lrm_event: LRM operation r_ip_start_0"},

@@ -34,7 +34,7 @@ def result_on(node):
     ("header", "writer"),
     [
         ("+09:00, notice, daemon, oak, pacemaker-controld[7]:, ", "oak"),
-        ("+09:00|oak|daemon|", None),
+        ("+09:00 [oak] [daemon]", None),
         (" +0900 | oak |", None),
     ],
 )
