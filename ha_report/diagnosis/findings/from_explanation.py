@@ -13,6 +13,7 @@ from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLI
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.citations import cite
 from ha_report.incident.lines.message_clarity import Clarity
 from ha_report.incident.lines.message_form import is_mentioned, without_varying_numbers
 from ha_report.incident.model.core import Evidence, Source
@@ -230,8 +231,8 @@ def _quotations(
             known_words.append(line.words)
             yield quotation_part(incident, line_trouble, line, sentences.get(line))
             if line.hint and line_trouble is trouble:
-                yield Part(
-                    Aspect.SAID, Phrase("Its hint: {words}.", words=line.hint), (), _speaker(trouble, line), line.hint
+                yield quotation_part(
+                    incident, trouble, line._replace(words=line.hint), Phrase("Its hint: {words}.", words=line.hint)
                 )
 
 
@@ -249,7 +250,9 @@ def _messages_from_other_nodes(
 
 def quotation_part(incident: Incident, trouble: Trouble, line: ProgramMessage, sentence: str | None = None) -> Part:
     """Return the part that quotes a line of a trouble."""
-    proof = quotes(incident, [line.source])
+    words, proof = cite(incident, line.words, [line.source] if line.source else trouble.sources)
+    if words != line.words:
+        line, sentence = line._replace(words=words), None
     return Part(Aspect.SAID, sentence or _quotation_sentence(trouble, line), proof, _speaker(trouble, line), line.words)
 
 

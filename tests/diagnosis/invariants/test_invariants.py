@@ -11,6 +11,7 @@ from tests.diagnosis.invariants.healing import recovery_of
 from tests.diagnosis.invariants.names_and_wording import changed_by_names, changed_by_wording, new_names
 from tests.diagnosis.invariants.padding import PADDINGS
 from tests.diagnosis.invariants.present_tense import disagreeing_outputs, lasting_after_recovery
+from tests.diagnosis.invariants.quotations import misquotations
 from tests.diagnosis.invariants.redaction import LAB_BUNDLES, changed_by_redaction
 from tests.diagnosis.invariants.unrelated_lines import changed_by_padding
 from tests.support.all_cases import FIELD, LAB, OWN, each_case
@@ -41,6 +42,7 @@ class Invariant(NamedTuple):
 
 INVARIANTS = {
     "agree": Invariant(disagreeing_outputs),
+    "quotes": Invariant(misquotations),
     "wording": Invariant(changed_by_wording),
     "names": Invariant(changed_by_names),
     "redact": Invariant(changed_by_redaction, lambda case: case.name not in LAB and case.name not in LAB_BUNDLES),

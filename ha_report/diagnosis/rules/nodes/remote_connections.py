@@ -10,7 +10,9 @@ from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_fr
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.incident import Incident
+from ha_report.incident.lines.citations import cite
 from ha_report.incident.lines.message_form import bare_message
+from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
@@ -35,6 +37,9 @@ def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
         problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")
     ]
     words = bare_message(error_events[0].text if error_events else first.reason or "")
+    words, proof = cite(
+        incident, words, [Source(event.file, event.line) for event in error_events[:1]] or first.first.sources
+    )
     also_failed = Phrase(
         "The resources that ran there also count as failed: {resources}.", resources=listed(hosted_resources)
     )
@@ -48,7 +53,7 @@ def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
             " keys in /etc/pacemaker/authkey differ."
         ),
         parts=(
-            *([Part(Aspect.SAID, Phrase("The message: {words}.", words=words), words=words)] if words else ()),
+            *([Part(Aspect.SAID, Phrase("The message: {words}.", words=words), proof, words=words)] if words else ()),
             *([Part(Aspect.MEANING, also_failed)] if hosted_resources else ()),
         ),
         remedy=(

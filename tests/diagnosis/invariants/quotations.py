@@ -1,0 +1,29 @@
+"""What a report shows as a quotation stands in the lines that it cites."""
+
+import re
+
+from ha_report.incident.evidence.gather import with_evidence
+from ha_report.incident.model.core import Source
+
+
+def words_of(text):
+    return re.findall(r"[^\W_]+", re.sub(r"#0\d\d|\\+[nrt]|\x1b\[[\d;]*m", " ", text))
+
+
+def stands_in(quotation, text):
+    """Each clause is there word for word; a quotation joins lines with punctuation, and leaves out with "…"."""
+    clauses = re.split(r"…|[;:,] |\n|\*{6}\S*", quotation)
+    return all("".join(words_of(clause)) in "".join(words_of(text)) for clause in clauses)
+
+
+def misquotations(case):
+    for finding in with_evidence(case.incident, case.findings):
+        quotations = [(part.words, part.proof) for part in finding.parts if part.words]
+        quotations += [(line.text, [line]) for line in finding.evidence]
+        if finding.observed:
+            clues = (*finding.observed.said, *finding.observed.unusual)
+            quotations += [(clue.text, clue.proof) for clue in clues if clue.program]
+        for words, lines in quotations:
+            sources = sorted(Source(line.file, line.line) for line in lines)
+            if not stands_in(words, " ".join(case.incident.quotes.evidence(source).text for source in sources)):
+                yield f"{finding.rule}: {words!r} is not in {sources}"
