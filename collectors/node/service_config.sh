@@ -50,7 +50,11 @@ packaged_configurations() {
     failed_units | while read -r packaged_unit; do
         unit_needs "${packaged_unit%.service}" FragmentPath | cut -d = -f 2- | while read -r packaged_file; do
             [ -z "$packaged_file" ] || files_of_package "$packaged_file" </dev/null
-        done | matching '^/etc/' | without_system_settings | head -n 12
+        done | matching '^/etc/' | without_system_settings | while IFS= read -r packaged_path; do
+            # Many packages add a file to the directory of a web server.
+            case $packaged_path in /etc/apache2* | /etc/httpd* | /etc/nginx* | *-available* | */README*) continue ;; esac
+            printf '%s\n' "$packaged_path"
+        done | head -n 12
     done
 } 2>/dev/null
 
