@@ -25,7 +25,7 @@ QUICK := not long and not cluster and not browser
 PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 2),auto)
 
 .DEFAULT_GOAL := help
-.PHONY: help venv demo test pytest mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages truth bench locked lock audit clean \
+.PHONY: help venv demo test pytest mutants lint lint-scripts format knowledge docs translations screenshots findings system-packages truth accuracy bench locked lock audit clean \
         dist portable web wheelhouse pyz deb rpm
 
 help:
@@ -43,6 +43,7 @@ help:
 	@echo 'make screenshots      take the pictures of README and docs anew (needs chromium)'
 	@echo 'make system-packages  install what the tests of a real cluster and browser need (root, Debian)'
 	@echo 'make bench            measure how fast it is beside the last release; AGAINST=HEAD names another commit'
+	@echo 'make accuracy         count the causes that it names in the stored failures of real daemons'
 	@echo 'make truth SEEDS=1-20 record random events on real clusters, JOBS at a time, and judge the facts (root)'
 	@echo 'make mutants          put mistakes into functions, and say which of them the tests catch'
 	@echo 'make venv             only set up .venv, with all tools; PYTHON=python3.10 for another version'
@@ -142,6 +143,9 @@ mutants: $(TOOLS)
 truth: RUNS ?= build/truth
 truth: $(TOOLS)
 	$(BIN)/python -m tests.lab.truth record --judge --jobs $(or $(JOBS),4) $(RUNS) $(or $(SEEDS),1-12)
+
+accuracy: $(TOOLS)
+	$(BIN)/python -m benchmarks.census score $(ARGS)
 
 bench: $(TOOLS)
 	$(BIN)/python benchmarks/table.py $(or $(AGAINST),75c469a1) $(ARGS)

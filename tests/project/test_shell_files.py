@@ -46,7 +46,7 @@ def test_no_two_scripts_of_a_node_define_the_same_function():
 def as_case(path):
     """The many scenarios of the labs are left to a complete run."""
     name = path.relative_to(ROOT).as_posix()
-    is_scenario = name.startswith(("benchmarks/incidents/rounds/", "tests/lab/vm/"))
+    is_scenario = name.startswith(("tests/lab/rounds/", "tests/lab/vm/"))
     return pytest.param(path, id=name, marks=[pytest.mark.long] if is_scenario else [])
 
 

@@ -4,7 +4,7 @@ from functools import cache
 
 import pytest
 
-from benchmarks.incidents.score import report_on
+from tests.support.bundle_reports import report_on
 from tests.support.paths import ROOT
 
 BUNDLES = ROOT / "tests/data/units"

@@ -8,7 +8,7 @@ from functools import cache
 
 import pytest
 
-from benchmarks.incidents.score import report_on
+from tests.support.bundle_reports import report_on
 from tests.support.paths import ROOT
 
 MACHINES = ROOT / "tests/data/machines"

@@ -1,1 +1,0 @@
-"""Makes incidents with real services in the lab, and scores what ha-report says of them."""
