@@ -122,6 +122,8 @@ end_phase() {
     for kept in cib.xml agents.txt service_logs.txt needs.txt; do
         [ ! -s "$box/out/$kept" ] || mv "$box/out/$kept" "$work/"
     done
+    # If a mount hung while the configurations were read, later items use those before it, and do not hang there too.
+    for kept in "$work"/configurations.*; do [ ! -e "$kept" ] || mv "$kept" "$work/configurations"; done
     rm -rf "$box"
     [ "$1" != status ] || note_resources
     stamp

@@ -1,10 +1,15 @@
 """Configurations, logs and starts of a failed service that neither its parameters nor its errors name."""
 
 import gzip
+import io
 
 import pytest
 
+from collectors.collect import _follow_ups
+from collectors.node.receive import NodeReceiver
 from collectors.node.shared_paths import logs_in
+from collectors.redaction.hold_until_masked import BlockStore
+from ha_report.files.bundle_format import COMPLETE, NodeRecord
 from tests.collectors.node.fake_node import FAILED, facts, with_config
 
 UNIT = 'class="systemd" type="ledger"'
@@ -37,6 +42,17 @@ def test_logs_are_found_by_descriptors_and_command_lines_but_never_those_of_audi
     node.write("work/needs.txt", "".join(needs))
     said = node.sh("configured_logs /dev/null")
     assert logs_in([said.encode()]) == ["/var/log/open.log", "/var/log/argument.log", "/var/log/own/server.log"]
+
+
+def test_a_node_is_asked_for_the_logs_that_only_others_have_sent(tmp_path):
+    sent = {"runs": ("0", b"==> /var/log/open.log\n"), "failed": ("127", b""), "hangs": ("timed-out", b"")}
+    receivers = {}
+    for name, (status, text) in sent.items():
+        receivers[name] = NodeReceiver(NodeRecord(name, state=COMPLETE), tmp_path, None, BlockStore(tmp_path))
+        receivers[name].hold("more_service_logs.txt", io.BytesIO(text).read, 0)
+        receivers[name].read_status(f"more_service_logs.txt {status} 1 2")
+    asked = {receiver.record.name: request.logs for receiver, request in _follow_ups(receivers)}
+    assert asked == {"failed": ["/var/log/open.log"]}
 
 
 def test_another_node_can_ask_only_for_logs(node):

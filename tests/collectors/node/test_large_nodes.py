@@ -7,6 +7,7 @@ import subprocess
 import pytest
 
 from tests.collectors.collecting import ALL_SHELLS
+from tests.collectors.node.fake_node import with_config
 
 
 def with_share(node, code, **options):
@@ -46,3 +47,9 @@ def test_the_threads_of_all_processes_are_counted(node):
             os.killpg(service.pid, signal.SIGKILL)
     assert f"threads\t{name}\t120\nprocesses\t{name}\t120\n" in said
     assert said.count("\nprocess\t") == 100
+
+
+def test_configurations_whose_reading_hung_are_not_read_again(node):
+    with_config(node, "on the mount")
+    node.write("work/configurations.2", "==> /etc/local.conf\n")
+    assert node.sh("make_box needs; end_phase needs; service_configurations") == "==> /etc/local.conf\n"
