@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from benchmarks.census.alone import alone
-from benchmarks.census.baselines import Baseline
+from benchmarks.census.baselines import PlainComparison
 from benchmarks.census.stored import BUNDLE, Case, Truth, read_bundle, write_bundle
 
 Json = dict[str, Any]
@@ -105,7 +105,7 @@ def baseline_views(wave: Path) -> Iterator[tuple[Case, str]]:
     truth = Truth.of(wave)
     files, _ = read_bundle(wave / BUNDLE)
     for case in truth.failures:
-        yield case, Baseline(alone(files, truth, case), truth, case).view()
+        yield case, PlainComparison(alone(files, truth, case), truth, case).view()
 
 
 def sheet_entry(wave: Path, case: Case, view: str) -> str:

@@ -7,7 +7,7 @@ from click.testing import CliRunner
 
 from benchmarks.census.__main__ import main
 from benchmarks.census.alone import alone
-from benchmarks.census.baselines import Baseline
+from benchmarks.census.baselines import PlainComparison
 from benchmarks.census.make_wave import SCENARIOS, draw
 from benchmarks.census.program import load
 from benchmarks.census.score import marks_of, names
@@ -61,7 +61,7 @@ def test_a_failure_can_be_shown_as_the_only_one(tmp_path):
     write_bundle(files, times, tmp_path / "bundle.tar.xz", preset=0)
     assert {finding["resource"] for finding in report_on(tmp_path)["findings"]} - {None} == {"phpfpm"}
     assert b"etcd" not in files["node02/journal.log"]
-    assert "unknown entry 'pm.ma_xchildren'" in Baseline(files, truth, case).view()
+    assert "unknown entry 'pm.ma_xchildren'" in PlainComparison(files, truth, case).view()
 
 
 def test_the_failures_of_the_test_set_are_not_listed():
