@@ -14,10 +14,11 @@ from ha_report.incident.model.node_system import Setting
 
 _PROC = lazy_compile(
     r"^\s*(?P<device>\d+): cs:(?P<state>\w+)(?: (?:ro|st):(?P<role>\w+)/\S+)?(?: ds:(?P<disk>\w+)/(?P<peer_disk>\w+))?"
+    r"(?P<suspended> +(?:[ABC] )?s[a-][p-][u-])?"
 )
 _RESOURCE = lazy_compile(r"^(?P<name>[^\s:]+) (?:node-id:\d+ )?role:(?P<role>\w+)")
 _PEER = lazy_compile(r"^\s+(?P<name>[^\s:]+) (?:node-id:\d+ )?(?:connection:(?P<state>\w+)|role:\w+)")
-_FIELD = lazy_compile(r"(?<!\S)(disk|peer-disk|client|peer-client|quorum):(\w+)")
+_FIELD = lazy_compile(r"(?<!\S)(disk|peer-disk|client|peer-client|quorum|suspended|replication):([\w,-]+)")
 _PROGRESS = lazy_compile(r"(?:\bdone:|sync'ed: *)(\d{1,3})\.")
 _TOKEN = lazy_compile(r'"[^"]*"|#.*|[{};]|[^\s{};"#]+')
 _OPTIONS = ("protocol", "fencing", "fence-peer", "outdate-peer", "quorum")
@@ -32,30 +33,47 @@ def _connections(lines: Sequence[str], file: str) -> list[DrbdConnection]:
     """Return a row for each peer.  DRBD 9 prints a resource, its volumes, and then each peer with its volumes."""
     rows: list[DrbdConnection] = []  # includes a stateless row per resource, the template for its peers' rows
     resource_index, host = None, None
+    shown: set[str] = set()  # since the last prompt
     for number, line in enumerate(lines, start=1):
         source = Source(file, number)
         if prompt := parse_any_prompt(line.strip()):
-            host = prompt.host
-        elif match := _PROC.match(line):
-            row = DrbdConnection(f"drbd{match['device']}", match["state"], match["role"], match["disk"], source, host)
-            rows.append(row._replace(peer_disk=match["peer_disk"]))
-        elif match := _RESOURCE.match(line):
-            resource_index = len(rows)
-            rows.append(DrbdConnection(match["name"], "", match["role"], None, source, host))
+            host, shown = prompt.host, set()
+        elif row := _first_row(line, source):
+            if row.device in shown:  # another output, which may be of another node
+                host = None
+            shown.add(row.device)
+            resource_index = None if row.state else len(rows)
+            rows.append(row._replace(host=host))
         elif resource_index is not None and (match := _PEER.match(line)):
             peer = None if match["name"] == "peer" else match["name"]  # as DRBD 8.4 calls it
             rows.append(rows[resource_index]._replace(state=match["state"] or "Connected", source=source, peer=peer))
         elif rows and line[:1].isspace():
-            rows[-1] = _with_volume(rows[-1], line, source)
+            rows[-1] = _with_fields(rows[-1], line, source)
     return [row for row in rows if row.state]
 
 
-def _with_volume(row: DrbdConnection, line: str, source: Source) -> DrbdConnection:
-    """Add a volume line.  "Diskless" counts only with client:no, since an intentionally diskless client looks the same."""
+def _first_row(line: str, source: Source) -> DrbdConnection | None:
+    """Return the row for a line that begins the status of a resource."""
+    if match := _PROC.match(line):
+        row = DrbdConnection(f"drbd{match['device']}", match["state"], match["role"], match["disk"], source)
+        return row._replace(peer_disk=match["peer_disk"], suspended="yes" if match["suspended"] else None)
+    if match := _RESOURCE.match(line):
+        return _with_fields(
+            DrbdConnection(match["name"], "", match["role"], None, source, status_source=source), line, source
+        )
+    return None
+
+
+def _with_fields(row: DrbdConnection, line: str, source: Source) -> DrbdConnection:
+    """Add the fields of a line.  "Diskless" counts only with client:no, since an intentionally diskless client looks the same."""
     for name, value in _FIELD.findall(line):
         state = _disk_state(value)
         if name == "quorum" and value == "no":
             row = row._replace(has_quorum=False)
+        elif name == "suspended" and value != "no":
+            row = row._replace(suspended=value)
+        elif name == "replication" and value != "Established":
+            row = row._replace(replication=row.replication or value)
         elif _overrides_disk_state(name, row.disk):
             row = row._replace(disk=state, disk_source=source)
         elif name.startswith("peer-") and _overrides_disk_state(name.removeprefix("peer-"), row.peer_disk):

@@ -43,9 +43,13 @@ class Gauge(NamedTuple):
 
 def status_of(state: ServiceState) -> PluginStatus:
     """Return CRITICAL if a service is down or the cluster is split, and WARNING for any lesser problem."""
-    if state.members.is_split or any(outage.trouble in CERTAIN_TROUBLES for outage in state.outages):
+    if (
+        state.members.is_split
+        or state.drbd_blocked
+        or any(outage.trouble in CERTAIN_TROUBLES for outage in state.outages)
+    ):
         return PluginStatus.CRITICAL
-    if state.has_trouble or state.hidden or state.fence_devices_down:
+    if state.has_trouble or state.hidden or state.fence_devices_down or state.drbd_degraded:
         return PluginStatus.WARNING
     return PluginStatus.UNKNOWN if is_state_unknown(state) else PluginStatus.OK
 

@@ -51,7 +51,11 @@ def _promoted_resources(incident: Incident) -> list[str]:
 
 def _still_running_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     """Yield the services that are fully running; plain clones are left out, as they mostly support the others."""
-    if not state.has_trouble or any(outage.trouble == "not monitored" for outage in state.outages):
+    if (
+        not state.has_trouble
+        or state.drbd_blocked
+        or any(outage.trouble == "not monitored" for outage in state.outages)
+    ):
         return
     affected = {name for outage in state.outages for name in (outage.name, outage.group)}
     left_out = impaired_resources(incident) | (multi_node_resources(incident) - {*_promoted_resources(incident)})

@@ -1,7 +1,7 @@
 """All commands that a report prints, with the sentences that introduce them.
 
 Rules call these functions, or take a fixed command from a file such as `system` or `storage`. Symptoms refer to both by
-name; `ADVICE` in `ha_report/knowledge/symptom_file.py` lists the functions that a site may use. If the cluster's shell
+name; `SITE_ADVICE_FUNCTIONS` in `ha_report/knowledge/symptom_file.py` lists the functions that a site may use. If the cluster's shell
 (crm or pcs) is not known, commands are given for both.
 """
 
@@ -77,6 +77,7 @@ from ha_report.diagnosis.advice.operations import add_monitor, move_monitor, set
 from ha_report.diagnosis.advice.repair_by_hand import (
     force_drbd_primary,
     keep_newest_data,
+    rebuild_replica,
     recover_crashed_primary,
     repair_file_system,
 )

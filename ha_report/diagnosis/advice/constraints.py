@@ -43,7 +43,7 @@ def add_order(incident: Incident, first: str, then: str) -> tuple[Command, ...]:
         incident,
         f"crm configure order {name} Mandatory: {quote(f'{first}:{action}')} {quote(f'{then}:start')}",
         f"pcs constraint order {action} {quote(first)} then start {quote(then)}",
-        Phrase("This stops {resource} if {first} is not running.", resource=then, first=first),
+        Phrase("This interrupts {resource} if {first} is not running.", resource=then, first=first),
     )
 
 

@@ -12,6 +12,10 @@ from ha_report.diagnosis.advice.nodes import set_property, watch
 from ha_report.diagnosis.advice.resources import show_resource
 from ha_report.diagnosis.advice.tools_and_versions import has_pacemaker, is_pacemaker_1_0, pacemaker_version
 from ha_report.incident.cluster_config.lookups import agent_of, parameters_of, properties_of
+from ha_report.incident.history.last_state import (
+    current_away_periods,
+)
+from ha_report.incident.history.model import Membership
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.translation import Phrase
@@ -145,8 +149,8 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
 
 
 def fence_again(incident: Incident, node: str) -> Iterator[str]:
-    """Yield the steps to fence a lost node now; nothing for a node that is online."""
-    if not is_online(incident, node) and has_pacemaker(incident, 1, 1, 6):
+    """Yield the steps to fence a lost node now; nothing if it is back, or fenced."""
+    if _may_need_fencing(incident, node) and has_pacemaker(incident, 1, 1, 6):
         yield Phrase(
             "If crm_mon shows {node} offline or UNCLEAN, have the cluster fence it now. This powers {node} off:",
             node=node,
@@ -168,15 +172,15 @@ def reset_hung_node(incident: Incident, node: str) -> Iterator[str]:
         yield Phrase("If it is, reset the machine through its BMC or hypervisor. Its resources then start elsewhere.")
         return
     yield Phrase(
-        "If it is, have the cluster fence it from another node. This powers {node} off, and its resources start elsewhere:",
+        "If it is still hung, have the cluster fence it from another node. This powers {node} off, and its resources start elsewhere:",
         node=node,
     )
     yield Command(f"stonith_admin --reboot {quote(node)}", "powers off")
 
 
 def confirm_off(incident: Incident, node: str) -> Iterator[str]:
-    """Yield the steps to confirm to the cluster that a lost node is off; nothing for a node that is online."""
-    if is_online(incident, node):
+    """Yield the steps to confirm to the cluster that a lost node is off; nothing if it is back, or fenced."""
+    if not _may_need_fencing(incident, node):
         return
     yield Phrase(
         "If the device cannot be repaired soon, power {node} off yourself and make sure that the node is really off."
@@ -190,6 +194,11 @@ def confirm_off(incident: Incident, node: str) -> Iterator[str]:
     yield Command(text, "destroys")
 
 
+def _may_need_fencing(incident: Incident, node: str) -> bool:
+    is_fenced = any(period.state is Membership.FENCED for period in current_away_periods(incident, node)[-1:])
+    return not (is_fenced or is_online(incident, node))
+
+
 def is_online(incident: Incident, name: str) -> bool:
     """Say whether a node is online in the last known state.
 
@@ -201,4 +210,7 @@ def is_online(incident: Incident, name: str) -> bool:
 
 def enable_fence_device(_incident: Incident, device: str) -> Command:
     """Return the command that lets the cluster use a disabled fence device, at once if a node waits to be fenced."""
-    return Command(f"crm_resource --resource {quote(device)} --meta --delete-parameter target-role", "powers off")
+    warning = Phrase("If a node is waiting to be fenced, this powers it off at once.")
+    return Command(
+        f"crm_resource --resource {quote(device)} --meta --delete-parameter target-role", "powers off", warning=warning
+    )

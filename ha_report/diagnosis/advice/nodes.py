@@ -18,7 +18,7 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     package_version,
     shells,
 )
-from ha_report.incident.cluster_config.lookups import known_nodes
+from ha_report.incident.cluster_config.lookups import agent_type, configured_resources, known_nodes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.nodes.membership_changes import name_if_known
@@ -69,7 +69,11 @@ def show_utilization(incident: Incident) -> Command:
 
 def copy_corosync_files(_incident: Incident, source: str, target: str, *, only_key: bool = False) -> Iterator[str]:
     """Yield the steps to copy corosync's key and configuration to another node."""
-    yield Phrase("Stop the cluster on {target}. If resources run there, this interrupts them:", target=target)
+    yield Phrase(
+        "If {source} has the right files and the data to keep, stop the cluster on {target}. This interrupts what runs there:",
+        source=source,
+        target=target,
+    )
     yield Command("systemctl stop pacemaker corosync", "interrupts", target)
     names = ["authkey"] if only_key else ["authkey", "corosync.conf"]
     yield Phrase("On {target}, copy {files} from {source}:", source=source, target=target, files=listed(names))
@@ -79,13 +83,16 @@ def copy_corosync_files(_incident: Incident, source: str, target: str, *, only_k
     yield Command("systemctl start corosync pacemaker", "changes", target)
 
 
-def grant_ticket(_incident: Incident, ticket: str) -> Iterator[str]:
+def grant_ticket(incident: Incident, ticket: str) -> Iterator[str]:
     """Yield the steps to grant a ticket to a site, with a warning: with the ticket on two sites, services would run twice."""
     yield Phrase("Check which tickets this site has:")
     yield SHOW_TICKETS
-    if ticket:
+    is_granted = {row.name: row.is_granted for snapshot in incident.snapshots for row in snapshot.tickets}
+    if ticket and not is_granted.get(ticket):
         yield Phrase("If booth manages the tickets, grant it with booth, on a node of this site:")
         yield Command(f"booth grant {quote(ticket)}", "changes")
+        if any(agent_type(row.agent) == "booth-site" for row in configured_resources(incident)):
+            return
         yield Phrase(
             "Without booth, make sure that no other site runs these resources. If one does, data will be destroyed. Only then grant the ticket by hand:"
         )

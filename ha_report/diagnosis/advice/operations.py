@@ -16,6 +16,10 @@ from ha_report.incident.model.configuration import ConfiguredOperation
 from ha_report.translation import Phrase
 
 _CRMSH_WITH_SET_OPERATION = (4, 2, 1)  # the first crmsh version whose "configure set" supports operations
+# pcs refuses any other option of an operation, such as trace_ra.  With --force it would write that as an attribute of
+# <op>, which the CIB's schema does not allow: resource_operation_add() in pcs/resource.py.
+_PCS_OPTIONS = {"id", "description", "start-delay", "interval-origin", "enabled", "record-pending", "OCF_CHECK_LEVEL"}
+_PCS_EDITOR = "pcs cluster edit scope=resources"
 
 
 def add_monitor(incident: Incident, resource: str) -> tuple[Command, ...]:
@@ -65,6 +69,8 @@ def _pcs_timeout_command(
     configured = _operation(incident, resource, operation, interval_s)
     if configured is None and operation == "monitor" and not interval_s:
         return None
+    if configured is not None and not _PCS_OPTIONS.issuperset(configured.more):
+        return _PCS_EDITOR
     if configured is not None and configured is not _first_of_role(incident, resource, configured):
         return None
     if configured:
@@ -101,7 +107,10 @@ def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation
     if "crm" in shells(incident):
         yield Phrase("Give one of the monitors a different interval:")
         yield Command(f"crm configure edit {quoted}", "changes")
-    if "pcs" in shells(incident):
+    if "pcs" in shells(incident) and not _PCS_OPTIONS.issuperset(monitor.more):
+        yield Phrase("Give one of the monitors a different interval:")
+        yield Command(_PCS_EDITOR, "changes")
+    elif "pcs" in shells(incident):
         # pcs finds an operation by its id, or by all its options as in the CIB.
         yield Phrase("Look up the id of that monitor:")
         yield show_resource(incident, resource)

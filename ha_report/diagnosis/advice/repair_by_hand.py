@@ -16,6 +16,8 @@ from ha_report.diagnosis.advice.nodes import watch
 from ha_report.diagnosis.advice.resources import cleanup, locate, start, stop
 from ha_report.incident.cluster_config.lookups import clone_of, parameters_of, states_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, results_of
+from ha_report.incident.history.drbd_health import is_last_copy
+from ha_report.incident.history.last_state import last_promoted_node, promoted_nodes, resource_location
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import PROMOTED, OcfRc
 from ha_report.incident.operations.model import Failure
@@ -35,15 +37,14 @@ class ManualRepair(NamedTuple):
 
 
 def _steps_while_stopped(
-    incident: Incident, resource: str, node: str | None, introduction: str, *steps: ManualRepair
+    incident: Incident, resource: str, node: str | None, condition: str, *steps: ManualRepair
 ) -> Iterator[str]:
     """Wrap `steps` in stopping the resource, verifying the stop, and starting it again.
 
     The steps must leave it stopped.
     """
     top_resource = clone_of(incident, resource)
-    yield introduction
-    yield from _steps_to_stop_everywhere(incident, resource)
+    yield from _steps_to_stop_everywhere(incident, resource, condition)
     yield Phrase(
         "Continue only when this shows that {resource} is NOT running, and every other node is online or known to be off:",
         resource=resource,
@@ -51,27 +52,31 @@ def _steps_while_stopped(
     yield locate(incident, top_resource)
     yield watch(incident)
     for step in steps:
-        yield step.sentence
+        yield Phrase.joined([condition, step.sentence]) if step.effect == "destroys" else step.sentence
         yield from (Command(text, step.effect, node) for text in step.texts)
     yield Phrase("Let the cluster run {resource} again:", resource=resource)
     yield from start(incident, top_resource)
 
 
-def _steps_to_stop_everywhere(incident: Incident, resource: str) -> Iterator[str]:
-    yield Phrase(
+def _steps_to_stop_everywhere(incident: Incident, resource: str, condition: str) -> Iterator[str]:
+    step = Phrase(
         "This interrupts {resource} and everything that depends on it. Have the cluster stop it on all nodes:",
         resource=resource,
     )
+    yield Phrase.joined([condition, step])
     yield from stop(incident, clone_of(incident, resource))
 
 
 def repair_file_system(incident: Incident, resource: str, node: str, device: str) -> Iterator[str]:
-    """Yield the steps to repair a file system, which must not be mounted on any node."""
+    """Yield the steps to repair a file system; none if a node has mounted it."""
+    if resource_location(incident, resource).runs:
+        yield Phrase("{resource} is mounted now. Do not repair it while it is in use.", resource=resource)
+        return
     yield from _steps_while_stopped(
         incident,
         resource,
         node,
-        Phrase("Back up the device. Then repair the file system while nothing is using it."),
+        Phrase("Do this only if no node has it mounted, and you have backed up the device."),
         ManualRepair(
             Phrase("Repair the file system on {node}, and on no other node:", node=node), (f"fsck {quote(device)}",)
         ),
@@ -79,73 +84,88 @@ def repair_file_system(incident: Incident, resource: str, node: str, device: str
 
 
 def force_drbd_primary(incident: Incident, resource: str, node: str, drbd_resource: str) -> Iterator[str]:
-    """Yield the steps to make a node primary after the data of the other node is lost."""
+    """Yield the steps to make a node primary, if the files show that no better copy is within reach."""
+    if not is_last_copy(incident, resource, node):
+        yield Phrase("Do not force a promotion while another node may have newer data.")
+        return
     name = quote(drbd_resource)
     yield from _steps_while_stopped(
         incident,
         resource,
         node,
-        Phrase(
-            "Only if the newer data of the other node is lost for good, declare the older data of {node} good.",
-            node=node,
-        ),
+        Phrase("Do this only if the newer data of the other node is lost for good."),
         ManualRepair(
             Phrase("Declare the data of {node} good. Changes that only the other node had are lost:", node=node),
             (f"drbdadm up {name}", f"drbdadm primary --force {name}"),
         ),
-        ManualRepair(Phrase("Leave it stopped on {node}:", node=node), (f"drbdadm down {name}",), "interrupts"),
+        ManualRepair(
+            Phrase("If you did that, leave it stopped on {node}:", node=node), (f"drbdadm down {name}",), "interrupts"
+        ),
     )
 
 
 def recover_crashed_primary(incident: Incident, resource: str, node: str) -> Iterator[str]:
-    """Yield the steps to run crash recovery on a former PostgreSQL primary whose data the agent (pgsqlms) rejects.
+    """Yield the steps for a crashed PostgreSQL primary whose data the agent (pgsqlms) rejects.
 
-    A server in single-user mode recovers, takes no connections, and closes its data.  Source: postgres(1); `pgsql_start()` of PAF.
+    It may recover only if the files show that no other node has taken its place.  A server in single-user mode
+    recovers, takes no connections, and closes its data.  Source: postgres(1); `pgsql_start()` of PAF.
     """
+    location = resource_location(incident, resource)
+    is_known = location.every_node_known and not location.unknown and set(location.possibly) <= {node}
+    if node in location.running or not is_known or last_promoted_node(incident, resource) not in (node, None):
+        yield from rebuild_replica(incident, resource, node)
+        return
     configured = parameters_of(incident, resource) or {}
     pgdata = configured.get("pgdata") or "PGDATA"
-    yield Phrase(
-        "Only if no other node was promoted since the crash, let PostgreSQL recover once on {node}.", node=node
-    )
-    yield from _steps_to_stop_everywhere(incident, resource)
+    condition = Phrase("Do this only if no other node has been promoted since the crash.")
+    yield from _steps_to_stop_everywhere(incident, resource, condition)
     yield Phrase(
         "The status may still show it, because its stop fails. Continue only when this lists no server on each node:",
     )
     yield databases.POSTGRESQL_PROCESSES.fill_or_none(configured) or databases.POSTGRESQL_PROCESSES
-    yield Phrase("On {node}, start it only to run recovery. It exits when done:", node=node)
+    yield Phrase.joined([condition, Phrase("On {node}, start it only to run recovery. It exits when done:", node=node)])
     yield Command(f"runuser -u postgres -- postgres --single -D {quote(pgdata)} postgres </dev/null", "destroys", node)
     yield Phrase("Clean up, and let the cluster run {resource} again:", resource=resource)
     yield cleanup(incident, resource, node)
     yield from start(incident, clone_of(incident, resource))
 
 
-def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
-    """Yield the steps to bring back a PostgreSQL primary that crashed, without losing changes."""
-    instances = states_of(incident, resource)
-    promoted_nodes = [
-        instance.node for instance in instances if instance.role in PROMOTED and not instance.failed and instance.node
-    ]
-    configured = parameters_of(incident, resource) or {}
-    show_data = (
-        databases.POSTGRESQL_DATA.fill_or_none({"pgdata": configured.get("pgdata", "")}) or databases.POSTGRESQL_DATA
-    )
-    if promoted_nodes:
-        yield Phrase(
-            "Leave {nodes} promoted: new changes are being written there. Compare the timeline and the latest checkpoint of all nodes:",
-            nodes=listed(promoted_nodes),
-        )
-        yield show_data
-        yield Phrase(
-            "If the old primary wrote more than the new one received, save its data first. It can only become a"
-            " replica after pg_rewind or a new base backup (pg_basebackup), made while the cluster keeps it stopped"
-            " there."
-        )
+def rebuild_replica(incident: Incident, resource: str, node: str) -> Iterator[str]:
+    """Yield the step to give a PostgreSQL server a fresh copy of the primary's data; none if it is running."""
+    if node in resource_location(incident, resource).running:
         return
-    yield Phrase(
-        "Keep the data of the crashed server: it has the latest changes. PostgreSQL recovers by itself at its next"
-        " start. Do not promote a replica by hand before you have compared the latest checkpoint of all nodes:"
+    primary = next(iter(promoted_nodes(incident, resource)), None)
+    step = Phrase(
+        "To follow the primary, {node} needs pg_rewind or a fresh copy. With PostgreSQL stopped on {node}, move its data"
+        " directory aside and keep it. Then copy the data, and put back that node's own settings:",
+        node=node,
     )
-    yield show_data
+    yield step if primary else Phrase.joined([Phrase("Do this only if another node is promoted."), step])
+    names = {"master_ip": primary or "ADDRESS", **_postgresql_settings(incident, resource)}
+    yield databases.COPY_POSTGRESQL_DATA.fill(**names).on(node)
+
+
+def keep_newest_data(incident: Incident, resource: str) -> Iterator[str]:
+    """Yield the steps to find out which PostgreSQL server has the latest changes, before any are lost."""
+    if promoted := promoted_nodes(incident, resource):
+        yield Phrase(
+            "Leave {nodes} promoted: new changes are being written there. A former primary may have changes that it never"
+            " sent, so save its data before pg_rewind or pg_basebackup. Compare the timelines and checkpoints:",
+            nodes=listed(promoted),
+        )
+    else:
+        yield Phrase(
+            "Keep the data of every node, and promote none by hand. The node that was promoted last is the one to go on"
+            " with. Compare the timelines first, and then the checkpoints:"
+        )
+    yield databases.POSTGRESQL_DATA.fill(**_postgresql_settings(incident, resource)).on(Phrase("each node"))
+
+
+def _postgresql_settings(incident: Incident, resource: str) -> dict[str, str]:
+    configured = parameters_of(incident, resource) or {}
+    if configured.get("datadir"):  # pgsqlms then has only the configuration in pgdata
+        configured = {**configured, "pgdata": configured["datadir"]}
+    return {name: configured[name] for name in ("master_ip", "pgdata", "pgdba", "system_user") if configured.get(name)}
 
 
 def steps_for_data(incident: Incident, failure: Failure) -> Iterator[str]:

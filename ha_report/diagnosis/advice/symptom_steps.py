@@ -4,16 +4,28 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from ha_report.diagnosis import advice
 from ha_report.diagnosis.advice.command_type import Command, concrete_values, fill_template, is_command
+from ha_report.diagnosis.advice.preconditions import PRECONDITIONS
 from ha_report.incident.incident import Incident
 from ha_report.knowledge.base import commands
 from ha_report.knowledge.model import Advice, CommandStep, Shell, Step
 from ha_report.translation import Phrase
 
+_QUORUM_SERVER = Phrase("the quorum server")
+# The commands that do not belong on the node of the symptom.
+_OTHER_MACHINES = {
+    "cluster_daemons.qnetd_certificates": _QUORUM_SERVER,
+    "cluster_daemons.qnetd_clients": _QUORUM_SERVER,
+    "cluster_daemons.qnetd_port": _QUORUM_SERVER,
+    "cluster_daemons.qnetd_service": _QUORUM_SERVER,
+    "fence_devices.virtual_fence_key": Phrase("the host and each guest"),
+}
+
 
 def expand_steps(incident: Incident, steps: Iterable[Step], names: Mapping[str, str]) -> Iterator[str]:
     """Yield a symptom's steps with their placeholders filled in.
 
-    A command with a missing value is omitted, and so is a sentence that introduces only such commands.
+    A command is omitted if a value is missing or its precondition is not met, and so is a sentence that introduces
+    only such commands.
     """
     introduction: tuple[str, ...] = ()
     for step in steps:
@@ -28,12 +40,16 @@ def expand_steps(incident: Incident, steps: Iterable[Step], names: Mapping[str, 
 
 def command_of(step: CommandStep | Shell) -> Command:
     """Return the command of a step, with its placeholders unfilled."""
-    return Command(*(commands()[step.name] if isinstance(step, CommandStep) else step))
+    if isinstance(step, Shell):
+        return Command(*step)
+    return Command(*commands()[step.name], node=_OTHER_MACHINES.get(step.name))
 
 
 def _expand_step(incident: Incident, step: Step, names: Mapping[str, str]) -> Iterable[str]:
     if isinstance(step, Advice):
         return _call_advice(incident, step, names)
+    if isinstance(step, CommandStep) and step.name in PRECONDITIONS and not PRECONDITIONS[step.name](incident, names):
+        return ()
     if isinstance(step, CommandStep | Shell):
         return command_of(step).for_each_disk(names)
     if isinstance(step, Command):

@@ -32,7 +32,6 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
-from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import is_linked, outermost_resource
 from ha_report.incident.cluster_config.lookups import machine_facts, properties_of, property_source
 from ha_report.incident.incident import Incident
@@ -40,13 +39,18 @@ from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.configuration import ConfiguredResource, DrbdConnection
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import Setting
+from ha_report.incident.nodes.drbd_status import (
+    drbd_connections,
+    drbd_statuses,
+    is_connected,
+)
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import is_true, line_of, whole_number
 from ha_report.placement.cib_at_time import latest_cib
 
 _CLUSTER_FILE_SYSTEMS = ("gfs2", "ocfs2")
-_CONNECTED = lazy_compile(r"Connected|Established|Sync|PausedSync|Verify|WFBitMap|WFSyncUUID|StartingSync|Ahead|Behind")
+
 _HANA = ("SAPHana", "SAPHanaController")
 
 
@@ -101,26 +105,27 @@ def _check_drbd_protocol(incident: Incident) -> Verdicts:
 def _check_drbd_state(incident: Incident) -> Verdicts:
     if not resources_with_agent(incident, "drbd"):
         return
-    newest = {node: facts.drbd_connections for node, facts in machine_facts(incident) if facts.drbd_connections}
-    yield PASSED if newest else MissingInput("drbd_info.txt")
-    for node, connections in newest.items():
-        violations = {
-            connection.device: violation
-            for connection in connections
-            if (violation := _drbd_violation(incident, connection.host or node, connection))
-        }
-        yield from violations.values()
+    yield PASSED if drbd_statuses(incident) else MissingInput("drbd_info.txt")
+    violations = {
+        (node, connection.device): violation
+        for node, connection in drbd_connections(incident)
+        if (violation := _drbd_violation(incident, node, connection))
+    }
+    yield from violations.values()
 
 
 def _drbd_violation(incident: Incident, node: str | None, connection: DrbdConnection) -> Violation | None:
     steps = [storage.DRBD_CONNECTIONS.on(node), storage.DRBD_DISKS.on(node)]
-    is_connected = _CONNECTED.match(connection.state) is not None
-    if connection.state == "Unconfigured" or (is_connected and connection.disk in ("UpToDate", "Diskless", None)):
+    if connection.suspended:
+        return Violation(
+            "suspended", [connection.status_source or connection.source], steps, node=node, device=connection.device
+        )
+    if is_connected(connection) and connection.disk in ("UpToDate", "Diskless", None):
         return None
     if connection.disk in ("Inconsistent", "Outdated"):
         # DRBD refuses to promote such a copy when it has no peer.  One that is being synchronized will recover.
         is_only_spare = (
-            not is_connected
+            not is_connected(connection)
             and len(full_nodes(incident)) == TWO_NODES
             and len(resources_with_agent(incident, "drbd")) == 1
         )
@@ -135,7 +140,7 @@ def _drbd_violation(incident: Incident, node: str | None, connection: DrbdConnec
         )
     return (
         None
-        if is_connected
+        if is_connected(connection)
         else Violation("apart", [connection.source], steps, node=node, device=connection.device, state=connection.state)
     )
 

@@ -1,22 +1,10 @@
 """DRBD devices whose nodes gave up the connection, and the failures that follow from it."""
 
-from collections.abc import Iterator
-
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
-from ha_report.incident.cluster_config.lookups import machine_facts
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import DrbdConnection
+from ha_report.incident.nodes.drbd_status import STANDALONE, drbd_connections
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
-
-# DRBD User's Guide: dropped for a split brain or a failed authentication, or disconnected by hand.
-STANDALONE = "StandAlone"
-
-
-def drbd_connections(incident: Incident) -> Iterator[tuple[str | None, DrbdConnection]]:
-    """Yield (node, connection) for each collected DRBD connection. The node is None if the file does not name it."""
-    for node, facts in machine_facts(incident):
-        yield from ((connection.host or node, connection) for connection in facts.drbd_connections)
 
 
 def failures_caused_by_disconnection(incident: Incident) -> list[Failure]:

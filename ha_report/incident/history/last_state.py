@@ -72,6 +72,30 @@ def resource_location(incident: Incident, resource: str) -> ResourceLocation:
     )
 
 
+def promoted_nodes(incident: Incident, resource: str) -> list[str]:
+    """Return the nodes on which a resource is known to be promoted at the end."""
+    last = history_of(incident).last(base_name(resource))
+    return [node for node, period in last.items() if node and period.state is State.PROMOTED]
+
+
+def last_promoted_node(incident: Incident, resource: str) -> str | None:
+    """Return the node on which a resource is promoted, or else on which it was last promoted."""
+    if promoted := promoted_nodes(incident, resource):
+        return promoted[0]
+    by_node = history_of(incident).periods.get(base_name(resource), {})
+    periods = (period for of_node in by_node.values() for period in of_node if period.state is State.PROMOTED)
+    begins = {period.begin_us: period.node for period in periods if period.begin_us and period.node}
+    return begins[max(begins)] if begins else None
+
+
+def is_only_usable_node(incident: Incident, node: str) -> bool:
+    """Say whether every other node is known to be away or in standby, so that none can take over."""
+    in_standby = {row.name for row in incident.nodes if row.state and "standby" in row.state}
+    others = [name for name in cluster_nodes(incident) if name != node]
+    is_listed = any(snapshot.nodes for snapshot in incident.snapshots)
+    return is_listed and all(name in in_standby or current_away_periods(incident, name) for name in others)
+
+
 def is_down_now(incident: Incident, resource: str) -> bool | None:
     """Say whether a resource runs nowhere at the end; None if that is not known.
 

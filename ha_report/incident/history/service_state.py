@@ -18,6 +18,7 @@ from ha_report.incident.event_lookups import failed_by_resource
 from ha_report.incident.history.degraded_and_flapping import Degraded, Flapping, degraded_clones, flapping_services
 from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, downtime, gaps_of
+from ha_report.incident.history.drbd_health import blocked_devices, degraded_devices
 from ha_report.incident.history.final_status import Members, last_status, members_of
 from ha_report.incident.history.hidden_resources import hidden_resources
 from ha_report.incident.history.last_state import current_away_periods, is_down_now, promoted_nowhere, resource_location
@@ -76,11 +77,20 @@ class ServiceState(NamedTuple):
     stopped_as_configured: tuple[str, ...] = ()  # by a schedule, or for a ticket that another site holds
     is_fencing_down: bool = False  # each fence device has failed and is down
     confirmed_us: int | None = None  # by the newest status, or by a later change; None if no status states its time
+    drbd_blocked: tuple[str, ...] = ()  # the DRBD resources whose Primary cannot write
+    drbd_degraded: tuple[str, ...] = ()  # the others that are not healthy
 
     @property
     def has_trouble(self) -> bool:
         """Whether a service or a node is not as it should be."""
-        return bool(self.outages or self.members.down or self.members.is_split or self.degraded or self.flapping)
+        return bool(
+            self.outages
+            or self.members.down
+            or self.members.is_split
+            or self.degraded
+            or self.flapping
+            or self.drbd_blocked
+        )
 
 
 def service_state(incident: Incident, as_configured: frozenset[str] = frozenset()) -> ServiceState:
@@ -114,6 +124,8 @@ def service_state(incident: Incident, as_configured: frozenset[str] = frozenset(
         degraded=degraded_clones(incident),
         flapping=flapping_services(incident),
         is_cut_off=_is_status_incomplete(incident),
+        drbd_blocked=blocked_devices(incident),
+        drbd_degraded=degraded_devices(incident),
         in_maintenance=_maintenance_nodes(incident),
     )
 

@@ -337,6 +337,9 @@ class DrbdConnection(NamedTuple):
     has_quorum: bool = True
     disk_source: Source | None = None
     peer_disk_source: Source | None = None
+    suspended: str | None = None  # why all I/O is frozen: "fencing", "quorum", "no-data", "user"; "yes" in /proc/drbd
+    replication: str | None = None  # of the first volume that is not "Established"; /proc/drbd has it in `state`
+    status_source: Source | None = None  # the line of the resource, which the rows of all its peers share
 
 
 class DrbdResource(NamedTuple):

@@ -162,3 +162,8 @@ def _last_seen_up_us(incident: Incident, node: str) -> int:
     if any(file.marks_stopped_cluster for file in node_files):
         return END_OF_TIME
     return max((file.last_time_us or 0 for file in node_files if incident.quotes.line_count(file.path)), default=0)
+
+
+def has_booted_since(incident: Incident, node: str, time_us: int | None) -> bool:
+    """Say whether a machine is known to have booted after a time."""
+    return time_us is not None and any(boot.time_us > time_us for boot in boots_by_node(incident).get(node, ()))

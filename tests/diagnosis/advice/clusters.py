@@ -85,6 +85,7 @@ CALLS = {
     "move_monitor": [("r_app", OPERATIONS[0])],
     "nfs_exports": [("r_app", "filer:/export")],
     "node_command": [(verb, "node01") for verb in ("standby", "unstandby", "maintenance", "unmaintenance")],
+    "rebuild_replica": [("r_st", "node01")],
     "recover_crashed_primary": [("r_st", "node01")],
     "remove_node_entry": [("3",), (None,)],
     "repair_file_system": [("r_app", "node01", "/dev/sdb1")],

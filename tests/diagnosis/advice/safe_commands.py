@@ -29,6 +29,8 @@ POWERS_OFF = re.compile(
 )
 UNSAFE_SETTING = re.compile(r"(?:stonith|fencing)-enabled[= ](?:false|off|no|0)\b|no-quorum-policy[= ]ignore")
 CONFIRMS_OFF = re.compile(r"stonith_admin .*--confirm|clearstate|pcs stonith confirm")
+CONDITION = re.compile(r"(?i)\b(?:if|only (?:once|while|then))\b")
+LEAVES_STOPPED = re.compile(r" (?:stop|disable|Stopped|standby|down|del|umount)\b")
 DESTROYS = re.compile(
     r"""stonith_admin\ .*--confirm|clearstate|crm_ticket\ .*--grant|\ >\ |\bch(?:own|mod)\ .*-R|\brm\b|\bfsck\b(?!.*\ -n\b)
     |\bmkfs|create-md|--discard-my-data|primary\ --force|\bsbd\ .*\ create$""",
@@ -68,10 +70,22 @@ def harms_in(lines, online=()):
             yield Harm(line, "the node is online")
         if CONFIRMS_OFF.search(line) and "really off" not in before:
             yield Harm(line, "nothing asks to make sure that the node is off")
-        if DESTROYS.search(line) and getattr(line, "effect", "destroys") != "destroys":
-            yield Harm(line, "its label does not say that it can destroy data")
-        if getattr(line, "effect", "") == "interrupts" and not any("interrupt" in text for text in lines[:number]):
-            yield Harm(line, "nothing says that it interrupts a service")
+        yield from harms_by_effect(line, before, lines[:number])
+
+
+def harms_by_effect(line, sentence, earlier):
+    if DESTROYS.search(line) and getattr(line, "effect", "destroys") != "destroys":
+        yield Harm(line, "its label does not say that it can destroy data")
+    if getattr(line, "effect", "") == "interrupts" and not any("interrupt" in text for text in earlier):
+        yield Harm(line, "nothing says that it interrupts a service")
+    if needs_condition(line) and not CONDITION.search(sentence):
+        yield Harm(line, "its own step does not say when it is right")
+
+
+def needs_condition(line):
+    """Say whether a command destroys data, powers a node off, or leaves something stopped."""
+    effect = getattr(line, "effect", None)
+    return effect in ("destroys", "powers off") or (effect == "interrupts" and bool(LEAVES_STOPPED.search(line)))
 
 
 def is_done_while_stopped(lines, number):

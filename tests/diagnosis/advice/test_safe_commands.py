@@ -7,12 +7,12 @@ from ha_report.diagnosis.advice import Command
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead
 from tests.diagnosis.advice.clusters import CALLS, VERSIONS, incident_with
-from tests.diagnosis.advice.safe_commands import harms_in, harms_of_report, harms_on_nodes
-from tests.support.incidents import DATA, SYMPTOMS, copied, diagnosis_once, incident_of
+from tests.diagnosis.advice.safe_commands import harms_in, harms_of_report
+from tests.support.all_cases import FIELD, OWN, each_case
+from tests.support.incidents import copied, incident_of
 from tests.support.paths import SHARED
 
-CASES = sorted(path for folder in (DATA, SYMPTOMS) for path in folder.glob("*/positive*"))
-# tests/diagnosis/cases/test_field.py and test_lab_causes.py look for harm in the other incidents, as they diagnose them anyway.
+# test_lab_causes.py looks for harm in the captures of the lab, as it diagnoses them anyway.
 FORMS = sorted(path for path in SHARED.glob("field/forms/*") if path.name != "README.md")
 STOP, LOCATE = "$ crm resource stop fs", "$ crm_resource --resource fs --locate"
 
@@ -27,10 +27,10 @@ def harms(case):
     return [f"{case}: {harm.command} ({harm.why})" for harm in found]
 
 
-@pytest.mark.xdist_group("cases")
-def test_no_finding_of_the_cases_has_a_command_that_does_harm():
-    found = {case: harms_on_nodes(*diagnosis_once(case)) for case in CASES}
-    assert {case: harms for case, harms in found.items() if harms} == {}
+@each_case([*OWN, *FIELD])
+@pytest.mark.long
+def test_no_finding_of_any_case_has_a_command_that_does_harm(case):
+    assert case.incident is None or harms_of_report(case.incident, case.findings) == []
 
 
 @pytest.mark.field
@@ -53,6 +53,12 @@ def test_no_report_on_a_saved_text_has_a_command_that_does_harm():
         ["For a test:", "$ crm configure property stonith-enabled=false"],
         ["Tell the cluster:", "$ stonith_admin --confirm node02"],
         ["End it:", Command("umount /srv", "interrupts")],
+        ["Only if the disk is new, go on.", "Initialise it:", Command("drbdadm create-md r0", "destroys")],
+        [
+            "Only if nothing is promoted, go on.",
+            "This interrupts it:",
+            Command("pcs resource disable db", "interrupts"),
+        ],
         ["Hand it over:", Command("chown -R mysql /srv", "changes")],
     ],
 )

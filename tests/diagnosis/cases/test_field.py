@@ -9,7 +9,6 @@ import pytest
 from ha_report.incident.cluster_config.lookups import primitives_in
 from ha_report.placement.cib_at_time import latest_evaluation
 from reports.exports import report_json
-from tests.diagnosis.advice.safe_commands import harms_of_report
 from tests.support.all_cases import FIELD, each_case, label_of
 from tests.support.known_failures import KNOWN_MISSES
 from tests.support.paths import SHARED
@@ -17,7 +16,6 @@ from tests.support.paths import SHARED
 pytestmark = [pytest.mark.long, pytest.mark.field]
 
 LABELLED = [name for name, folder in FIELD.items() if folder.with_name("expect.json").exists()]
-SAFE = ("field/incidents/", "field/small/", "field/live/")
 
 
 @cache
@@ -45,12 +43,10 @@ def report_data(case):
 
 
 @each_case(LABELLED)
-def test_a_case_is_right_unless_it_is_a_known_miss_and_its_report_is_safe(case):
+def test_a_case_is_right_unless_it_is_a_known_miss(case):
     result, why = scorer()["verdict"](label_of(case.name), report_data(case))
     assert result == KNOWN_MISSES.get(case.name.removeprefix("field/"), "right"), why
     if case.incident is None:
         return
     assert case.report.verdict.finding in (None, *case.report.findings[:1])
     assert explains_state(case.incident, case.report), "the first finding does not explain the first state line"
-    if case.name.startswith(SAFE):
-        assert harms_of_report(case.incident, case.findings) == []

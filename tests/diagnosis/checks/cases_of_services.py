@@ -138,6 +138,7 @@ STORAGE = [
     Case("drbd-protocol.asynchronous", "at risk", "protocol A", [*DRBD, edit("drbd.conf", "protocol C", "protocol A")], edit("drbd.conf", "#fencing resource-only", "protocol C")),
     Case("drbd-state.stale", "will fail", "drbd0 on node02 is Outdated", [*DRBD, drbd_state("cs:StandAlone ro:Secondary/Unknown ds:Outdated/DUnknown")], CONNECTED),
     Case("drbd-state.stale", "at risk", "Inconsistent", [*DRBD, drbd_state("cs:SyncTarget ro:Secondary/Primary ds:Inconsistent/UpToDate")], CONNECTED),
+    Case("drbd-state.suspended", "at risk", "frozen", [*DRBD, drbd_state("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate C s-----")], edit("drbd_info.txt", "s-----", "r-----")),
     Case("drbd-state.apart", "at risk", "WFConnection", [*DRBD, drbd_state("cs:WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown")], edit("drbd_info.txt", "WFConnection", "VerifyS")),
     Case("drbd-clone.notify", "at risk", "ms lacks notify", [*DRBD, edit("cib.xml", '"notify"', '"ordered"')], cib("defaults", notify="true")),
     Case("drbd-clone.instances", "will fail", "clone-node-max=2", [*DRBD, meta('<clone id="ms">', **{"clone-node-max": 2})], edit("cib.xml", 'value="2"', 'value="1"')),

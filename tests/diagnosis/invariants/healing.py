@@ -5,7 +5,6 @@ from datetime import datetime, timedelta
 from itertools import count
 from xml.sax.saxutils import quoteattr
 
-from ha_report.diagnosis.investigation.drbd_devices import drbd_connections
 from ha_report.incident.cluster_config.lookups import agent_of, multi_node_resources
 from ha_report.incident.event_lookups import events_of
 from ha_report.incident.facts.all_facts import facts_of
@@ -13,6 +12,7 @@ from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import cluster_nodes, is_node_up
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.model.core import PROMOTED, UNPROMOTED, base_name
+from ha_report.incident.nodes.drbd_status import drbd_connections
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.operations.folded_failures import failures
 

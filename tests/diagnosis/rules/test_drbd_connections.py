@@ -1,45 +1,116 @@
-"""DRBD devices that are no longer replicated: the older data is given up, and never the current data."""
+"""DRBD's last state on each node decides: whose changes are discarded, and whether all is well."""
 
 import pytest
+from click.testing import CliRunner
 
+from ha_report.commands.main import main
+from tests.reading.sources import write
 from tests.support.incidents import diagnosed
 
-HERE = "r0 role:{}\n  disk:{}\n  {} connection:{}\n"
+ALONE, WAITING, UP = "StandAlone", "Connecting", "Connected"
+CLUSTER = """Last updated: Mon Nov 23 14:20:11 2026
+Current DC: oak - partition with quorum
+Online: [ oak elm ]
+ Master/Slave Set: disk-clone [disk]
+     Masters: [ oak ]
+     Slaves: [ elm ]
+"""
 
 
-def finding(folder, first, second):
-    for node, text in (("node01", first), ("node02", second)):
-        (folder / node).mkdir()
-        (folder / node / "drbd_status.txt").write_text(text)
-    return next((found for found in diagnosed(folder) if found.rule == "drbd-disconnected"), None)
-
-
-@pytest.mark.parametrize("state", ["StandAlone", "Connecting"])
-def test_the_node_with_older_data_gives_it_up(tmp_path, state):
-    found = finding(
-        tmp_path,
-        HERE.format("Primary", "UpToDate", "node02", "StandAlone"),
-        HERE.format("Secondary", "Outdated", "node01", state),
+def status(host, role, disk="UpToDate", **peers):
+    prompt = f"[root@{host} ~]# drbdadm status\n" if host else ""
+    return f"{prompt}r0 role:{role}\n  disk:{disk}\n" + "".join(
+        f"  {peer} connection:{state}\n" for peer, state in peers.items()
     )
-    assert "$ drbdadm status r0" in found.remedy
-    [step] = [number for number, line in enumerate(found.remedy) if "whose data is older" in line]
-    assert found.remedy[step].startswith("On node02") or "node02/drbd_status.txt" in found.remedy[step]
-    commands = [line for line in found.remedy[step + 1 :] if line.startswith("$ drbdadm")]
-    discard = "$ drbdadm connect --discard-my-data r0"
-    disconnect = [] if state == "StandAlone" else ["$ drbdadm disconnect r0"]
-    assert commands == [*disconnect, discard, "$ drbdadm connect r0"]
 
 
-def test_nobody_is_told_which_of_two_current_disks_to_give_up(tmp_path):
-    found = finding(
-        tmp_path,
-        HERE.format("Primary", "UpToDate", "node02", "StandAlone"),
-        HERE.format("Secondary", "UpToDate", "node01", "StandAlone"),
-    )
-    assert any(line.startswith("Decide which node has the data to keep") for line in found.remedy)
-    assert found.confidence == "likely"
+def proc(state, role, disk="UpToDate", flags="r-----"):
+    return f" 0: cs:{state} ro:{role}/Unknown ds:{disk}/UpToDate C {flags}\n"
 
 
-def test_a_node_that_waits_for_the_other_has_no_split_brain(tmp_path):
-    waiting = HERE.format("Primary", "UpToDate", "node02", "Connecting")
-    assert finding(tmp_path, waiting, "r0 role:Secondary\n  disk:UpToDate\n  node01 role:Primary\n") is None
+def changes(folder, files):
+    lines = (line for finding in diagnosed(write(folder, files)) for line in finding.remedy)
+    return [f"{line.node}: {line.text}" for line in lines if line.startswith("$ ") and "connect" in line]
+
+
+OAK, ELM = status("oak", "Primary", elm=ALONE), status("elm", "Secondary", "Outdated", oak=ALONE)
+DISCARD = "drbdadm connect --discard-my-data r0"
+ELM_GIVES_UP = [f"elm: {DISCARD}", "oak: drbdadm connect r0"]
+THREE = status("oak", "Primary", elm=UP, ash=ALONE) + status("elm", "Secondary", "Inconsistent", oak=UP, ash=WAITING)
+SPLITS = {
+    "older data": (OAK + ELM, ELM_GIVES_UP),
+    "data that is not in use": (OAK + status("elm", "Secondary", oak=ALONE), ELM_GIVES_UP),
+    "the victim waits": (OAK + ELM.replace(ALONE, WAITING), ["elm: drbdadm disconnect r0", *ELM_GIVES_UP]),
+    "no prompts": (status(None, "Primary", elm=ALONE) + status(None, "Secondary", oak=ALONE), ELM_GIVES_UP),
+    "roles swapped since": (
+        OAK + ELM + status("oak", "Secondary", elm=ALONE) + status("elm", "Primary", oak=WAITING),
+        [f"oak: {DISCARD}"],
+    ),
+    "recovered": (OAK + ELM + status("elm", "Primary", oak=UP) + status("oak", "Secondary", elm=UP), []),
+    "recovered, seen on one node": (OAK + ELM + status("oak", "Primary", elm=UP), []),
+    "recovered, in /proc/drbd": (proc(ALONE, "Secondary", "Outdated") + proc(UP, "Primary"), []),
+    "one copy is not known": (ELM, []),
+    "two primaries": (OAK + status("elm", "Primary", oak=ALONE), []),
+    "two equal secondaries": (status("oak", "Secondary", elm=ALONE) + status("elm", "Secondary", oak=ALONE), []),
+    "a primary without good data": (OAK.replace("UpToDate", "Diskless") + status("elm", "Secondary", oak=ALONE), []),
+    "three nodes": (
+        THREE + status("ash", "Secondary", oak=ALONE, elm=ALONE),
+        [f"ash: {DISCARD}", "oak: drbdadm connect r0:ash"],
+    ),
+    "the third node is not known": (THREE, []),
+}
+
+
+@pytest.mark.parametrize("name", SPLITS)
+def test_only_the_secondary_that_has_split_off_discards_its_changes(tmp_path, name):
+    text, commands = SPLITS[name]
+    assert changes(tmp_path, {"terminal.txt": text}) == commands
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"other.txt": status("elm", "Primary", oak=ALONE)},
+        {
+            "crm.txt": "primitive disk ocf:linbit:drbd params drbd_resource=r0\n",
+            "crm_mon.txt": CLUSTER.replace("Masters: [ oak", "Masters: [ elm").replace(
+                "Slaves: [ elm", "Slaves: [ oak"
+            ),
+        },
+    ],
+)
+def test_nothing_is_discarded_if_another_file_disagrees(tmp_path, files):
+    assert changes(tmp_path, {"terminal.txt": OAK + ELM} | files) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "level", "words"),
+    [
+        (status("oak", "Primary", elm=UP), "OK", "nothing to do"),
+        (proc("VerifyS", "Primary", flags="r----s"), "OK", "nothing to do"),
+        (status("oak", "Primary suspended:user,no-data,fencing", elm=WAITING), "CRITICAL", "frozen all I/O to r0"),
+        (proc(UP, "Primary", flags="s-----"), "CRITICAL", "frozen all I/O to drbd0"),
+        (status("oak", "Primary", "UpToDate quorum:no", elm=WAITING), "CRITICAL", "lost quorum"),
+        (status("oak", "Primary", elm=WAITING), "WARNING", WAITING),
+        (status("oak", "Primary", elm="NewInVersion10"), "WARNING", "NewInVersion10"),
+        (status("oak", "Primary", elm=UP) + "    replication:Ahead peer-disk:UpToDate\n", "WARNING", "Ahead"),
+        (status("elm", "Secondary", "Consistent", oak=UP), "WARNING", "Consistent"),
+        ("2026-11-23T14:20:00+00:00 oak kernel: drbd r0: susp-io( no -> fencing )\n", "WARNING", "frozen"),
+    ],
+)
+def test_any_state_but_a_healthy_one_raises_an_alarm(tmp_path, text, level, words):
+    write(tmp_path, {"crm_mon.txt": CLUSTER, "drbd.txt": text})
+    output = CliRunner().invoke(main, ["show", "--format", "nagios", str(tmp_path)]).stdout
+    assert output.startswith(f"CLUSTER {level}")
+    assert words in output
+
+
+def test_waiting_for_a_node_in_standby_is_no_fault(tmp_path):
+    standby = CLUSTER.replace("Online: [ oak elm ]", "Node elm: standby\nOnline: [ oak ]").replace("Slaves", "Stopped")
+    findings = diagnosed(write(tmp_path, {"crm_mon.txt": standby, "drbd.txt": status("oak", "Primary", elm=WAITING)}))
+    assert not [finding for finding in findings if finding.rule.startswith("drbd")]
+
+
+def test_a_split_brain_that_drbd_has_solved_is_no_fault(tmp_path):
+    line = "May  4 09:00:00 oak kernel: block drbd0: Split-Brain detected, manually solved. Sync from this node\n"
+    assert not [finding for finding in diagnosed(write(tmp_path, {"messages": line})) if finding.symptom]

@@ -246,7 +246,9 @@ def _up_twice_finding(
                 resource=resource.id,
             ),
             locate(incident, resource.id),
-            Phrase("On the other node, remove it. This interrupts connections to that node:"),
+            Phrase(
+                "Remove it on a node only if the cluster is not running it there. This interrupts connections to that node:"
+            ),
             networking.REMOVE_ADDRESS.fill(ip=address, cidr_netmask="PREFIX", nic="INTERFACE"),
         ),
         verify=_verify_steps(address),

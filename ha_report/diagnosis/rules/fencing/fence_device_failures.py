@@ -21,9 +21,11 @@ from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, event
 from ha_report.incident.facts.all_facts import facts_during, facts_of_node
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_daemons import corosync_stop_before
+from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clearest_message
 from ha_report.incident.model.core import Event, OcfRc, Source
+from ha_report.incident.nodes.boots import has_booted_since
 from ha_report.incident.nodes.fence_devices import (
     TEST_ONLY_AGENTS,
     agent_or_device_of,
@@ -70,6 +72,18 @@ def broken_device_findings(incident: Incident, covered: Collection[int]) -> Iter
         yield from findings_on(incident, related, partial(_broken_device_finding, incident))
 
 
+def _steps_to_restart_cluster(incident: Incident, node: str, failure: Failure) -> Iterator[str]:
+    if node in resource_location(incident, failure.resource).running or has_booted_since(
+        incident, node, failure.time_us
+    ):
+        return
+    yield Phrase(
+        "If another node can take over, restart the cluster on {node}. This interrupts what runs there:", node=node
+    )
+    yield stop_cluster(incident, node)
+    yield start_cluster(incident).on(node)
+
+
 def _lost_fencer_finding(incident: Incident, failures: list[Failure], stop: Fact) -> Finding:
     """Return the finding for a timeout after corosync was stopped under Pacemaker, for which the device is not to blame."""
     node = stop.node or ""
@@ -82,11 +96,7 @@ def _lost_fencer_finding(incident: Incident, failures: list[Failure], stop: Fact
         ),
         cause=Phrase("The executor outlives the other daemons, and its connection to the fencer can stay broken."),
         evidence=quotes(incident, stop.sources),
-        remedy=(
-            Phrase("Restart the cluster on {node}. Its resources move to other nodes:", node=node),
-            stop_cluster(incident, node),
-            start_cluster(incident).on(node),
-        ),
+        remedy=tuple(_steps_to_restart_cluster(incident, node, failures[-1])),
         claim=Claim(stated=(stop.id,)),
     )
 

@@ -294,7 +294,7 @@ def _unusable_if_disabled(incident: Incident, name: str, node: str) -> UnusableD
         tuple(line for line in configured if "target-role" in line.text)[:1]
         or status_lines_with_marks(incident, name, "disabled")[:1],
         (
-            Phrase("Enable the device. The cluster then powers {node} off or resets it:", node=node),
+            Phrase("Enable the device, so that the cluster can fence {node}:", node=node),
             enable_fence_device(incident, name),
         ),
     )

@@ -161,7 +161,9 @@ def _steps_to_join_sides(incident: Incident, partition: Partition, names: list[s
     """Yield the steps to end a split brain. Stopping one side is urgent, since the data keeps diverging."""
     stopped_side = Phrase("each node that you take down")
     yield from _steps_to_choose_side(incident, partition, names)
-    yield Phrase("Stop the cluster on the other side. This interrupts what runs there:")
+    yield Phrase(
+        "If the cluster is still split, stop it on the side that you do not keep. This interrupts what runs there:"
+    )
     yield stop_cluster(incident, stopped_side)
     yield from _steps_to_find_fault(incident)
     yield Phrase(
@@ -319,7 +321,13 @@ def _steps_to_end_separation(incident: Incident, separated: SeparatedNodes) -> I
             yield Phrase("Compare the keys and the settings; they must be the same on all nodes:")
             yield COROSYNC_FILES
         quorate = {view.node for view in last_views(incident) if view.snapshot.cluster.quorum}
-        kept, other = sorted(separated.nodes, key=lambda node: node not in quorate)
+        serving = {
+            state.node
+            for view in last_views(incident)
+            for state in view.snapshot.resources
+            if state.runs and is_user_service(incident, base_name(state.id))
+        }
+        kept, other = sorted(separated.nodes, key=lambda node: (node not in quorate, node not in serving))
         yield from copy_corosync_files(incident, kept, other, only_key=only_key)
     else:
         yield Phrase(

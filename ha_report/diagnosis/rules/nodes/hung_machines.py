@@ -18,8 +18,10 @@ from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.facts.of_stalls import HANG_EVENT_KINDS, Hang, hangs
+from ha_report.incident.history.last_state import is_node_up, is_only_usable_node
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, Source
+from ha_report.incident.nodes.boots import has_booted_since
 from ha_report.incident.operations.folded_failures import result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
@@ -99,8 +101,9 @@ def _remedy(incident: Incident, node: str, signs: list[Event], frame: KernelStac
             server=server,
             node=node,
         )
-    yield from reset_hung_node(incident, node)
-    yield Phrase("Then find out why {node} hung. Check whether its disks and their paths respond:", node=node)
+    if not has_booted_since(incident, node, signs[-1].time_us):
+        yield from reset_hung_node(incident, node)
+    yield Phrase("Find out why {node} hung. Check whether its disks and their paths respond:", node=node)
     yield from (command.on(node) for command in (system.DISK_PATHS, system.DISK_LOAD, cluster_daemons.LAST_BOOT_LOG))
     if frame:
         yield Phrase(
@@ -200,11 +203,7 @@ def _kernel_bug_finding(incident: Incident, event: Event) -> Finding:
             quotes(incident, [event]), (frame.line,) if frame else (), (line for line, _ in processes)
         ),
         remedy=(
-            Phrase(
-                "Restart {node} at a quiet time. First move its resources away, which interrupts them briefly:",
-                node=node,
-            ),
-            *(node_command(incident, "standby", event.writer) if event.writer else ()),
+            *_steps_to_restart(incident, event),
             Phrase("If a file system was involved, unmount it on all nodes and check it before it is used again."),
             Phrase(
                 "Install the distribution's latest kernel, and report the bug to the distribution with these lines."
@@ -213,3 +212,18 @@ def _kernel_bug_finding(incident: Incident, event: Event) -> Finding:
             system.RUNNING_KERNEL.on(event.writer),
         ),
     )
+
+
+def _steps_to_restart(incident: Incident, bug: Event) -> Iterator[str]:
+    """Yield the steps to restart a machine that still runs the kernel that hit a bug."""
+    node = bug.writer
+    if node and (has_booted_since(incident, node, bug.time_us) or is_node_up(incident, node) is False):
+        return
+    if node is None or is_only_usable_node(incident, node):
+        yield Phrase("Restart {node|the node} once another node can take over its resources.", node=node)
+        return
+    yield Phrase(
+        "Restart {node} at a quiet time. If another node can take over, first move its resources away, which interrupts them briefly:",
+        node=node,
+    )
+    yield from node_command(incident, "standby", node)

@@ -1,95 +1,53 @@
-"""Copies of a DRBD resource that cannot take over, and nodes that have lost DRBD's quorum.
+"""Copies of a DRBD resource that cannot take over, a lost quorum, and any other state that is not healthy.
 
-A node's status output counts if there is one, and otherwise the last state change in its kernel's log.
 Sources: user/v9/drbdsetup.c of drbd-utils; drbd/drbd_state.c of DRBD 9.
 """
 
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from ha_report.diagnosis.advice import storage
-from ha_report.diagnosis.investigation.drbd_devices import STANDALONE, drbd_connections
+from ha_report.diagnosis.advice.drbd import show_drbd
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.event_lookups import quotes
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.last_state import is_node_up
+from ha_report.incident.history.drbd_health import (
+    DrbdCopy,
+    logged_suspensions,
+    quorum_losses,
+    stale_copies,
+    unhealthy_connections,
+)
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import DrbdConnection
-from ha_report.incident.model.core import Event, Source
-from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.nodes.drbd_status import (
+    STANDALONE,
+    drbd_connections,
+    drbd_statuses,
+    is_connected,
+    unhealthy_state,
+)
+from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN
 from ha_report.times import utc
 from ha_report.translation import Phrase
 
-_UNUSABLE_DISK_STATES = ("Inconsistent", "Outdated", "Failed", "Diskless")
-
-
-class DrbdCopy(NamedTuple):
-    """The disk of a DRBD resource on one node."""
-
-    device: str
-    node: str | None
-    disk: str | None
-    source: Source
-    synced_percent: int | None = None  # while it is being synchronized
+_SUSPENSIONS = {
+    "fencing": Phrase("It has lost a peer, and waits until that peer is fenced or connected again."),
+    "no-data": Phrase("It can reach no disk with up-to-date data."),
+    "user": Phrase("A command such as drbdadm suspend-io asked for it."),
+}
 
 
 @rule("drbd-out-of-sync")
 def drbd_out_of_sync(incident: Incident) -> Iterator[Finding]:
     """Say that a node's copy of a DRBD resource is not up to date, so that it cannot replace the current one."""
     standalone = {connection.device for _, connection in drbd_connections(incident) if connection.state == STANDALONE}
-    copies = (copy for copy in _stale_copies(incident) if copy.device not in standalone)
+    copies = (copy for copy in stale_copies(incident) if copy.device not in standalone)
     for reports in grouped(copies, lambda copy: copy.device).values():
         named = [copy for copy in reports if copy.node] or reports  # DRBD 8 does not name its peer
         for node_copies in grouped(named, lambda copy: copy.node).values():
             yield _stale_finding(incident, max(node_copies, key=lambda copy: copy.synced_percent or 0))
-
-
-def _last_connections(incident: Incident) -> list[tuple[str | None, DrbdConnection]]:
-    return list(
-        {
-            (node, connection.device, connection.peer): (node, connection)
-            for node, connection in drbd_connections(incident)
-        }.values()
-    )
-
-
-def _last_changes(incident: Incident, kind: str) -> list[Event]:
-    """Return the last state change for each device and peer, unless a status shows more, or the device or node is down."""
-    devices_in_status = {connection.device for _, connection in drbd_connections(incident)}
-    last: dict[tuple[str | None, str | None], dict[str | None, Event]] = {}
-    for event in events_of(incident, kind, "drbd-detached"):
-        if event.kind != kind:
-            last.pop((event.writer, event.reason), None)
-        elif event.reason not in devices_in_status:
-            last.setdefault((event.writer, event.reason), {})[event.node] = event
-    changes = (event for by_peer in last.values() for event in by_peer.values())
-    return [event for event in changes if is_node_up(incident, event.writer or "") is not False]
-
-
-def _stale_copies(incident: Incident) -> Iterator[DrbdCopy]:
-    for node, connection in _last_connections(incident):
-        if connection.disk in _UNUSABLE_DISK_STATES:
-            yield DrbdCopy(
-                connection.device,
-                node,
-                connection.disk,
-                connection.disk_source or connection.source,
-                connection.synced_percent,
-            )
-        # DRBD also marks a peer as Outdated when it leaves cleanly, as for a standby.
-        if connection.peer_disk in _UNUSABLE_DISK_STATES and connection.state not in ("Connecting", "WFConnection"):
-            yield DrbdCopy(
-                connection.device,
-                connection.peer,
-                connection.peer_disk,
-                connection.peer_disk_source or connection.source,
-                connection.synced_percent,
-            )
-    for event in _last_changes(incident, "drbd-peer-disk"):
-        if event.value == "Inconsistent":
-            yield DrbdCopy(event.reason or "", event.node, event.value, Source(event.file, event.line))
 
 
 def _stale_finding(incident: Incident, copy: DrbdCopy) -> Finding:
@@ -120,7 +78,7 @@ def _stale_finding(incident: Incident, copy: DrbdCopy) -> Finding:
 @rule("drbd-no-quorum")
 def drbd_no_quorum(incident: Incident) -> Iterator[Finding]:
     """Say that DRBD has lost its own quorum on a node, and which peers the node cannot reach."""
-    inquorate = ((node, connection) for node, connection in _last_connections(incident) if not connection.has_quorum)
+    inquorate = ((node, connection) for node, connection in drbd_connections(incident) if not connection.has_quorum)
     for (node, device), sides in grouped(inquorate, lambda side: (side[0], side[1].device)).items():
         connections = [connection for _, connection in sides]
         disconnected = [connection for connection in connections if connection.state != "Connected"]
@@ -132,10 +90,15 @@ def drbd_no_quorum(incident: Incident) -> Iterator[Finding]:
                 incident, [connections[0].disk_source, *(connection.source for connection in disconnected)]
             ),
         )
-    for event in _last_changes(incident, "drbd-quorum"):
-        if event.value == "no":
-            finding = _quorum_finding(event.writer, event.reason)
-            yield finding._replace(time=utc(event.time_us), evidence=quotes(incident, [event]))
+    for loss, regain in quorum_losses(incident):
+        finding = _quorum_finding(loss.writer, loss.reason)._replace(
+            time=utc(loss.time_us), evidence=quotes(incident, [loss, regain])
+        )
+        if regain is None:
+            yield finding
+        elif regain.time_us:
+            step = Phrase("Find out whether its peers or the replication network were down at that time.")
+            yield finding._replace(severity="warning", remedy=(step,), claim=Claim(over_us=regain.time_us))
 
 
 def _quorum_finding(node: str | None, device: str | None) -> Finding:
@@ -147,4 +110,59 @@ def _quorum_finding(node: str | None, device: str | None) -> Finding:
         node=node,
         remedy=(Phrase("Start DRBD on the missing peers, or repair the replication network."),),
         verify=(Phrase("The status must no longer show quorum:no:"), status),
+    )
+
+
+@rule("drbd-unhealthy", depth=Depth.FAILURE)
+def drbd_unhealthy(incident: Incident) -> Iterator[Finding]:
+    """Say that DRBD has frozen all I/O, is not connected to a peer, or is in another state that is not healthy."""
+    for device, statuses in drbd_statuses(incident).items():
+        for status in statuses:
+            if status.own.suspended and status.own.has_quorum:
+                yield _suspension_finding(status.node, device, status.own.suspended)._replace(
+                    severity="error" if status.own.role == "Primary" else "warning",
+                    evidence=quotes(incident, [status.source]),
+                )
+    for event in logged_suspensions(incident):
+        if event.reason and event.value and event.value != "quorum":
+            finding = _suspension_finding(event.writer, event.reason, event.value)
+            yield finding._replace(time=utc(event.time_us), evidence=quotes(incident, [event]))
+    stale = {copy.device for copy in stale_copies(incident)}
+    for device, ends in grouped(unhealthy_connections(incident), lambda end: end[1].device).items():
+        has_own_rule = any(row.state == STANDALONE or not row.has_quorum for _, row in ends)
+        untold = [(node, row) for node, row in ends if not (is_connected(row) and device in stale)]
+        if untold and not has_own_rule:
+            untold.sort(key=lambda end: end[1].role != "Primary")
+            yield _connection_finding(*untold[0])._replace(evidence=quotes(incident, [row.source for _, row in untold]))
+
+
+def _suspension_finding(node: str | None, device: str, reasons: str) -> Finding:
+    return Finding(
+        severity="warning",
+        confidence=CAUSE_UNKNOWN,
+        title=Phrase("DRBD has frozen all I/O to {device} on {node}", device=device, node=node or Phrase("one node")),
+        cause=Phrase.joined(_SUSPENSIONS[reason] for reason in reasons.split(",") if reason in _SUSPENSIONS),
+        node=node,
+        remedy=(
+            Phrase(
+                "Do not resume it by force while another node may be Primary. Check each node, and restore any lost connection:"
+            ),
+            show_drbd(device),
+        ),
+        verify=(Phrase("All nodes must be connected, and none suspended:"), show_drbd(device)),
+    )
+
+
+def _connection_finding(node: str | None, row: DrbdConnection) -> Finding:
+    words = {"device": row.device, "peer": row.peer or Phrase("another node"), "state": unhealthy_state(row)}
+    step = Phrase(
+        "Do not move the service to a node that lacks its latest data. Check DRBD and its network on each node:"
+    )
+    return Finding(
+        severity="warning",
+        confidence=CAUSE_UNKNOWN,
+        title=Phrase("DRBD is not keeping {device} in sync: its connection to {peer} is in the state {state}", **words),
+        node=node,
+        remedy=(step, show_drbd(row.device)),
+        verify=(Phrase("All nodes must be connected, and all disks UpToDate:"), show_drbd(row.device)),
     )

@@ -1,0 +1,68 @@
+"""Steps that end a split brain of DRBD. Data is discarded only if the last state of every copy is known.
+
+Sources: the DRBD User's Guide, "Manual split brain recovery"; ctx_by_name() in user/v9 of drbd-utils.
+"""
+
+from collections.abc import Iterator
+
+from ha_report.diagnosis.advice.command_type import Command
+from ha_report.diagnosis.advice.fixed_commands import storage
+from ha_report.incident.history.drbd_health import cluster_resource_of, is_numbered
+from ha_report.incident.history.last_state import promoted_nodes
+from ha_report.incident.incident import Incident
+from ha_report.incident.nodes.drbd_status import (
+    STANDALONE,
+    DrbdStatus,
+    are_all_copies_known,
+    drbd_statuses,
+    split_off_copy,
+)
+from ha_report.translation import Phrase
+
+
+def show_drbd(device: str) -> Command:
+    """Return the command that shows a device in the form that the files have: DRBD 9 lists none in /proc/drbd."""
+    return storage.DRBD_STATE if is_numbered(device) else storage.DRBD_STATUS.fill(drbd_resource=device)
+
+
+def node_of(status: DrbdStatus) -> str:
+    """Return the node of a status, or else where that status is."""
+    return status.node or Phrase("the node of {file}", file=f"{status.source.file}:{status.source.line}")
+
+
+def steps_to_reconnect(incident: Incident, device: str) -> Iterator[str]:
+    """Yield the steps to reconnect the node that has split off, or to find out which one that is."""
+    statuses, resource = drbd_statuses(incident)[device], cluster_resource_of(incident, device)
+    victim = split_off_copy(statuses)
+    yield Phrase("Do not force a node to become primary. Compare all nodes, and back up the current data:")
+    yield show_drbd(device)
+    if victim is None and are_all_copies_known(statuses):
+        yield Phrase(
+            "These states do not show whose data to keep. Decide that, and have the cluster demote the other side."
+            " Then follow the manual split brain recovery in the DRBD User's Guide."
+        )
+    elif victim is None or (resource and victim.node in promoted_nodes(incident, resource.id)):
+        yield Phrase(
+            "Discard nothing until you have the current status of every node. With those, ha-report names the steps."
+        )
+    elif resource:
+        yield from _steps_to_discard(resource.parameters.get("drbd_resource"), victim, statuses)
+    else:
+        yield from _steps_to_discard(None if is_numbered(device) else device, victim, statuses)
+
+
+def _steps_to_discard(name: str | None, victim: DrbdStatus, statuses: list[DrbdStatus]) -> Iterator[str]:
+    node = node_of(victim)
+    yield Phrase(
+        "Only if {node} is still Secondary, and you do not need what was written there alone, discard its changes."
+        " They are lost for good:",
+        node=node,
+    )
+    if any(row.state != STANDALONE for row in victim.connections):
+        yield storage.DISCONNECT_DRBD.fill(drbd_resource=name).on(node)
+    yield storage.DISCARD_DRBD_CHANGES.fill(drbd_resource=name).on(node)
+    others = [status for status in statuses if status is not victim]
+    if standalone := [status for status in others if any(row.state == STANDALONE for row in status.connections)]:
+        connection = f"{name}:{victim.node}" if name and len(others) > 1 else name
+        yield Phrase("Reconnect the side whose data you keep:")
+        yield from (storage.CONNECT_DRBD.fill(drbd_resource=connection).on(node_of(status)) for status in standalone)

@@ -1,0 +1,47 @@
+"""The states in which a symptom's drastic commands are right.
+
+A symptom explains a failure that may be long past, but its commands must fit the state at the end of the files.
+"""
+
+from collections.abc import Callable, Mapping
+
+from ha_report.incident.cluster_config.lookups import machine_facts
+from ha_report.incident.history.last_state import resource_location
+from ha_report.incident.incident import Incident
+from ha_report.incident.nodes.drbd_status import drbd_connections
+
+_Names = Mapping[str, str]
+
+
+def _is_not_running_there(incident: Incident, names: _Names) -> bool:
+    """Say whether the resource has not come to run on the node: the command would then hit the service itself."""
+    return "resource" not in names or names.get("node") not in resource_location(incident, names["resource"]).running
+
+
+def _has_no_attached_disk(incident: Incident, names: _Names) -> bool:
+    disks = (
+        row.disk
+        for node, row in drbd_connections(incident)
+        if (node, row.device) == (names.get("node"), names.get("drbd_resource"))
+    )
+    return _is_not_running_there(incident, names) and all(disk in ("Diskless", None) for disk in disks)
+
+
+def _is_only_disk_and_unused(incident: Incident, names: _Names) -> bool:
+    """Say whether SBD has one disk, and nothing shows that any node can read it. Of several, some may be sound."""
+    disks = names.get("sbd_device", names.get("devices", "")).replace(";", " ").replace(",", " ").split()
+    if len(disks) > 1 or any(facts.sbd_headers or facts.sbd_slots for _, facts in machine_facts(incident)):
+        return False
+    return "resource" not in names or not resource_location(incident, names["resource"]).runs
+
+
+PRECONDITIONS: dict[str, Callable[[Incident, _Names], bool]] = {
+    "containers.remove_container": _is_not_running_there,
+    "databases.remove_postgresql_lock": _is_not_running_there,
+    "fence_devices.create_sbd_header": _is_only_disk_and_unused,
+    "networking.remove_address": _is_not_running_there,
+    "storage.create_drbd_metadata": _has_no_attached_disk,
+    "storage.deactivate_volume_group": _is_not_running_there,
+    "system.unmount": _is_not_running_there,
+    "virtual_machines.write_machine_definition": _is_not_running_there,
+}

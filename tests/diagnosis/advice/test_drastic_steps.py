@@ -1,0 +1,170 @@
+"""A command that can destroy data, interrupt a service or power a node off is printed only in the state in which it is right."""
+
+import pytest
+
+from ha_report.diagnosis.advice import move_monitor, set_timeout
+from ha_report.diagnosis.advice.preconditions import PRECONDITIONS
+from ha_report.incident.cluster_config.lookups import resource_of
+from ha_report.knowledge.base import built_in_symptoms, commands
+from ha_report.knowledge.model import CommandStep, Shell
+from tests.diagnosis.advice.clusters import incident_with
+from tests.diagnosis.advice.safe_commands import harms_of
+from tests.diagnosis.invariants.healing import recovery_of
+from tests.reading.sources import write
+from tests.support.all_cases import each_case
+from tests.support.incidents import diagnosed, incident_of
+
+DRASTIC = ("interrupts", "destroys", "powers off")
+BOTH, ELM_ALONE = "Online: [ oak elm ]", "Online: [ elm ]\nOFFLINE: [ oak ]"
+
+
+def printed(folder):
+    findings = diagnosed(folder)
+    assert [harm for finding in findings for harm in harms_of(finding)] == []
+    return "\n".join(line for finding in findings for line in finding.remedy if line.startswith("$ "))
+
+
+def failed(agent, operation, reason, parameters=""):
+    """Return a function that makes the files of a cluster in a given state, in which `app` has failed on elm."""
+
+    def files(*states, nodes=BOTH, **more):
+        instances = "".join(f" app\t({agent}):\t{state}\n" for state in states)
+        action = (
+            f"Failed Resource Actions:\n* app_{operation}_0 on elm 'error' (1): call=3, status='complete', exitreason='{reason}',"
+            " last-rc-change='Mon Sep 14 03:00:00 2026', queued=0ms, exec=9ms\n"
+        )
+        head = f"Last updated: Mon Sep 14 03:20:00 2026\nCurrent DC: elm - partition with quorum\n{nodes}\n\n"
+        status = f"{head}Full list of resources:\n{instances}\n{action}" if states else action
+        return {"crm_mon.txt": status, "crm.txt": f"primitive app {agent} params a=b {parameters}\n", **more}
+
+    return files
+
+
+CRASHED = failed("ocf:heartbeat:pgsqlms", "stop", 'Unexpected state for instance "app" (returned 9)')
+LOCKED = failed(
+    "ocf:heartbeat:pgsql",
+    "start",
+    "My data may be inconsistent. You have to remove /tmp/PGSQL.lock file to force start.",
+)
+OUTDATED = failed(
+    "ocf:linbit:drbd", "promote", "State change failed: (-2) Need access to UpToDate data", "drbd_resource=r0"
+)
+BLANK = failed("ocf:linbit:drbd", "start", "No valid meta data found", "drbd_resource=r0")
+DAMAGED = failed(
+    "ocf:heartbeat:Filesystem", "start", "Couldn't successfully fsck filesystem for /dev/sdb1", "device=/dev/sdb1"
+)
+CONTAINER = failed(
+    "ocf:heartbeat:podman",
+    "start",
+    'error creating container storage: the container name "app" is already in use by "5f2c"',
+)
+UNTAGGED = failed("ocf:heartbeat:LVM", "start", 'vg is active without the cluster tag, "pacemaker"')
+ONE_DISK = failed("stonith:fence_sbd", "start", "/dev/sdb is not initialized", "devices=/dev/sdb")
+TWO_DISKS = failed("stonith:fence_sbd", "start", "/dev/sdb is not initialized", "devices=/dev/sdb,/dev/sdc")
+GOOD_COPY = "[root@{} ~]# drbdadm status\nr0 role:Secondary\n  disk:UpToDate\n  peer connection:Connecting\n"
+PROMOTED_MEANWHILE = (
+    "2026-09-14T03:05:00+00:00 oak pacemaker-controld[9]: notice: Result of promote operation for app on oak: ok\n"
+)
+NO_RECOVERY = [
+    CRASHED("FAILED elm", "Master oak"),
+    CRASHED("Master elm", "Slave oak"),
+    CRASHED("FAILED elm", "Slave oak", messages=PROMOTED_MEANWHILE),
+    CRASHED(),
+]
+# A part of the command: the state in which it is right, and then those in which it is not.
+STATES = {
+    "postgres --single": [CRASHED("FAILED elm", "Slave oak"), *NO_RECOVERY],
+    "resource stop": [CRASHED("FAILED elm", "Slave oak"), *NO_RECOVERY, DAMAGED("Started oak")],
+    "pg_basebackup -h oak": [CRASHED("FAILED elm", "Master oak"), CRASHED("Slave elm", "Master oak")],
+    "pg_basebackup": [LOCKED("Master oak", "Stopped"), LOCKED("Master elm", "Slave oak")],
+    "rm /tmp/PGSQL.lock": [LOCKED("Master oak", "Stopped"), LOCKED("Master elm", "Slave oak")],
+    "primary --force": [
+        OUTDATED("Slave elm", nodes=ELM_ALONE),
+        OUTDATED("Slave elm", nodes=ELM_ALONE, drbd=GOOD_COPY.format("oak")),
+        OUTDATED("Master elm", nodes=ELM_ALONE),
+        OUTDATED("Slave elm", "Master oak"),
+        OUTDATED("Slave elm", "Slave oak"),
+        OUTDATED(),
+    ],
+    "create-md": [BLANK("Master oak", "Stopped"), BLANK("Master elm"), BLANK("Stopped", drbd=GOOD_COPY.format("elm"))],
+    "fsck /dev/sdb1": [DAMAGED("Stopped"), DAMAGED("Started oak"), DAMAGED("Started elm")],
+    "podman rm": [CONTAINER("Started oak"), CONTAINER("Started elm")],
+    "vgchange": [UNTAGGED("Started oak"), UNTAGGED("Started elm")],
+    " create": [ONE_DISK("Stopped"), ONE_DISK("Started oak"), TWO_DISKS("Stopped")],
+}
+
+
+@pytest.mark.parametrize("command", STATES)
+def test_a_repair_is_absent_when_its_state_has_ended_or_the_roles_are_swapped(tmp_path, command):
+    right, *wrong = (printed(write(tmp_path / str(number), files)) for number, files in enumerate(STATES[command]))
+    assert command in right
+    assert [number for number, text in enumerate(wrong, 1) if command in text] == []
+
+
+def test_every_drastic_command_of_a_symptom_has_a_precondition():
+    steps = [step for symptom in built_in_symptoms() for step in symptom.steps]
+    names = {step.name for step in steps if isinstance(step, CommandStep) and commands()[step.name].effect in DRASTIC}
+    assert names
+    assert names <= PRECONDITIONS.keys() <= commands().keys()
+    assert not [step for step in steps if isinstance(step, Shell) and step.effect in DRASTIC]
+
+
+# A stored case in which each of the other drastic commands is right.
+CASES = {
+    "rules/fencing-failed/positive": ("--reboot", "--confirm", "systemctl stop"),
+    "rules/fencing-failed/positive-heartbeat": ("clearstate", "heartbeat stop"),
+    "rules/node-listed-twice/near-miss": ("--confirm",),
+    "rules/node-hung/positive-composed": ("--reboot",),
+    "rules/split-brain/positive-keys": ("systemctl stop",),
+    "rules/start-refused/positive-ticket": ("--grant --force",),
+    "rules/start-failed-unnoticed/positive": ("--restart",),
+    "symptoms/filesystem-other-device/positive-composed": ("umount",),
+    "symptoms/ipaddr2-label-missing/positive-composed": ("ip addr del",),
+    "symptoms/virtual-domain-no-name/positive": ("dumpxml",),
+    "fence_devices: one device is disabled and the other is for another node": ("--confirm",),
+    "lasting_splits: a split brain of Heartbeat is ended without advice on corosync": ("heartbeat stop",),
+    "stories_of_nodes: a fence device that stops answering after corosync was stopped has that as its cause": (
+        "systemctl stop",
+    ),
+}
+
+
+@each_case(CASES)
+def test_a_drastic_command_is_absent_once_the_cluster_has_recovered(case):
+    with case.copy() as folder:
+        before = printed(folder)
+        after = printed(write(folder, recovery_of(case.incident)))
+    assert [command for command in CASES[case.name] if command not in before or command in after] == []
+
+
+def logged(minute, text):
+    return f"2026-09-14T03:{minute:02}:00+00:00 elm {text}\n"
+
+
+def test_a_kernel_bug_puts_no_node_in_standby_that_has_rebooted_or_is_the_last_one(tmp_path):
+    bug = logged(1, "kernel: kernel BUG at fs/inode.c:512!")
+    boot = logged(9, "kernel: Linux version 6.1.0-13-amd64 (gcc 12) #1 SMP")
+    status = "Last updated: Mon Sep 14 03:20:00 2026\nCurrent DC: elm - partition with quorum\n{}\n"
+    for number, (log, nodes) in enumerate([(bug, BOTH), (bug + boot, BOTH), (bug, ELM_ALONE)]):
+        files = {"messages": log, "crm_mon.txt": status.format(nodes)}
+        assert ("standby elm" in printed(write(tmp_path / str(number), files))) == (number == 0)
+
+
+def test_the_quorum_server_is_checked_on_that_server(tmp_path):
+    log = logged(1, "corosync-qdevice[640]: Can't connect to qnetd host. (-5986): Network address not available")
+    remedy = diagnosed(write(tmp_path, {"messages": log}))[0].remedy
+    assert [line.node for line in remedy if line.startswith("$ ")] == [None, "the quorum server", "the quorum server"]
+
+
+@pytest.mark.parametrize(("option", "is_accepted"), [("OCF_CHECK_LEVEL", True), ("trace_ra", False)])
+def test_pcs_is_given_no_option_that_it_refuses(tmp_path, option, is_accepted):
+    configuration = f"primitive app ocf:heartbeat:Dummy op monitor interval=10s timeout=20s {option}=1\n"
+    with incident_of(write(tmp_path, {"crm.txt": configuration})) as incident:
+        resource = resource_of(incident, "app")
+    incident = incident_with("2.1.5", "pcs", (resource,))
+    for steps in (
+        set_timeout(incident, "app", "monitor", 10, 60),
+        move_monitor(incident, "app", resource.operations[0]),
+    ):
+        last = list(steps)[-1]
+        assert (option in last, "pcs cluster edit" in last) == (is_accepted, not is_accepted)
