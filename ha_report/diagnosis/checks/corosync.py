@@ -43,9 +43,9 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import corosync_node_list, properties_of, property_source
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.configuration import Link, StackFacts
 from ha_report.incident.model.node_system import Setting
 from ha_report.incident.nodes.fence_devices import fencing_is_off
+from ha_report.incident.nodes.link_status import link_statuses
 from ha_report.knowledge.checks import check_texts
 from ha_report.translation import Phrase
 
@@ -53,7 +53,7 @@ _SHARED_PREFIXES = ("totem.", "quorum.", "nodelist.")
 _NODE_SETTING = lazy_compile(r"nodelist\.node\.(\d+)\.(.+)")
 # Keys that can only come from corosync.conf; corosync adds others at run time.
 _FILE_ONLY_KEY = lazy_compile(r"totem\.(?:token|consensus)|quorum\.(?:two_node|auto_tie_breaker)|nodelist\..*_addr")
-_DOWN = lazy_compile(r"^disconnected|FAULTY|^dead")
+
 _MAX_SETTINGS = 3  # differing settings that are reported
 
 
@@ -165,24 +165,15 @@ def _check_consensus(incident: Incident) -> Verdicts:
 
 @check("links")
 def _check_links(incident: Incident) -> Verdicts:
-    names = {str(member.id): member.name for member in corosync_node_list(incident)}
-    states: dict[tuple[str | None, str], dict[str | None, Link]] = defaultdict(dict)
-    for file in incident.facts:
-        for link in file.facts.links if isinstance(file.facts, StackFacts) else ():
-            if link.state and link.peer != str(getattr(file.facts, "local_id", "")):
-                states[file.node, link.name][link.peer] = link
-    yield PASSED if states else MissingInput("cl_status.txt" if is_heartbeat(incident) else "corosync_status.txt")
-    for (node, name), links in states.items():
-        # All links to a node are down while that node is.
-        down = [
-            link
-            for peer, link in links.items()
-            if _DOWN.search(link.state or "") and (peer is None or is_node_up(incident, names.get(peer) or peer))
-        ]
-        if down:
-            yield Violation(
-                "down", [link.source for link in down], [show_links(incident).on(node)], node=node, link=name
-            )
+    statuses = list(link_statuses(incident))
+    yield PASSED if statuses else MissingInput("cl_status.txt" if is_heartbeat(incident) else "corosync_status.txt")
+    down = defaultdict(list)
+    for status in statuses:
+        if status.peer is None or is_node_up(incident, status.peer):  # all links to a node are down while that node is
+            for link in status.down:
+                down[status.node, link.name].append(link.source)
+    for (node, name), sources in down.items():
+        yield Violation("down", sources, [show_links(incident).on(node)], node=node, link=name)
 
 
 def _has_votequorum(incident: Incident) -> bool:

@@ -46,6 +46,8 @@ _WEAK_PROOF_KINDS = (
     "token-lost",
     *_FENCING_DECISIONS,
 )
+_REPORTS_MISSING_LEAVE = (2, 3, 5)  # exec/totemsrp.c of corosync
+_NUMBER = lazy_compile(r"\d{1,6}")
 _NODE_ID = lazy_compile(r"\bnodeid=([1-9]\d*)")
 
 
@@ -72,6 +74,24 @@ def fencings_after(incident: Incident, departure: Departure) -> list[Fencing]:
     """Return the successful fencings of a node that was lost."""
     attempts = fencings_while_away(incident, departure.time_us, departure.back_us) if departure.kind == "lost" else ()
     return [fencing for fencing in attempts if fencing.succeeded and fencing.node == departure.node]
+
+
+def leave_message(incident: Incident, departure: Departure) -> Event | None:
+    """Return the line that shows that corosync left in good order on a node that Pacemaker then took for lost.
+
+    Otherwise the next line would be "Failed to receive the leave message", in the versions that have it.
+    """
+    version = tuple(map(int, _NUMBER.findall(incident.cluster.versions.get("corosync", "").rpartition(":")[2])))
+    kinds = {event.kind for event in departure.proof}
+    if departure.kind != "lost" or version < _REPORTS_MISSING_LEAVE or not kinds <= {*_FENCING_DECISIONS}:
+        return None
+    time_us = departure.time_us
+    if not kinds or between(events_of(incident, "token-lost"), time_us - LONGEST_TOKEN, time_us):
+        return None
+    near = between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
+    last_lines = {event.file: event.line for event in near}
+    leaves = (event for event in near if event.reason and " left: " in event.reason)
+    return next((event for event in leaves if event.line < last_lines[event.file]), None)
 
 
 def quotes_node_loss(incident: Incident, finding: Finding) -> bool:

@@ -5,7 +5,7 @@ Sources: `remote_node_up()` and `remote_node_down()` of daemons/controld/control
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.incident.cluster_config.lookups import resource_of
+from ha_report.incident.cluster_config.lookups import agent_type, resource_of
 from ha_report.incident.event_lookups import between, distinct_events, events_of, logged_about, results_of, written_by
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import CANCELLED, PENDING, Event, OcfRc
@@ -26,6 +26,25 @@ def remote_nodes(incident: Incident) -> frozenset[str]:
         if results_of(incident, node) and not written_by(incident, node, ("operation-result", "controller-state")):
             names.add(node)
     return frozenset(names)
+
+
+def failed_machine_of(incident: Incident, guest: str, host: str | None) -> str | None:
+    """Return the failed virtual machine of a guest node whose connection from `host` has failed.
+
+    Pacemaker marks the two as failed together.  A status lists no resource for a guest's connection.  So without the
+    configuration, it is the only failed virtual machine on that host.
+    """
+    is_listed = any(state.id == guest and state.agent for state in incident.resources)
+    machines = []
+    for state in incident.resources:
+        if not state.failed:
+            continue
+        configured = resource_of(incident, state.id)
+        if configured and configured.meta.get("remote-node") == guest:
+            return state.id
+        if configured is None and state.node == host and agent_type(state.agent) in ("VirtualDomain", "Xen"):
+            machines.append(state.id)
+    return machines[0] if len(machines) == 1 and not is_listed else None
 
 
 def states_of_remote(incident: Incident, node: str, reports: list[Event]) -> list[Event]:

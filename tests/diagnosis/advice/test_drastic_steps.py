@@ -13,6 +13,7 @@ from tests.diagnosis.invariants.healing import recovery_of
 from tests.reading.sources import write
 from tests.support.all_cases import each_case
 from tests.support.incidents import diagnosed, incident_of
+from tests.support.small_cases import folder_of
 
 DRASTIC = ("interrupts", "destroys", "powers off")
 BOTH, ELM_ALONE = "Online: [ oak elm ]", "Online: [ elm ]\nOFFLINE: [ oak ]"
@@ -114,7 +115,6 @@ CASES = {
     "rules/fencing-failed/positive": ("--reboot", "--confirm", "systemctl stop"),
     "rules/fencing-failed/positive-heartbeat": ("clearstate", "heartbeat stop"),
     "rules/node-listed-twice/near-miss": ("--confirm",),
-    "rules/node-hung/positive-composed": ("--reboot",),
     "rules/split-brain/positive-keys": ("systemctl stop",),
     "rules/start-refused/positive-ticket": ("--grant --force",),
     "rules/start-failed-unnoticed/positive": ("--restart",),
@@ -135,6 +135,15 @@ def test_a_drastic_command_is_absent_once_the_cluster_has_recovered(case):
         before = printed(folder)
         after = printed(write(folder, recovery_of(case.incident)))
     assert [command for command in CASES[case.name] if command not in before or command in after] == []
+
+
+def test_a_hung_node_is_not_fenced_once_it_has_rebooted():
+    with folder_of("rules/node-hung/positive-composed") as folder:
+        assert "--reboot node01" in printed(folder)
+        log = (
+            folder / "messages"
+        ).read_text() + "Nov 23 10:20:00 node01 kernel: Linux version 6.1.0-13-amd64 (gcc 12) #1 SMP\n"
+        assert "--reboot" not in printed(write(folder, {"messages": log}))
 
 
 def logged(minute, text):

@@ -25,7 +25,7 @@ def status(host, role, disk="UpToDate", **peers):
 
 
 def proc(state, role, disk="UpToDate", flags="r-----"):
-    return f" 0: cs:{state} ro:{role}/Unknown ds:{disk}/UpToDate C {flags}\n"
+    return f" 0: cs:{state} ro:{role}/Secondary ds:{disk}/UpToDate C {flags}\n"
 
 
 def changes(folder, files):

@@ -33,6 +33,7 @@ from ha_report.incident.nodes.fencing import fencing_succeeded
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import TroubleKind
+from ha_report.incident.wording.fencing_reasons import reason_for_fencing
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.base import event_symptoms
 from ha_report.knowledge.confidence import LIKELY
@@ -70,8 +71,22 @@ def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
         if symptom.severity != "error":  # an existing notice about the node is more specific
             events = [event for event in events if event.node not in reported_nodes]
         if events:
-            yield _finding(incident, symptom, events)
+            yield _with_reason_for_fencing(incident, _finding(incident, symptom, events), events[0])
             return
+
+
+def _with_reason_for_fencing(incident: Incident, finding: Finding, event: Event) -> Finding:
+    """Replace the possible reasons for a fencing by the one that the log gives."""
+    is_plain = event.kind == "fencing-scheduled" or (fencing_succeeded(event) and event.node != event.writer)
+    if not is_plain or (stated := reason_for_fencing(incident, event)) is None:
+        return finding
+    reason, line = stated
+    return finding._replace(
+        title=Phrase("{title}{where}: {why}", title=finding.title, where="", why=reason.clause),
+        cause="",
+        evidence=(*quotes(incident, [line]), *finding.evidence),
+        remedy=(reason.step,),
+    )
 
 
 def finding_for_message(incident: Incident, event: Event) -> Finding | None:

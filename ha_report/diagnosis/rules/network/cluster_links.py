@@ -33,10 +33,12 @@ from ha_report.incident.facts.network_episodes import (
     planned_moves_off,
 )
 from ha_report.incident.grouping import grouped
+from ha_report.incident.history.last_state import current_away_periods
 from ha_report.incident.history.later_recovery import cluster_recovered_after
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import departures
+from ha_report.incident.nodes.link_status import link_statuses
 from ha_report.incident.nodes.membership_changes import label_for_node_id, name_if_known, node_names
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import abbreviated_list, listed
@@ -67,10 +69,35 @@ def link_findings(incident: Incident, explained_facts: Collection[str]) -> Itera
         _interface_down_findings(incident)
     ):
         yield from findings
+    elif not (silences or isolated or facts_of(incident, FactKind.LINK_DOWN, FactKind.SPLIT)):
+        yield from _findings_from_status(incident)
     else:
         yield from [_no_link_finding(incident, report) for report in no_link_reports] or [
             _lost_token_finding(incident, silence) for silence in silences[:1]
         ]
+
+
+def _findings_from_status(incident: Incident) -> Iterator[Finding]:
+    """Report the first node with links that only a status shows as down, unless one of their ends is known to be away."""
+    for status in link_statuses(incident):
+        if not status.down or any(current_away_periods(incident, end) for end in (status.node, status.peer) if end):
+            continue
+        words = {"node": status.node, "peer": status.peer, "links": listed(link.name for link in status.down)}
+        title = Phrase("The connection from {node|this node} to {peer|the others} is down on link {links}", **words)
+        steps = [Phrase("Check the interface, its cable, the switch and the firewall.")]
+        if len(status.down) == len(status.links):
+            title = Phrase("All links from {node|this node} to {peer|the others} are down", **words)
+            steps.insert(0, Phrase("Check that the cluster is running on {peer|the others}.", **words))
+        yield Finding(
+            severity="warning",
+            confidence=CAUSE_UNKNOWN,
+            title=title,
+            node=status.node and name_if_known(status.node),
+            evidence=quotes(incident, [link.source for link in status.down]),
+            remedy=(*steps, networking.INTERFACES),
+            verify=(LINKS,),
+        )
+        return
 
 
 def _is_explained_by_departure(incident: Incident, link: Fact) -> bool:

@@ -7,7 +7,7 @@ heartbeat.c of Heartbeat.
 from collections.abc import Iterator
 from functools import partial
 
-from ha_report.diagnosis.advice import lost_node_steps, watch
+from ha_report.diagnosis.advice import journal, lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.findings.from_explanation import investigate_draft
@@ -30,8 +30,9 @@ from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.history.reboot_causes import ShutdownKind
 from ha_report.incident.history.remaining_effects import starts_under_way
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import base_name
+from ha_report.incident.model.core import Event, base_name
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
+from ha_report.incident.nodes.departures import leave_message
 from ha_report.incident.nodes.fence_devices import fencing_is_off
 from ha_report.incident.nodes.membership_changes import name_if_known
 from ha_report.incident.nodes.partitions import is_reported_only_by_cut_off_nodes
@@ -39,6 +40,7 @@ from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Depth, Finding, Part, Topic
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.incident.wording.fencing_reasons import REQUESTED, reason_for_fencing
 from ha_report.incident.wording.statements import describe_start
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.times import utc
@@ -143,12 +145,18 @@ def _is_unclean(episode: Episode) -> bool:
     return is_reported or episode.onset in (Onset.ABRUPT, Onset.PANIC, Onset.WATCHDOG)
 
 
+def _orderly_leave(incident: Incident, episode: Episode) -> Event | None:
+    return leave_message(incident, episode.departure) if episode.onset is Onset.LOST else None
+
+
 def _title(incident: Incident, episode: Episode, quorum: Fact | None) -> Phrase:
     """Return the title of a loss whose cause is not known.  A node without quorum may itself be the one that is cut off."""
     departure = episode.departure
     if quorum and departure.kind == "lost":
         effect = describe_start(incident, [quorum], None).text
         return Phrase("{title}; {effect}", title=headline(incident, episode.fact), effect=effect)
+    if _orderly_leave(incident, episode):
+        return loss_headline(incident, episode.fact, Phrase("its corosync was stopped before Pacemaker had shut down"))
     has_signs = departure.proof or departure.back_us or episode.onset is Onset.ABRUPT
     if has_signs and episode.onset not in (Onset.LEFT, Onset.REQUEST):
         return loss_headline(incident, episode.fact, Phrase("it crashed, froze, or lost power or its network"))
@@ -164,6 +172,11 @@ def _circumstance_parts(incident: Incident, episode: Episode) -> Iterator[Part]:
             yield Part(Aspect.RULED_OUT, Phrase("The fencing is not the cause: the node had gone silent before it."))
     elif any(event.kind == "node-left-unclean" for event in departure.proof) and not end:
         yield Part(Aspect.CAUSE, Phrase("It did not send the leave message that a node sends when it shuts down."))
+    elif leave := _orderly_leave(incident, episode):
+        sentence = Phrase(
+            "corosync reports neither a lost token nor a missing leave message, as it would after a crash."
+        )
+        yield Part(Aspect.CAUSE, sentence, quotes(incident, [leave]))
     elif episode.onset is Onset.LOST and not (departure.proof or departure.back_us or end):
         yield Part(
             Aspect.OPEN, Phrase("These files do not show whether it was shut down, crashed or lost its network.")
@@ -192,8 +205,12 @@ def _steps_to_reach_node(incident: Incident, episode: Episode) -> Iterator[str]:
 
 def _steps_to_find_cause(incident: Incident, episode: Episode) -> Iterator[str]:
     if episode.boot_end and episode.onset is Onset.ABRUPT:
-        return unexplained_reset_steps(incident, episode.boot_end)
-    return previous_boot_steps(incident, episode.node, episode.departure.time_us)
+        yield from unexplained_reset_steps(incident, episode.boot_end)
+    elif _orderly_leave(incident, episode):
+        yield Phrase("Find out who or what stopped corosync on {node}:", node=episode.node)
+        yield journal(incident, episode.departure.time_us).on(episode.node)
+    else:
+        yield from previous_boot_steps(incident, episode.node, episode.departure.time_us)
 
 
 @per_incident
@@ -205,10 +222,15 @@ def _fenced_finding(incident: Incident, episode: Episode) -> Finding:
     """Return the finding that a member was fenced, or was to be, with the cluster's reason."""
     departure, request = episode.departure, episode.absence and episode.absence.request
     decisions = (request.decision if request else None, *departure.proof)
-    reason = next(
-        (event.reason for event in decisions if event and event.kind == "fencing-scheduled" and event.reason), None
+    decision = next(
+        (event for event in decisions if event and event.kind == "fencing-scheduled" and event.reason), None
     )
-    by_hand = "termination was requested" in (reason or "")
+    reason = decision.reason if decision else None
+    step = Phrase("Fix the problem that the cluster reports on {node}.", node=episode.node)
+    line = decision or (episode.fenced.results[0] if episode.fenced else None)
+    if line and (stated := reason_for_fencing(incident, line)):
+        (reason, step), decision = stated
+    by_hand = reason is REQUESTED.clause
     is_from_stonith_admin = not reason and any("stonith_admin" in event.text for event in departure.proof)
     fact = request_facts(incident)[request] if request else episode.fact
     if episode.fenced:
@@ -216,15 +238,13 @@ def _fenced_finding(incident: Incident, episode: Episode) -> Finding:
     return Finding(
         severity="notice" if by_hand else "error",
         confidence=CERTAIN if reason else LIKELY,
-        title=headline(incident, fact, Phrase("an administrator requested it") if by_hand else reason),
+        title=headline(incident, fact, reason),
         cause=_BY_STONITH_ADMIN if is_from_stonith_admin else "",
         node=episode.node,
         time=utc(departure.time_us),
-        evidence=quotes(incident, [*departure.proof[:2], departure.reports[0], *fact.sources]),
+        evidence=quotes(incident, [*departure.proof[:2], departure.reports[0], *fact.sources, decision]),
         remedy=(
-            Phrase("If this was intended, there is nothing to do.")
-            if by_hand or is_from_stonith_admin
-            else Phrase("Fix the problem that the cluster reports on {node}.", node=episode.node),
+            Phrase("If this was intended, there is nothing to do.") if by_hand or is_from_stonith_admin else step,
             *rejoin(incident, episode.node, departure.time_us),
         ),
         claim=Claim(

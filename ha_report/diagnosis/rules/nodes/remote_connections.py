@@ -14,6 +14,7 @@ from ha_report.incident.lines.citations import cite
 from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.departures import departures
+from ha_report.incident.nodes.remote_nodes import failed_machine_of
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.wording.phrases import listed
@@ -43,6 +44,16 @@ def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
     also_failed = Phrase(
         "The resources that ran there also count as failed: {resources}.", resources=listed(hosted_resources)
     )
+    parts = [Part(Aspect.SAID, Phrase("The message: {words}.", words=words), proof, words=words)] if words else []
+    if hosted_resources:
+        parts.append(Part(Aspect.MEANING, also_failed))
+    if machine := failed_machine_of(incident, node, first.node):
+        sentence = Phrase(
+            "A guest's virtual machine counts as failed with its connection, which explains {resource}.",
+            resource=machine,
+        )
+        parts.append(Part(Aspect.MEANING, sentence))
+        hosted_resources.append(machine)
     return Finding(
         confidence=LIKELY if error_events else CAUSE_UNKNOWN,
         title=Phrase("The cluster cannot connect to the remote node {node}", node=node)
@@ -52,10 +63,7 @@ def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
             "pacemaker-remoted is not running there, the machine is down, TCP port 3121 is blocked, or the"
             " keys in /etc/pacemaker/authkey differ."
         ),
-        parts=(
-            *([Part(Aspect.SAID, Phrase("The message: {words}.", words=words), proof, words=words)] if words else ()),
-            *([Part(Aspect.MEANING, also_failed)] if hosted_resources else ()),
-        ),
+        parts=tuple(parts),
         remedy=(
             Phrase(
                 "Check on {node} whether the service is running and listening, and compare its key with the cluster's:",

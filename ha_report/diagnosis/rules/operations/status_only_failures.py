@@ -16,6 +16,7 @@ from ha_report.incident.history.remaining_effects import starts_under_way
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import status_lines_with_marks
 from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.nodes.remote_nodes import failed_machine_of
 from ha_report.incident.operations.agent_log import agent_line_message
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
@@ -142,6 +143,8 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
     a remote node fails with the connection to it.
     """
     failed_resources = {failure.resource for failure in failures(incident)}
+    guests = {(failure.resource, failure.node) for failure in failures(incident) if failure.is_remote_connection}
+    failed_resources.update(filter(None, (failed_machine_of(incident, guest, host) for guest, host in guests)))
     marked = [
         state
         for state in incident.resources
