@@ -239,6 +239,20 @@ def window(table):
     table.row(f"ten minutes of {table.named(GB)} (`--from`, `--to`)", "1.3 × a small bundle", costs)
 
 
+def lines(table):
+    """Ten minutes of a large log by `lines`, beside `show` on all of it and lnav on the same minutes."""
+    path = table.log("syslog", GB)
+    others = {"`show`": table.shown(path)}
+    if shutil.which("lnav"):
+        minutes = ("-c", ":hide-lines-before 2026-09-01 00:30:00", "-c", ":hide-lines-after 2026-09-01 00:40:00")
+        others["lnav"] = ["env", f"HOME={table.folder}", "TZ=UTC", "lnav", "-n", *minutes, path]
+    else:
+        print("lnav is not installed, so nothing is compared with it.", file=sys.stderr)
+    costs = table.measure([sys.executable, "-c", PROGRAM.format(()), "lines", path, *WINDOW], 3, others, only_here=True)
+    table.row(f"`lines` for ten minutes of {table.named(GB)}", "1.0 × `show`", costs)
+    table.row("the same, peak memory", "150 MB", costs, "megabytes")
+
+
 def compressed(table):
     """Syslog in each compression."""
     for ending, size in PACKED.items():
@@ -274,7 +288,7 @@ def packages(table):
         table.row(work, "0.9 at most", table.measure(command(path), 3, without, only_here=True))
 
 
-USUAL = (syslog, small, dense, debug, growth, machine_logs, sosreport, window, compressed, plain)
+USUAL = (syslog, small, dense, debug, growth, machine_logs, sosreport, window, lines, compressed, plain)
 PARTS = {part.__name__: part for part in (*USUAL, packages)}
 
 

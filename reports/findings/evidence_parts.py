@@ -9,6 +9,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.files.masked_values import without_numbers
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.message_form import elide_middle
 from ha_report.incident.results.finding import Aspect, Basis, Finding, Part
 from ha_report.incident.results.trouble_evidence import Clue, TroubleEvidence
@@ -21,6 +22,7 @@ MOST_CLUES = 12
 _CLUES_FOR_CONFIRMED_CAUSE = 3
 _MINOR_CLUES = 2  # of a part
 _LONGEST_MESSAGE, _LONGEST_VALUE = 320, 160  # characters
+_THING = lazy_compile(r"/[\w./@+-]*\w|\b\d+(?:\.\d+){3}\b")  # a path or an address
 _TURNS = ("said", "differs", "unusual", "done")
 _ASPECTS = {"said": Aspect.SAID, "unusual": Aspect.SAID, "done": Aspect.CHANGED, "differs": Aspect.DIFFERS}
 _PREFIX_LENGTH = 24  # characters of a message, such as its level, that a title may lack and still tell it
@@ -65,13 +67,7 @@ def _chosen_clues(finding: Finding, evidence: TroubleEvidence, told: Sequence[Pa
     """Return the clues that are worth their room, the most telling first."""
     places = {}
     for turn, name in enumerate(_TURNS):
-        clues = sorted(evidence.parts[name], key=lambda clue: clue.rank)
-        telling = [clue for clue in clues if not clue.is_minor]
-        minor = [clue for clue in clues if clue.is_minor][:_MINOR_CLUES]
-        # Why a machine went down is often in a line that does not sound like an error.
-        if finding.basis.names_cause and (finding.resource or name != "unusual"):
-            minor = []
-        new = [clue for clue in (*telling, *minor) if not _is_told(clue, finding, told)]
+        new = [clue for clue in _worthwhile(name, finding, evidence) if not _is_told(name, clue, finding, told)]
         for number, clue in enumerate(new):
             # The service's own words get two turns for each of the others, and minor clues miss one.
             places[clue] = (number // 2 if name == "said" else number) + clue.is_minor, clue.is_minor, number, turn
@@ -79,10 +75,27 @@ def _chosen_clues(finding: Finding, evidence: TroubleEvidence, told: Sequence[Pa
     return best[:_CLUES_FOR_CONFIRMED_CAUSE] if finding.basis is Basis.CONFIRMED else best
 
 
-def _is_told(clue: Clue, finding: Finding, told: Sequence[Part]) -> bool:
+def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[Clue]:
+    """Return the clues of a part by rank.  The surer the cause of a failure, the closer to it they must be."""
+    clues = sorted(evidence.parts[name], key=lambda clue: clue.rank)
+    telling = [clue for clue in clues if not clue.is_minor]
+    minor = [clue for clue in clues if clue.is_minor and not (telling and clue.program == "systemd")]
+    if finding.basis is not Basis.CONFIRMED:
+        return telling if telling and finding.basis.names_cause else [*telling, *minor[:_MINOR_CLUES]]
+    if finding.resource is None:  # why a machine went down is often in a line that does not sound like an error
+        return [*telling, *minor[:_MINOR_CLUES]] if name == "unusual" else telling
+    if name == "said":
+        return telling
+    if name == "done" and not finding.claim.faulty:
+        return telling[:1]
+    things = set(_THING.findall(" ".join((finding.title, *(clue.text for clue in evidence.said)))))
+    return [clue for clue in telling if not things.isdisjoint(_THING.findall(clue.text))]
+
+
+def _is_told(name: str, clue: Clue, finding: Finding, told: Sequence[Part]) -> bool:
     if clue.program is None:
-        cited = {line for part in told for line in part.proof}
-        return bool(clue.proof) and clue.proof[0] in cited
+        cited = {line for part in told if part.aspect in (Aspect.CAUSE, _ASPECTS[name]) for line in part.proof}
+        return not cited.isdisjoint(clue.proof)
     words = " ".join(clue.text.split()).rstrip(".! ")
     ending = words[min(_PREFIX_LENGTH, len(words) // 3) :]
     texts = (short_title(finding.title), *(part.words or part.sentence for part in told))
@@ -94,9 +107,7 @@ def _entry_of(name: str, clue: Clue, evidence: TroubleEvidence) -> _Entry:
     aspect = _ASPECTS[name]
     if clue.program is None:
         sentence = with_words(clue.text, _short_value)
-        if clue.time and name == "differs":
-            sentence = Phrase("{text} (changed at {time})", text=sentence, time=_time_word(clue, evidence))
-        elif clue.time:
+        if name == "done":
             sentence = Phrase.joined((_time_word(clue, evidence), sentence))
         label = Phrase("Done before") if name == "done" else LABELS[aspect]
         return _Entry(aspect, label, Part(aspect, sentence, clue.proof))

@@ -14,7 +14,9 @@ from ha_report.incident.reader.routine import reports_trouble
 from ha_report.incident.results.trouble_evidence import Clue
 from ha_report.times import instant
 
-_PLAIN_EXIT = lazy_compile(r"code=exited,? status=1?\d?\d\b|Failed with result")  # systemd's own codes begin at 200
+_PLAIN_EXIT = lazy_compile(
+    r"code=exited,? status=1?\d?\d\b|Failed with result|Deactivated successfully|: Succeeded"
+)  # systemd's own codes begin at 200
 MAX_CLUES = 12  # of a part
 _MAX_LINES = 8  # of a message: its first and its last ones
 
@@ -87,8 +89,3 @@ def unusual_clues(messages: Sequence[LogMessage]) -> tuple[Clue, ...]:
     """Rank messages in order of time: outsiders before other agents, then the clearest, then the latest."""
     clues = [*map(clue_of, messages)]
     return ranked(clues, lambda index: (bool(messages[index].resource), -clarity(clues[index].text), -index))
-
-
-def latest_clues(clues: Sequence[Clue]) -> tuple[Clue, ...]:
-    """Rank clues that are in order of time: the nearest to the trouble first."""
-    return ranked(clues, lambda index: -index)

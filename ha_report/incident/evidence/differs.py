@@ -4,7 +4,7 @@ The nodes were examined when the bundle was gathered.  What has changed since th
 """
 
 import posixpath
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from ha_report.incident.evidence.clues import ranked
@@ -15,6 +15,7 @@ from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import PathStatus
 from ha_report.incident.nodes.access_results import DIRECTORY, NOT_EMPTY, need_tests_on
 from ha_report.incident.nodes.node_differences import KINDS, differences_of
+from ha_report.incident.nodes.node_lookups import full_file_system, mount_of
 from ha_report.incident.nodes.node_paths import (
     has_fixed_content,
     is_log_path,
@@ -23,6 +24,7 @@ from ha_report.incident.nodes.node_paths import (
     status_of,
     statuses_of,
 )
+from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_config_differences import LineDifference, differing_lines
 from ha_report.incident.nodes.service_needs import has_same_settings
 from ha_report.incident.operations.failed_and_healthy_periods import last_good_run
@@ -30,10 +32,12 @@ from ha_report.incident.operations.folded_failures import failures_at
 from ha_report.incident.reader.merged_logs import nodes_of
 from ha_report.incident.results.trouble_evidence import Clue
 from ha_report.incident.troubles.model import TimeRange, Trouble
-from ha_report.times import SECOND, instant, microseconds
+from ha_report.times import SECOND, TimeWord, instant, microseconds
 from ha_report.translation import Phrase
 
 _MAX_LINES_OF_FILE = 3
+_USUAL_RIGHTS = ("root:root 644", "root:root 755")
+_RESTRICTIONS = frozenset(("ro", "noexec"))
 _SET_BY_PACEMAKER = (" DropInPaths", " Restart")  # of a unit, where it runs
 _KINDS_OF_ANY_TROUBLE = ("route", "interface", "sysctl", "security", "system")  # no service says that it uses these
 
@@ -47,6 +51,7 @@ class _Comparison:
     since_us: int  # the last good start
     until_us: int  # the last failed run
     lasts: bool
+    done: set[Source]  # the lines of the changes that are told with their authors
 
     def path_clues(self, path: str) -> list[Clue]:
         """Return how a path differs from the other node's, or else that it has changed."""
@@ -65,10 +70,39 @@ class _Comparison:
                 path=path, peer=self.peer, size=own.size, other=other.size,
             )  # fmt: skip
             return [self._clue(own, sentence, own.source, other.source)]
-        is_as_shipped = own.kind == "directory" and owner_and_mode_of(own) == "root:root 755"
-        if self._changed_us(own) and (path in self.used.paths or not is_as_shipped):
-            return [self._clue(own, _change_sentence(own), own.source)]
-        return []
+        return self._change_clues(own)
+
+    def _change_clues(self, own: PathStatus) -> list[Clue]:
+        if (changed_us := self._changed_us(own)) is None or (own.source in self.done and own.size != 0):
+            return []
+        is_as_installed = changed_us != own.modified_us and owner_and_mode_of(own) in _USUAL_RIGHTS
+        if is_as_installed and own.path not in self.used.paths:
+            return []
+        when = Phrase("at {time}", time=self._time_word(changed_us))
+        sentence = Phrase("{change} {when}", change=_change_sentence(own), when=when)
+        return [
+            Clue(sentence, (self.incident.quotes.evidence(own.source),), instant(changed_us), is_minor=is_as_installed)
+        ]
+
+    def _time_word(self, time_us: int) -> TimeWord:
+        days = {instant(each).astimezone(self.incident.zone).date() for each in (time_us, self.until_us)}
+        return TimeWord(time_us, dated=len(days) > 1)
+
+    def mount_clues(self) -> Iterator[Clue]:
+        """Yield the file systems of its paths that are full, or restricted only on this node."""
+        folders, quote = self.used.with_folders, self.incident.quotes.evidence
+        for mount in system_of(self.incident, self.node).mounts:
+            if mount.directory not in folders:
+                continue
+            other = mount_of(self.incident, self.peer, mount.directory) if self.peer else None
+            if other and (options := _RESTRICTIONS.intersection(mount.options).difference(other.options)):
+                sentence = Phrase(
+                    "{path} is mounted with {options}, but not on {peer}",
+                    path=mount.directory, options=",".join(sorted(options)), peer=self.peer,
+                )  # fmt: skip
+                yield Clue(sentence, (quote(mount.source), quote(other.source)))
+            if (full := full_file_system(self.incident, self.node, mount.directory)) and full.mount == mount.directory:
+                yield Clue(Phrase("The file system {path} is full", path=mount.directory), (quote(full.source),))
 
     def setting_clues(self) -> Iterator[Clue]:
         """Yield the accounts, host names, packages and settings that differ; they have no time of change."""
@@ -180,10 +214,15 @@ class _Comparison:
     def _clue(self, own: PathStatus, sentence: str, *sources: Source) -> Clue:
         changed_us = self._changed_us(own)
         proof = tuple(map(self.incident.quotes.evidence, sources))
-        return Clue(sentence, proof, instant(changed_us) if changed_us else None)
+        if changed_us is None:
+            return Clue(sentence, proof)
+        sentence = Phrase("{text} (changed at {time})", text=sentence, time=self._time_word(changed_us))
+        return Clue(sentence, proof, instant(changed_us))
 
 
-def differences_for(incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings) -> tuple[Clue, ...]:
+def differences_for(
+    incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings, done: Iterable[Clue]
+) -> tuple[Clue, ...]:
     """Return the differences, first those of what the service names in its messages, then the recent ones."""
     if trouble.node is None:
         return ()
@@ -196,12 +235,13 @@ def differences_for(incident: Incident, trouble: Trouble, period: TimeRange, use
         since_us=since_last_start(incident, trouble, period),
         until_us=microseconds(last_run) if last_run else period.end_us,
         lasts=bool(trouble.lasts),
+        done={Source(line.file, line.line) for clue in done for line in clue.proof},
     )
     found = [(path, clue) for path in sorted(used.with_folders) for clue in comparison.path_clues(path)]
     found.sort(key=lambda pair: (not comparison.is_said(pair[0]), pair[1].time is None))
     clues = [clue for _, clue in found]
     if trouble.lasts:
-        clues += comparison.setting_clues()
+        clues = [*comparison.mount_clues(), *clues, *comparison.setting_clues()]
     return ranked(clues, int)
 
 
@@ -250,5 +290,5 @@ def _change_sentence(own: PathStatus) -> Phrase:
             after=owner_and_mode_of(own),
         )
     if own.size == 0:
-        return Phrase("{path} was modified, and is empty", path=own.path)
+        return Phrase("{path} was emptied", path=own.path)
     return Phrase("{subject} was modified", subject=own.path)

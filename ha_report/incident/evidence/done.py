@@ -8,17 +8,19 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import FILE, NODE_KINDS, Change
 from ha_report.incident.cluster_config.lookups import configured_resources
-from ha_report.incident.evidence.clues import latest_clues
-from ha_report.incident.evidence.used_things import UsedThings
-from ha_report.incident.evidence.voice import UNIT
+from ha_report.incident.evidence.clues import ranked
+from ha_report.incident.evidence.used_things import UsedThings, used_things
+from ha_report.incident.evidence.voice import UNIT, voice_of_resource
+from ha_report.incident.history.run_intervals import RunInterval, run_intervals_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.quotes import MAX_QUOTE_LENGTH
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
+from ha_report.incident.operations.folded_failures import failures_between
 from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.reader.routine import baseline
 from ha_report.incident.results.trouble_evidence import Clue
-from ha_report.incident.time_tolerances import RECENT_CHANGE, RECENT_COMMAND
+from ha_report.incident.time_tolerances import RECENT_CHANGE, RECENT_COMMAND, START_MESSAGES_END, TROUBLE_ONSET
 from ha_report.incident.troubles.model import TimeRange, Trouble
 from ha_report.times import instant
 from ha_report.translation import Phrase
@@ -46,7 +48,9 @@ def done_before(
     cited = {line for clue in changes for line in clue.proof}
     jobs = [clue for clue in _jobs(incident, period, used, messages) if cited.isdisjoint(clue.proof)]
     last_of_each = {clue.text: clue for clue in sorted((*changes, *jobs), key=attrgetter("time"))}
-    return latest_clues(sorted(last_of_each.values(), key=attrgetter("time")))
+    clues = sorted(last_of_each.values(), key=attrgetter("time"))
+    # The very last thing that was done, then what names the service, the latest first.
+    return ranked(clues, lambda index: (index < len(clues) - 1, not used.is_named_in(clues[index].text), -index))
 
 
 def since_last_start(incident: Incident, trouble: Trouble, period: TimeRange) -> int:
@@ -55,7 +59,15 @@ def since_last_start(incident: Incident, trouble: Trouble, period: TimeRange) ->
         for node in (trouble.node, None):
             if started_us := last_good_start(incident, trouble.resource, node, period.end_us):
                 return started_us
+        runs = run_intervals_of(incident, trouble.resource)
+        starts = (run.begin_us for run in runs if run.first.is_exact and _has_lasted(run, period.end_us))
+        if started_us := max(starts, default=None):
+            return started_us
     return period.begin_us - RECENT_CHANGE
+
+
+def _has_lasted(run: RunInterval, until_us: int) -> bool:
+    return min(run.end_us or until_us, until_us) - run.begin_us > START_MESSAGES_END
 
 
 def _changes(incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings) -> Iterator[Clue]:
@@ -65,12 +77,22 @@ def _changes(incident: Incident, trouble: Trouble, period: TimeRange, used: Used
     for change in changes[max(first, end - _MAX_CHANGES) : end]:
         if not _can_concern(change, trouble):
             continue
-        is_about_it = used.is_named_in(" ".join(filter(None, (change.subject, change.command, *change.resources))))
+        words = " ".join(filter(None, (change.subject, change.command, *change.resources)))
+        is_about_it = used.is_named_in(words)
+        if not is_about_it and trouble.resource and _is_of_other_failure(incident, words, period):
+            continue
         is_on_node = change.kind in NODE_KINDS
         if is_about_it or change.time_us >= period.begin_us - (RECENT_COMMAND if is_on_node else 0):
             is_telling = is_about_it or (is_on_node and change.time_us >= period.begin_us)
             proof = tuple(map(incident.quotes.evidence, change.sources[:2]))
             yield Clue(change.what, proof, instant(change.time_us), is_minor=not is_telling)
+
+
+def _is_of_other_failure(incident: Incident, words: str, period: TimeRange) -> bool:
+    """Say whether a change names a resource that failed at about the same time, under whose finding it stands."""
+    failed = failures_between(incident, period.begin_us - TROUBLE_ONSET, period.end_us + TROUBLE_ONSET)
+    voices = (voice_of_resource(incident, name) for name in {failure.resource for failure in failed})
+    return any(used_things(incident, voice).is_named_in(words) for voice in voices)
 
 
 def _can_concern(change: Change, trouble: Trouble) -> bool:

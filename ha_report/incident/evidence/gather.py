@@ -2,10 +2,11 @@
 
 from collections.abc import Sequence
 
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.evidence.clues import passage_clues, unusual_clues
 from ha_report.incident.evidence.differs import differences_for
 from ha_report.incident.evidence.done import done_before, is_activity
-from ha_report.incident.evidence.said import said_in, undated_log_ends
+from ha_report.incident.evidence.said import said_in, since_known_well, undated_log_ends
 from ha_report.incident.evidence.unusual import messages_before, unusual_among
 from ha_report.incident.evidence.used_things import used_things
 from ha_report.incident.evidence.voice import voice_of
@@ -13,13 +14,15 @@ from ha_report.incident.facts.episodes import episodes
 from ha_report.incident.incident import Incident, Window, per_incident
 from ha_report.incident.model.core import InputFile, Source, base_name
 from ha_report.incident.operations.folded_failures import failures_of_resource
+from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.results.finding import Finding, Topic
 from ha_report.incident.results.trouble_evidence import TroubleEvidence
 from ha_report.incident.troubles.from_failures import trouble_of_failure
 from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
 from ha_report.incident.troubles.model import TimeRange, Trouble
-from ha_report.times import instant, microseconds
+from ha_report.times import SECOND, instant, microseconds
 
+_UNIT_ENDS = lazy_compile(r"Stopping |\S+: [Mm]ain process exited")
 MAX_FINDINGS = 30  # that get their evidence; like failures are one finding
 
 
@@ -37,22 +40,35 @@ def evidence_of(incident: Incident, trouble: Trouble) -> TroubleEvidence | None:
     """Return the evidence on a trouble; None if it has no time."""
     if trouble.period is None or trouble.time_us is None:
         return None
-    period = TimeRange(trouble.period.begin_us, trouble.time_us)
     passage = list(said_in(incident, trouble))
     quoted = {line for message in passage for line in message.lines}
     passage += [message for message in undated_log_ends(incident, trouble) if quoted.isdisjoint(message.lines)]
     said = passage_clues(passage)
-    used = used_things(incident, voice_of(incident, trouble), (*trouble.reasons, *(clue.text for clue in said)))
+    begin_us, _ = since_known_well(incident, trouble, trouble.period)
+    period = TimeRange(begin_us, _end_of_service(trouble, passage) or trouble.time_us)
     before, shapes = messages_before(incident, trouble, period), {message.shape for message in passage}
+    texts = (*trouble.reasons, *(clue.text for clue in said))
+    used = used_things(incident, voice_of(incident, trouble), texts, before)
     others = (message for message in before if not is_activity(message) and message.shape not in shapes)
+    done = done_before(incident, trouble, period, used, before)
     return TroubleEvidence(
         time=instant(trouble.time_us),
         has_logs=any(_covers(entry, trouble.time_us) for entry in incident.inputs),
         said=said,
         unusual=unusual_clues(unusual_among(incident, trouble, period, used, others)),
-        done=done_before(incident, trouble, period, used, before),
-        differs=differences_for(incident, trouble, period, used),
+        done=done,
+        differs=differences_for(incident, trouble, period, used, done),
     )
+
+
+def _end_of_service(trouble: Trouble, passage: Sequence[LogMessage]) -> int | None:
+    """Return when systemd saw the end that a monitor found later.  What came in between did not bring it about."""
+    if trouble.operation != "monitor":
+        return None
+    for message in passage:
+        if message.program == "systemd" and _UNIT_ENDS.match(message.text):
+            return message.time_us if message.time_us % SECOND else message.time_us + SECOND - 1
+    return None
 
 
 def _covers(entry: InputFile, time_us: int) -> bool:

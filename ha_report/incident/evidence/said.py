@@ -1,14 +1,15 @@
 """What a service and its agent logged in a failed attempt, and not in a good one."""
 
 from collections.abc import Iterable, Iterator
-from itertools import islice
+from itertools import chain, islice
 from pathlib import PurePosixPath
 
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.event_lookups import between, results_of
 from ha_report.incident.evidence.voice import Voice, voice_of
 from ha_report.incident.incident import Incident, Window, per_incident
 from ha_report.incident.lines.gathered_sections import gathered_sections
-from ha_report.incident.model.core import Evidence, Source
+from ha_report.incident.model.core import Evidence, OcfRc, Source
 from ha_report.incident.nodes.node_paths import cluster_mounts, is_below
 from ha_report.incident.operations.failed_and_healthy_periods import good_periods
 from ha_report.incident.operations.folded_failures import agent_message
@@ -17,11 +18,12 @@ from ha_report.incident.reader.log_text import after_header
 from ha_report.incident.reader.merged_logs import log_reader, nodes_of
 from ha_report.incident.reader.message import LogMessage, shape_of, text_and_level
 from ha_report.incident.reader.routine import is_login
-from ha_report.incident.time_tolerances import START_MESSAGES_END
+from ha_report.incident.time_tolerances import START_MESSAGES_END, TROUBLE_ONSET
 from ha_report.incident.troubles.model import TimeRange, Trouble
 from ha_report.times import SECOND
 
-_MAX_MESSAGES = 600  # that are read of a period, from its end
+MAX_LINES_READ = 50_000  # of a period, from its end
+_MAX_MESSAGES = 600  # that are parsed of these
 _MAX_UNDATED_LINES = 40
 # What systemd says of any unit that starts, fails or stops.
 _UNIT_BOOKKEEPING = lazy_compile(
@@ -35,14 +37,28 @@ def said_in(incident: Incident, trouble: Trouble) -> tuple[LogMessage, ...]:
     """Return the passage in its own order, with the first message of each shape."""
     if trouble.period is None or not (trouble.resource or trouble.speakers):
         return ()
-    voice = voice_of(incident, trouble)
-    logged = _own_messages(incident, voice, trouble.node, trouble.period)
+    voice, period = voice_of(incident, trouble), since_known_well(incident, trouble, trouble.period)
+    logged = _own_messages(incident, voice, trouble.node, period)
     if trouble.operation == "monitor":
         logged = _before_recovery(trouble, logged)
-    usual = _usual_shapes(incident, trouble, trouble.period) if logged else set()
+    if any(message.origin == voice.unit for message in logged if message.origin):  # its status tells which are its own
+        logged = [message for message in logged if not voice.shares_tag(message)]
+    logged = [message for message in logged if not _is_bookkeeping(message)]
+    usual = usual_shapes(incident, trouble, period) if logged else set()
     new = [message for message in logged if message.shape not in usual]
-    new += _agent_output(incident, trouble, trouble.period, new)
+    new += _agent_output(incident, trouble, period, new)
     return tuple(first_of_each_shape(sorted(new, key=lambda message: message.time_us)))
+
+
+def since_known_well(incident: Incident, trouble: Trouble, period: TimeRange) -> TimeRange:
+    """Extend the period of a first monitor back to the start.  Other operations can hold it up for longer than its interval."""
+    if trouble.operation != "monitor" or trouble.resource is None:
+        return period
+    results = between(results_of(incident, trouble.resource), period.begin_us - TROUBLE_ONSET, period.end_us)
+    good = [event for event in results if event.node == trouble.node and event.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED)]
+    if good and good[-1].operation == "start" and (started_us := good[-1].time_us):
+        return period._replace(begin_us=min(period.begin_us, started_us - SECOND))
+    return period
 
 
 def first_of_each_shape(messages: Iterable[LogMessage]) -> list[LogMessage]:
@@ -58,11 +74,13 @@ def _own_messages(incident: Incident, voice: Voice, node: str | None, period: Ti
     end_us = period.end_us if period.end_us % SECOND else period.end_us + SECOND - 1
     window = Window(period.begin_us - period.begin_us % SECOND, end_us)
     files = _logs_for(incident, node)
-    latest = log_reader(incident).messages(window, files=files, wanted=voice.may_have_written, backwards=True)
+    latest = log_reader(incident).messages(
+        window, files=files, wanted=voice.may_have_written, backwards=True, most_lines=MAX_LINES_READ
+    )
     own = [
         message
         for message in islice(latest, _MAX_MESSAGES)
-        if _is_of_node(incident, message, node) and voice.wrote(message) and not _is_bookkeeping(message)
+        if _is_of_node(incident, message, node) and voice.wrote(message)
     ]
     return own[::-1]
 
@@ -96,10 +114,12 @@ def _before_recovery(trouble: Trouble, messages: list[LogMessage]) -> list[LogMe
     return [message for message in messages if message.source.line <= ends.get(*message.source)]
 
 
-def _usual_shapes(incident: Incident, trouble: Trouble, failed: TimeRange) -> set[object]:
+@per_incident
+def usual_shapes(incident: Incident, trouble: Trouble, failed: TimeRange) -> set[object]:
+    """Return the shapes of what a service logs when it starts and runs well."""
     if trouble.failure is None:
         return set()
-    shapes = set(_shapes_of_earlier_starts(incident, voice_of(incident, trouble).unit))
+    shapes = set(_shapes_of_earlier_starts(incident))
     for node, (begin_us, end_us) in good_periods(incident, trouble.failure):
         settled_us = end_us + START_MESSAGES_END
         if begin_us <= failed.end_us:
@@ -114,11 +134,11 @@ def _shapes_in(incident: Incident, voice: Voice, node: str | None, period: TimeR
 
 
 @per_incident
-def _shapes_of_earlier_starts(incident: Incident, unit: str | None) -> set[object]:
-    """Return the shapes of a unit's last good starts before the logs begin, which the collector adds."""
+def _shapes_of_earlier_starts(incident: Incident) -> set[object]:
+    """Return the shapes of the units' last good starts before the logs begin, which the collector adds."""
     shapes: set[object] = set()
     for node in nodes_of(incident):
-        for line in gathered_sections(incident, node, "last_starts.txt").get(str(unit), ()):
+        for line in chain.from_iterable(gathered_sections(incident, node, "last_starts.txt").values()):
             fields = incident.fields_of(line.text)
             text, _ = text_and_level(after_header(line.text, fields))
             shapes.add((fields.program, shape_of(text)))

@@ -5,12 +5,12 @@ from collections.abc import Iterable
 from itertools import islice
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import configured_resources
+from ha_report.incident.evidence.said import MAX_LINES_READ, usual_shapes
 from ha_report.incident.evidence.used_things import UsedThings
-from ha_report.incident.evidence.voice import Voice, is_outside_cluster, voice_of, voice_of_resource
-from ha_report.incident.incident import Incident, Window, per_incident
+from ha_report.incident.evidence.voice import all_voices, is_outside_cluster, voice_of
+from ha_report.incident.incident import Incident, Window
 from ha_report.incident.operations.folded_failures import failures_at
-from ha_report.incident.reader.log_text import LineFilter
+from ha_report.incident.reader.log_text import LineFilter, few_repeats
 from ha_report.incident.reader.merged_logs import log_reader
 from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.reader.routine import baseline, is_login, reports_trouble
@@ -18,16 +18,17 @@ from ha_report.incident.time_tolerances import TROUBLE_ONSET
 from ha_report.incident.troubles.model import TimeRange, Trouble
 
 _MAX_MESSAGES = 1000
-_MAX_OF_PROGRAM = 200
+_MAX_OF_PROGRAM, _MAX_REPEATS = 200, 4
 _TAG = lazy_compile(r" ([A-Za-z(][^\s\[:]{0,60})(?:\[\d+\])?: ")
 
 
 def _fair_share() -> LineFilter:
-    """Return a filter that passes over the cluster's lines, and over the surplus of a talkative program."""
+    """Return a filter that passes over the cluster's lines, repeats, and the surplus of a talkative program."""
     counts: Counter[str | None] = Counter()
+    is_new = few_repeats(_MAX_REPEATS)
 
     def is_wanted(line: str) -> bool:
-        if not is_outside_cluster(line):
+        if not (is_new(line) or "; COMMAND=" in line) or not is_outside_cluster(line):
             return False
         tag = _TAG.search(line)
         program = tag[1] if tag else None
@@ -41,7 +42,9 @@ def messages_before(incident: Incident, trouble: Trouble, period: TimeRange) -> 
     """Return what programs outside the cluster logged on a trouble's node in `period`, and when its first signs may show."""
     window = Window(min(period.begin_us, period.end_us - TROUBLE_ONSET), period.end_us)
     nodes = [trouble.node] if trouble.node else []
-    latest = log_reader(incident).messages(window, nodes, wanted=_fair_share(), backwards=True)
+    latest = log_reader(incident).messages(
+        window, nodes, wanted=_fair_share(), backwards=True, most_lines=MAX_LINES_READ
+    )
     return [message for message in islice(latest, _MAX_MESSAGES) if not message.is_from_cluster][::-1]
 
 
@@ -61,9 +64,12 @@ def unusual_among(
 def _may_matter(incident: Incident, trouble: Trouble, period: TimeRange, used: UsedThings, message: LogMessage) -> bool:
     """Within `period`, any message of an outsider may.  Before it, errors do, and what names a thing of the service."""
     is_within, is_error = message.time_us >= period.begin_us, message.level in ("error", "crit")
-    if voice_of(incident, trouble).wrote(message):
+    voice = voice_of(incident, trouble)
+    if voice.wrote(message):
+        if is_within and voice.shares_tag(message):
+            return message.shape not in usual_shapes(incident, trouble, period)
         return not is_within and trouble.operation == "monitor" and is_error
-    if resource := resource_behind(incident, message):
+    if resource := _resource_behind(incident, message):
         return is_within and is_error and not _has_own_finding(incident, resource, message, period)
     if _is_system_manager(message):
         return is_within and reports_trouble(message)
@@ -82,11 +88,6 @@ def _has_own_finding(incident: Incident, resource: str, message: LogMessage, per
     return any(near.holds(failure.time_us) for failure in failures_at(incident, resource, message.node))
 
 
-def resource_behind(incident: Incident, message: LogMessage) -> str | None:
+def _resource_behind(incident: Incident, message: LogMessage) -> str | None:
     """Return the resource whose agent, service or unit a message is of."""
-    return message.resource or next((voice.resource for voice in _voices(incident) if voice.wrote(message)), None)
-
-
-@per_incident
-def _voices(incident: Incident) -> list[Voice]:
-    return [voice_of_resource(incident, resource.id) for resource in configured_resources(incident) if resource.agent]
+    return message.resource or next((voice.resource for voice in all_voices(incident) if voice.wrote(message)), None)

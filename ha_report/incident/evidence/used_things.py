@@ -14,8 +14,10 @@ from ha_report.incident.nodes.node_paths import statuses_of
 from ha_report.incident.nodes.service_config_differences import config_files
 from ha_report.incident.nodes.service_needs import needs_of
 from ha_report.incident.reader.merged_logs import nodes_of
+from ha_report.incident.reader.message import LogMessage
 
 _PATH = lazy_compile(r"(?<![\w/])/[\w./@+-]{0,300}\w")
+_PID = lazy_compile(r"\[(\d{3,8})\]: ")
 _WORD = lazy_compile(r"\w(?:[\w.@-]{0,100}\w)?")
 _NAMES_OF_ANYTHING = frozenset("root true false yes no on off 0 1 localhost 127.0.0.1".split())
 _KINDS_WITH_PATH = (*PATH_KINDS, "optional", "digest", "certificate", "key", "made", "makes")
@@ -26,7 +28,7 @@ class UsedThings(NamedTuple):
     """What a service has to do with."""
 
     paths: frozenset[str]
-    names: frozenset[str]  # of its resource, unit, programs, accounts, hosts and ports
+    names: frozenset[str]  # of its resource, unit, programs, processes, accounts, hosts and ports
     said: frozenset[str]  # the words and paths in its messages
 
     @property
@@ -39,9 +41,13 @@ class UsedThings(NamedTuple):
         return not (self.paths.isdisjoint(_PATH.findall(text)) and self.names.isdisjoint(_WORD.findall(text.lower())))
 
 
-def used_things(incident: Incident, voice: Voice, messages: Iterable[str]) -> UsedThings:
-    """Return what a service uses on any node, or names in `messages`."""
+def used_things(
+    incident: Incident, voice: Voice, messages: Iterable[str] = (), logged: Iterable[LogMessage] = ()
+) -> UsedThings:
+    """Return what a service uses on any node or names in `messages`, and the ids of its processes among `logged`."""
     paths, names = _configured_things(incident, voice)
+    own_lines = (each.lines[0].text for each in logged if each.program != "systemd" and voice.wrote(each))
+    names |= {pid[1] for line in own_lines if (pid := _PID.search(line))}
     text = "\n".join(messages)
     said_paths = frozenset(map(posixpath.normpath, _PATH.findall(text)))
     folders = (part for path in said_paths for part in with_parents(path))

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import agent_of
+from ha_report.incident.cluster_config.lookups import agent_of, configured_resources
 from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.service_logs import is_log_of
@@ -49,7 +49,7 @@ class Voice:
 
     def may_have_written(self, line: str) -> bool:
         """Say quickly whether a line is worth parsing."""
-        return is_outside_cluster(line) and self._any_name.search(line.lower()) is not None
+        return self._any_name.search(line.lower()) is not None and is_outside_cluster(line)
 
     def wrote(self, message: LogMessage) -> bool:
         """Say whether a message is the resource's own."""
@@ -66,6 +66,11 @@ class Voice:
             return unit is not None and self._is_own_unit(unit[0])
         names = message.program.lower(), message.program.rpartition("/")[2].lower()
         return message.program in self._tags or any(matches_program_name(name, self.names) for name in names)
+
+    def shares_tag(self, message: LogMessage) -> bool:
+        """Say whether only its tag, such as "sh", makes a message the resource's, and other units use that tag too."""
+        others = (tags for unit, tags in _tags_by_unit(self.incident).items() if unit != self.unit)
+        return message.origin is None and any(message.program in tags for tags in others)
 
     def has_log(self, path: str) -> bool:
         """Say whether the service writes to a log."""
@@ -91,6 +96,12 @@ def voice_of_resource(incident: Incident, resource: str) -> Voice:
     """Return the voice of any resource."""
     agent = agent_of(incident, resource)
     return _voice(incident, resource, agent, service_names(incident, resource, agent))
+
+
+@per_incident
+def all_voices(incident: Incident) -> list[Voice]:
+    """Return the voices of the configured resources."""
+    return [voice_of_resource(incident, resource.id) for resource in configured_resources(incident) if resource.agent]
 
 
 @per_incident

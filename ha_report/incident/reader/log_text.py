@@ -1,5 +1,6 @@
 """Reads whole messages from a range of lines of one log."""
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import PurePosixPath
@@ -18,14 +19,29 @@ _MAX_SEARCHED_LINES = 4096
 _TAG = lazy_compile(r" ([^\s\[]{1,80})\[\d+\]: ")
 # What follows the header in the later lines of a stack trace or a report.
 _CONTINUES = lazy_compile(r"\]: (?:[ \t]|#011|Caused by: |[\w$.]+(?:Error|Exception)(?::|$))")
-# systemd logs as "(name)" between the fork and the start of a unit's program.
-_FORKED = lazy_compile(r"(?P<host>\S+) (?P<program>\(\S+\))\[\d+\]: (?P<message>.*)")
+# Most lines of a system log: no agent, and no level.  systemd logs as "(name)" before it runs a unit's program.
+_PLAIN_LINE = lazy_compile(
+    r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* (?P<host>[\w.-]+) (?P<program>\w[\w./-]*|\(\S+\))\[\d+\]: "
+    r"(?![\s<]|[A-Za-z]+ ?:|\[\d*\]:)"
+)
 _LOCALHOST = "localhost"
 
 
 def short_host(name: str) -> str:
     """Return what the spellings of a host's name have in common."""
     return name if name[:1].isdigit() else name.partition(".")[0].lower()
+
+
+def few_repeats(most: int) -> LineFilter:
+    """Return a filter that lets `most` of the lines pass that differ only in their digits."""
+    counts: Counter[bytes] = Counter()
+
+    def is_wanted(line: str) -> bool:
+        letters = line[:MAX_QUOTE_LENGTH].encode().translate(None, b"0123456789")
+        counts[letters] += 1
+        return counts[letters] <= most
+
+    return is_wanted
 
 
 @dataclass(frozen=True)
@@ -36,13 +52,16 @@ class MessageParser:
     nodes: Mapping[str, str]  # by `short_host`
 
     def messages_in(
-        self, log: LineTimes, numbers: range, period: Window, wanted: LineFilter | None
+        self, log: LineTimes, numbers: range, period: Window, wanted: LineFilter | None, direction: int
     ) -> Iterator[LogMessage]:
         """Yield the messages of a period that begin in some lines; they may end after them."""
         if log.is_of_one_service(numbers.start):
             wanted = None
-        for number, text in zip(numbers, log.file.lines(numbers), strict=True):
-            if wanted and not wanted(text):
+        span = log.span_of(numbers, 0)
+        is_inside = span is not None and period.holds(span[0]) and period.holds(span[1])
+        for number, text in zip(numbers[::direction], log.file.lines(numbers)[::direction], strict=True):
+            # Dating a line costs more than a filter, but a filter that counts must not see other periods.
+            if not (is_inside or period.holds(log.written_time(number))) or (wanted and not wanted(text)):
                 continue
             time_us = log.written_time(number)
             if time_us is None or not period.holds(time_us) or _continues_behind_header(log, number, text):
@@ -71,12 +90,10 @@ class MessageParser:
     def message_of(self, log: LineTimes, time_us: int, lines: Sequence[Evidence]) -> LogMessage:
         """Return the message in some lines of a log."""
         first, origin = lines[0].text, log.section_at(lines[0].line).origin
-        fields = self.fields_of(first[:MAX_QUOTE_LENGTH])
-        if fields.program is None and (forked := _FORKED.match(fields.message)):
-            fields = LineFields(forked["message"], forked["host"], forked["program"])
+        fields = self._fields_in(first)
         node = self._node_of(log, fields.node)
         if node in self.nodes.values() or not log.is_of_one_service(lines[0].line):
-            program, text = fields.program, after_header(first, fields)
+            program, text = fields.program, fields.message
         else:  # a service's own log, whose first words only look like a host and a program
             origin = origin or log.file.name
             node, program, text = None, PurePosixPath(origin).name, first
@@ -93,6 +110,12 @@ class MessageParser:
             lines=tuple(lines),
             origin=origin,
         )
+
+    def _fields_in(self, line: str) -> LineFields:
+        if plain := _PLAIN_LINE.match(line):
+            return LineFields(line[plain.end() :].rstrip(), plain["host"], plain["program"])
+        fields = self.fields_of(line[:MAX_QUOTE_LENGTH])
+        return fields._replace(message=after_header(line, fields))
 
     def _node_of(self, log: LineTimes, host: str | None) -> str | None:
         if host is None or host in self.nodes.values():

@@ -54,16 +54,20 @@ class LogReader:
         wanted: LineFilter | None = None,
         near_words: Sequence[str] = (),
         backwards: bool = False,
+        most_lines: float = inf,
     ) -> Iterator[LogMessage]:
         """Yield the messages of a period in order of time, each once.  Lines are read as they are asked for.
 
         `wanted` sees the first line of a message before it is parsed, which makes it cheaper than a later filter.
         It is not asked about the lines of a service's own log, which do not name their program.
         With `near_words`, which are in lower case, stretches of a log that have none of them are passed over.
+        Reading ends after about `most_lines`, wanted or not.
         """
         logs = [log for log in self.logs.values() if (files is None or log.name in files) and log.covers(period, nodes)]
         self._opened |= {log.name: log.open() for log in logs}
-        messages = self._in_order([log.open() for log in logs], period, wanted, near_words, -1 if backwards else 1)
+        messages = self._in_order(
+            [log.open() for log in logs], period, wanted, near_words, -1 if backwards else 1, most_lines
+        )
         of_nodes = (message for message in messages if not nodes or message.node in nodes)
         return without_twins(of_nodes, backwards=backwards)
 
@@ -95,17 +99,21 @@ class LogReader:
         ]
 
     def _in_order(
-        self, logs: Iterable[LineTimes], period: Window, wanted: LineFilter | None, words: Sequence[str], direction: int
+        self,
+        logs: Iterable[LineTimes],
+        period: Window,
+        wanted: LineFilter | None,
+        words: Sequence[str],
+        direction: int,
+        lines_left: float,
     ) -> Iterator[LogMessage]:
         heap: list[tuple[float, int, _Range | LogMessage]] = []
         serial = count()
 
         def add(log: LineTimes, numbers: range, parts: int) -> None:
-            for part in _parts(numbers, parts):
-                span = log.span_of(part, self._disorder_us)
-                if (span is None or overlaps(span, period)) and may_have_words(log, part, words):
-                    earliest = min(direction * span[0], direction * span[1]) if span else -inf
-                    heappush(heap, (earliest, -next(serial), _Range(log, part)))
+            for part, span in self._parts_in(period, log, numbers, parts, words):
+                earliest = min(direction * span[0], direction * span[1])
+                heappush(heap, (earliest, -next(serial), _Range(log, part)))
 
         for log in logs:
             for section in log.sections:
@@ -114,16 +122,23 @@ class LogReader:
             entry = heappop(heap)[2]
             if isinstance(entry, LogMessage):
                 yield entry
-            elif len(entry.numbers) > _SHORT_RANGE:
+            elif lines_left > 0 and len(entry.numbers) > _SHORT_RANGE:
                 add(entry.log, entry.numbers, 2)
-            else:
-                for message in self._parser.messages_in(entry.log, entry.numbers, period, wanted):
+            elif lines_left > 0:
+                lines_left -= len(entry.numbers)
+                for message in self._parser.messages_in(entry.log, entry.numbers, period, wanted, direction):
                     heappush(heap, (direction * message.time_us, next(serial), message))
 
-
-def _parts(numbers: range, most: int) -> list[range]:
-    size = max(len(numbers) // most + 1, _SHORT_RANGE // 2)
-    return [numbers[begin : begin + size] for begin in range(0, len(numbers), size)]
+    def _parts_in(
+        self, period: Window, log: LineTimes, numbers: range, parts: int, words: Sequence[str]
+    ) -> Iterator[tuple[range, tuple[float, float]]]:
+        """Cut a range into `parts`, and yield those that may have lines of a period, each with the bounds of its times."""
+        size = max(len(numbers) // parts + 1, _SHORT_RANGE // 2)
+        for begin in range(0, len(numbers), size):
+            part = numbers[begin : begin + size]
+            span = log.span_of(part, self._disorder_us)
+            if (span is None or overlaps(span, period)) and may_have_words(log, part, words):
+                yield part, span or (-inf, inf)
 
 
 @per_incident

@@ -13,6 +13,7 @@ from ha_report.incident.lines.message_form import is_complaint
 from ha_report.incident.lines.quotes import MAX_QUOTE_LENGTH, is_routine
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.reader.log_text import few_repeats
 from ha_report.incident.reader.merged_logs import LogReader, log_reader
 from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
@@ -20,7 +21,7 @@ from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.base import is_harmless
 from ha_report.times import microseconds
 
-_SAMPLES, _SAMPLE_MESSAGES = 6, 250
+_SAMPLES, _SAMPLE_LINES, _SAMPLE_MESSAGES = 6, 1500, 250
 _REPEATED = 3  # times that the sample must have a complaint, or a notice of the cluster
 # What Pacemaker says at the level notice about each transition, whatever is in it.
 _BOOKKEEPING = lazy_compile(
@@ -85,12 +86,15 @@ def baseline(incident: Incident) -> Baseline:
 
 def learn_baseline(reader: LogReader, periods: Sequence[TimeRange]) -> Baseline:
     """Return the baseline of the first messages in each of a few windows, which are spread over `periods`."""
-    samples = (reader.messages(window, wanted=_is_no_detail) for window in _sample_windows(periods))
+    is_new = few_repeats(_REPEATED + 1)
+
+    def is_wanted(line: str) -> object:
+        return "\tinfo: " not in line and is_new(line)  # most of pacemaker.log is routine by its level
+
+    samples = (
+        reader.messages(window, wanted=is_wanted, most_lines=_SAMPLE_LINES) for window in _sample_windows(periods)
+    )
     return Baseline(message for sample in samples for message in islice(sample, _SAMPLE_MESSAGES))
-
-
-def _is_no_detail(line: str) -> bool:
-    return "\tinfo: " not in line  # most lines of pacemaker.log, which are routine by their level
 
 
 def _sample_windows(periods: Sequence[TimeRange]) -> Iterator[Window]:
