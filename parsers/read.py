@@ -14,6 +14,7 @@ from ha_report.files.rotation import file_order, unrotated
 from ha_report.incident.incident import ALL_TIMES, FileFacts, Readings, Window
 from ha_report.incident.model.core import OUTSIDE_WINDOW, Event, Source
 from ha_report.incident.model.node_system import SudoCommand, SystemFacts
+from ha_report.knowledge.base import is_harmless
 from ha_report.times import instant
 from parsers.bundle_layouts import OUTPUT
 from parsers.choose_year_and_zone import BundleDates, DatedFile
@@ -93,6 +94,7 @@ def read(
         paths={file.found.name: file.found.path for file in files},
         line_offsets={file.found.name: file.log.all_line_offsets() for file in files if file.log is not None},
         fields_of=fields_of,
+        is_harmless=is_harmless,
         notes=notes,
         line_maps={
             file.found.name: file.restored.lines for file in files if file.restored and file.restored.lines.is_needed

@@ -20,7 +20,7 @@ from ha_report.incident.incident import Incident, Window
 from ha_report.incident.reader.input_logs import InputLog, end_of_logs, is_known_log, line_times_of
 from ha_report.incident.reader.line_times import LineTimes
 from ha_report.incident.reader.merged_logs import LogReader
-from ha_report.incident.reader.routine import Baseline, healthy_periods, learn_baseline
+from ha_report.incident.reader.routine import UsualMessages, learn_baseline
 from ha_report.incident.reader.text_file import TextFile
 from ha_report.masking.input_paths import short_names, shortener
 from ha_report.masking.mask import Mask
@@ -65,9 +65,9 @@ class OpenBundle:
         return LogReader([*map(InputLog.of, self.logs.values())], self.incident.fields_of, self.nodes)
 
     @cached_property
-    def baseline(self) -> Baseline:
+    def baseline(self) -> UsualMessages:
         """What the masked logs usually have."""
-        return learn_baseline(self.reader, healthy_periods(self.incident))
+        return learn_baseline(self.incident, self.reader)
 
     def shown_names(self, names: Sequence[str | None]) -> dict[str, str]:
         """Map the masked form of each of `names` to the real name."""

@@ -23,7 +23,7 @@ from ha_report.masking.mask import Mask
 from ha_report.open_sources import STDIN
 from ha_report.reading import read_incident
 from ha_report.times import SECOND, TimeWord
-from reports.terminal.log_lines import json_lines, text_lines
+from reports.terminal.merged_messages import json_lines, text_lines
 from reports.text.control_characters import one_line
 
 

@@ -21,7 +21,7 @@ from ha_report.incident.reader.routine import baseline
 from ha_report.incident.time_tolerances import AROUND_WINDOW
 from ha_report.masking.mask import Mask
 from ha_report.times import instant, is_time_of_day, microseconds, parse_time
-from reports.terminal.log_lines import ShownMessage
+from reports.terminal.merged_messages import ShownMessage
 from reports.text.control_characters import one_line
 
 _BATCH = 2000  # messages that are masked at once

@@ -75,6 +75,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         caveats=readings.caveats,
         quotes=Quotes(readings.paths, readings.line_offsets),
         fields_of=readings.fields_of,
+        is_harmless=readings.is_harmless,
         gathered=frozenset(readings.gathered),
         counters=readings.counters,
         cibs=readings.cibs,

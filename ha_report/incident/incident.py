@@ -45,6 +45,10 @@ LineCounter = Callable[[Sequence[int]], list[int]]
 Function = TypeVar("Function", bound=Callable[..., Any])
 
 
+def _knows_no_message(_message: str) -> bool:
+    return False
+
+
 class FileFacts(NamedTuple):
     """The parsed content of a file other than a log: network, configuration, membership or versions."""
 
@@ -80,6 +84,7 @@ class Readings:
     counters: dict[str, LineCounter] = field(default_factory=dict)  # line counters of the uncompressed logs
     cibs: dict[str, CibReader] = field(default_factory=dict)  # a reader for each file that contains a CIB
     fields_of: Callable[[str], LineFields] = LineFields  # splits a line as the reader of logs does
+    is_harmless: Callable[[str], bool] = _knows_no_message  # whether healthy clusters log an error, too
     notes: list[str] = field(default_factory=list)
     caveats: list[str] = field(default_factory=list)  # short notes without which the answer would mislead
     other_hosts: list[str] = field(default_factory=list)  # of other clusters in the same files
@@ -116,6 +121,7 @@ class Incident:
     gathered: frozenset[str] = frozenset()  # the inputs that a collector gathered; a person selected the others
     quotes: Quotes = field(default_factory=lambda: Quotes({}))  # the inputs' lines, as long as they are open
     fields_of: Callable[[str], LineFields] = LineFields  # splits any of these lines
+    is_harmless: Callable[[str], bool] = _knows_no_message  # whether healthy clusters log an error, too
     counters: dict[str, LineCounter] = field(default_factory=dict)  # of plain logs, by the names of `inputs`
     cibs: dict[str, CibReader] = field(default_factory=dict)  # by the names of `inputs`
     secret_sources: list[SecretSource] = field(default_factory=list)

@@ -103,7 +103,7 @@ def _part_lines(group: LabelledParts, margin: str, terminal: Terminal) -> Iterat
     if group.aspect in _PARAGRAPH_ASPECTS:
         yield from terminal.wrapped(group.text, margin)
         return
-    cited_files = set()
+    cited_files: set[str] = set()
     for part in group.parts:
         lines = terminal.wrapped(quotation(part.words) if part.words else part.sentence, margin)
         place = file_and_line(part.proof[0]) if part.proof else ""

@@ -24,6 +24,7 @@ _PLAIN_LINE = lazy_compile(
     r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* (?P<host>[\w.-]+) (?P<program>\w[\w./-]*|\(\S+\))\[\d+\]: "
     r"(?![\s<]|[A-Za-z]+ ?:|\[\d*\]:)"
 )
+_PADDING_PROGRAMS = ("sbd", "sudo")  # like the cluster and its agents, they indent the first word of any message
 _LOCALHOST = "localhost"
 
 
@@ -154,7 +155,7 @@ def _continues_behind_header(log: LineTimes, number: int, text: str) -> bool:
     if number == 1 or not _CONTINUES.match(text, text.find("]: "), MAX_QUOTE_LENGTH):
         return False
     tag = _TAG.search(text, 0, MAX_QUOTE_LENGTH)
-    if tag is None or is_cluster_program(tag[1]) or tag[1].endswith(")") or tag[1] == "sbd":  # these pad their levels
+    if tag is None or is_cluster_program(tag[1]) or tag[1].endswith(")") or tag[1] in _PADDING_PROGRAMS:
         return False
     above_us, time_us = log.written_time(number - 1), log.written_time(number)
     if above_us is None or time_us is None:

@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import islice
 
 from ha_report.files.safe_regex import lazy_compile
@@ -18,7 +18,6 @@ from ha_report.incident.reader.merged_logs import LogReader, log_reader
 from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.time_tolerances import BASELINE_LOOK_BACK, RECOVERY_SETTLED, TROUBLE_ONSET
 from ha_report.incident.troubles.model import TimeRange
-from ha_report.knowledge.base import is_harmless
 from ha_report.times import microseconds
 
 _SAMPLES, _SAMPLE_LINES, _SAMPLE_MESSAGES = 6, 1500, 250
@@ -36,10 +35,11 @@ _COMMAND = lazy_compile(r"\) CMD \(|; COMMAND=")
 _TROUBLE_LEVELS = ("warning", "error", "crit")
 
 
-class Baseline:
+class UsualMessages:
     """What the nodes usually log."""
 
-    def __init__(self, sample: Iterable[LogMessage]) -> None:
+    def __init__(self, sample: Iterable[LogMessage], is_harmless: Callable[[str], bool]) -> None:
+        self._is_harmless = is_harmless
         self._counts = Counter(message.shape for message in sample)
 
     def is_routine(self, message: LogMessage) -> bool:
@@ -63,7 +63,7 @@ class Baseline:
 
     def _is_routine_of_cluster(self, message: LogMessage) -> bool:
         text = message.text[:MAX_QUOTE_LENGTH]
-        if message.level in ("info", "debug") or _BOOKKEEPING.match(text) or is_harmless(text):
+        if message.level in ("info", "debug") or _BOOKKEEPING.match(text) or self._is_harmless(text):
             return True
         return self._counts[message.shape] >= _REPEATED and not text.startswith("Result of ")
 
@@ -79,22 +79,22 @@ def reports_trouble(message: LogMessage) -> bool:
 
 
 @per_incident
-def baseline(incident: Incident) -> Baseline:
+def baseline(incident: Incident) -> UsualMessages:
     """Return what the nodes of an incident usually log."""
-    return learn_baseline(log_reader(incident), healthy_periods(incident))
+    return learn_baseline(incident, log_reader(incident))
 
 
-def learn_baseline(reader: LogReader, periods: Sequence[TimeRange]) -> Baseline:
-    """Return the baseline of the first messages in each of a few windows, which are spread over `periods`."""
+def learn_baseline(incident: Incident, reader: LogReader) -> UsualMessages:
+    """Return the baseline of the first messages in each of a few windows, which are spread over the healthy periods."""
     is_new = few_repeats(_REPEATED + 1)
 
     def is_wanted(line: str) -> object:
         return "\tinfo: " not in line and is_new(line)  # most of pacemaker.log is routine by its level
 
-    samples = (
-        reader.messages(window, wanted=is_wanted, most_lines=_SAMPLE_LINES) for window in _sample_windows(periods)
-    )
-    return Baseline(message for sample in samples for message in islice(sample, _SAMPLE_MESSAGES))
+    windows = _sample_windows(healthy_periods(incident))
+    samples = (reader.messages(window, wanted=is_wanted, most_lines=_SAMPLE_LINES) for window in windows)
+    messages = (message for sample in samples for message in islice(sample, _SAMPLE_MESSAGES))
+    return UsualMessages(messages, incident.is_harmless)
 
 
 def _sample_windows(periods: Sequence[TimeRange]) -> Iterator[Window]:
