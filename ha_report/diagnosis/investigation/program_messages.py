@@ -142,6 +142,8 @@ def locate_message(incident: Incident, trouble: Trouble, message: str) -> Progra
             return line._replace(words=words)
     results = result_lines(incident, trouble.failure) if trouble.failure else ()
     source = next((Source(line.file, line.line) for line in results if is_mentioned(words, line.text)), None)
+    if trouble.kind is TroubleKind.MESSAGE:
+        source = next((line.source for line in pasted_lines(incident) if is_mentioned(words, line.line.text)), None)
     return ProgramMessage(source, words, LogLevel.NONE, MessageOrigin.AGENT)
 
 
