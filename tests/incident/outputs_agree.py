@@ -37,7 +37,11 @@ def disagreements(incident, report):
         "the timeline has running": (last_bars(report, "started") - down_at_last_moment(report)) & (down | {outage.group for outage in report.state.outages if outage.trouble == "down"}),
     }  # fmt: skip
     yield from (f"{claim}: {sorted(names)}" for claim, names in claims.items() if names)
-    missing = {finding.node for finding in report.findings if finding.title.startswith("No logs from")}
+    missing = {
+        finding.node
+        for finding in report.findings
+        if finding.title.startswith(("No logs from", "The logs have no cluster"))
+    }
     if quoted := missing & {event.writer for event in incident.event_rows}:
         yield f"no log is said to be read of {sorted(quoted)}"
 

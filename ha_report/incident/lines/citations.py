@@ -9,9 +9,9 @@ from ha_report.incident.lines.quotes import MAX_QUOTE_LENGTH
 from ha_report.incident.model.core import Evidence, Source
 
 _NEARBY_LINES = 20
-_MAX_SOURCES = 5
+_MAX_SOURCES = 20
 _JOINT = lazy_compile(r"…|[;:,] ")  # where a quotation may leave something out, or go on in another line
-_LAYOUT = lazy_compile(r"#0\d\d|\\+[nrt]|\x1b\[[\d;]*m|[\W_]")
+_LAYOUT = lazy_compile(r"&#?\w{2,4};|#0\d\d|\\+[nrt]|\x1b\[[\d;]*m|[\W_]")
 
 
 def cite(incident: Incident, words: str, sources: Iterable[Source]) -> tuple[str, tuple[Evidence, ...]]:

@@ -7,7 +7,7 @@ from ha_report.incident.model.core import Source
 
 
 def words_of(text):
-    return re.findall(r"[^\W_]+", re.sub(r"#0\d\d|\\+[nrt]|\x1b\[[\d;]*m", " ", text))
+    return re.findall(r"[^\W_]+", re.sub(r"&#?\w{2,4};|#0\d\d|\\+[nrt]|\x1b\[[\d;]*m", " ", text))
 
 
 def stands_in(quotation, text):

@@ -79,3 +79,9 @@ def test_each_log_of_localhost_gets_its_own_node(tmp_path, files, nodes):
 def test_the_command_line_of_a_kernel_is_no_hint_of_a_crash(tmp_path):
     (tmp_path / "paste").write_text(LOST + FENCED + BOOTED)
     assert "crashkernel" not in diagnosed(tmp_path)[0].cause
+
+
+def test_a_log_without_cluster_messages_is_not_called_unread(tmp_path):
+    read(tmp_path, {"elm.log": BOOTED, "oak.log": LOST + FENCED})
+    titles = [finding.title for finding in diagnosed(tmp_path) if finding.rule == "log-gap"]
+    assert titles == ["The logs have no cluster messages from elm"]

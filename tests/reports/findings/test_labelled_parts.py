@@ -113,7 +113,7 @@ def test_the_json_has_parts_and_differences_and_is_valid_without_them(report):
     jsonschema.validate(content, CLOSED)
     finding = content["findings"][0]
     assert (finding["title"], finding["cause"]) == (FINDING.title, FINDING.cause)
-    assert [part["aspect"] for part in finding["parts"]] == [aspect.value for aspect in Aspect]
+    assert [part["kind"] for part in finding["parts"]] == [aspect.value for aspect in Aspect]
     assert finding["parts"][1]["evidence"] == [SAID._asdict()]
     assert [value["value"] for value in content.pop("differences")[0]["values"]] == ["192.0.2.7", "missing"]
     del finding["parts"]

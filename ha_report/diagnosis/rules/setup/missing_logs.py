@@ -46,8 +46,12 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
     )  # a central log has lines from several nodes
     missing = [node for node in missing if hosts[node].isdisjoint(writers)]
     if missing:
+        if any(file.node in missing and file.is_log and file.last_time_us for file in incident.inputs):
+            title = Phrase("The logs have no cluster messages from {missing}", missing=listed(missing))
+        else:
+            title = Phrase("No logs from {missing} were read", missing=listed(missing))
         yield _gap_finding(
-            Phrase("No logs from {missing} were read", missing=listed(missing)),
+            title,
             "",
             missing[0],
             (Phrase("Collect the logs from {missing} too, and analyze them all together.", missing=listed(missing)),),
