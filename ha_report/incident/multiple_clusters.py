@@ -79,6 +79,7 @@ def readings_by_cluster(readings: Readings, clusters: list[DetectedCluster]) -> 
             line_offsets=readings.line_offsets,
             programs=readings.programs,
             fields_of=readings.fields_of,
+            is_harmless=readings.is_harmless,
         )
         for _ in clusters
     ]

@@ -45,6 +45,8 @@ def clue_of(message: LogMessage) -> Clue:
 def _is_telling(message: LogMessage, text: str) -> bool:
     if message.program == "systemd":
         return _PLAIN_EXIT.search(text) is None
+    if message.resource and message.level in ("info", "debug"):
+        return clarity(text) >= Clarity.REASON
     return reports_trouble(message) or is_complaint(text) or clarity(text) >= Clarity.REASON
 
 
@@ -54,17 +56,17 @@ def _is_frame(above: str, text: str) -> bool:
     return is_source or is_stack_frame(text)
 
 
-def ranked(clues: Sequence[Clue], key: Callable[[int], Any]) -> tuple[Clue, ...]:
+def ranked(clues: Sequence[Clue], key: Callable[[int], Any], writers: Sequence[object] = ()) -> tuple[Clue, ...]:
     """Return the best clues in their given order, each with its rank.  `key` sorts their indexes, the best first.
 
-    Programs take turns, first with their complaints and then with the rest.
+    Their `writers` take turns, first with their complaints and then with the rest.
     """
-    turns: Counter[tuple[bool, str | None]] = Counter()
+    turns: Counter[object] = Counter()
     places = {}
     for index in sorted(range(len(clues)), key=key):
-        clue = clues[index]
-        turns[clue.is_minor, clue.program] += 1
-        places[index] = clue.is_minor, turns[clue.is_minor, clue.program]
+        is_minor, writer = clues[index].is_minor, writers[index] if writers else None
+        turns[is_minor, writer] += 1
+        places[index] = is_minor, turns[is_minor, writer]
     best = sorted(places, key=places.__getitem__)[:MAX_CLUES]
     return tuple(clues[index]._replace(rank=best.index(index)) for index in sorted(best))
 
@@ -82,10 +84,16 @@ def passage_clues(messages: Sequence[LogMessage]) -> tuple[Clue, ...]:
         ]
         return message.program == "systemd", -sum(signs), min(index, 2 * (len(clues) - index))
 
-    return ranked(clues, key)
+    return ranked(clues, key, _writers(messages))
 
 
 def unusual_clues(messages: Sequence[LogMessage]) -> tuple[Clue, ...]:
     """Rank messages in order of time: outsiders before other agents, then the clearest, then the latest."""
     clues = [*map(clue_of, messages)]
-    return ranked(clues, lambda index: (bool(messages[index].resource), -clarity(clues[index].text), -index))
+    return ranked(
+        clues, lambda index: (bool(messages[index].resource), -clarity(clues[index].text), -index), _writers(messages)
+    )
+
+
+def _writers(messages: Sequence[LogMessage]) -> list[object]:
+    return [(message.program, message.resource) for message in messages]  # an agent may have its service's name

@@ -146,6 +146,7 @@ class _Comparison:
         if own.exists != other.exists:
             parent = _status(self.incident, self.node, posixpath.dirname(path))
             is_made_by_service = is_volatile(path) or (not has_fixed_content(path) and other.kind != "directory")
+            is_made_by_service |= own.kind == "directory"
             if (parent and not parent.exists) or (is_made_by_service and path not in self.used.said):
                 return None
             if own.exists:

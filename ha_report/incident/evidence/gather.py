@@ -1,26 +1,29 @@
 """Gathers the four parts of the evidence on a trouble, and adds them to the findings that a report shows."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.evidence.clues import passage_clues, unusual_clues
 from ha_report.incident.evidence.differs import differences_for
 from ha_report.incident.evidence.done import done_before, is_activity
-from ha_report.incident.evidence.said import said_in, since_known_well, undated_log_ends
+from ha_report.incident.evidence.said import end_of_moment, said_in, since_known_well, undated_log_ends
 from ha_report.incident.evidence.unusual import messages_before, unusual_among
 from ha_report.incident.evidence.used_things import used_things
 from ha_report.incident.evidence.voice import voice_of
-from ha_report.incident.facts.episodes import episodes
+from ha_report.incident.facts.episodes import episodes, fact_of_boot
+from ha_report.incident.history.reboot_causes import boot_ends
 from ha_report.incident.incident import Incident, Window, per_incident
 from ha_report.incident.model.core import InputFile, Source, base_name
 from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.results.finding import Finding, Topic
 from ha_report.incident.results.trouble_evidence import TroubleEvidence
+from ha_report.incident.time_tolerances import LINK_DETECTION_TIME
 from ha_report.incident.troubles.from_failures import trouble_of_failure
-from ha_report.incident.troubles.from_lost_nodes import trouble_of_episode
+from ha_report.incident.troubles.from_lost_nodes import trouble_of_boot, trouble_of_episode
 from ha_report.incident.troubles.model import TimeRange, Trouble
-from ha_report.times import SECOND, instant, microseconds
+from ha_report.times import instant, microseconds
 
 _UNIT_ENDS = lazy_compile(r"Stopping |\S+: [Mm]ain process exited")
 MAX_FINDINGS = 30  # that get their evidence; like failures are one finding
@@ -67,7 +70,7 @@ def _end_of_service(trouble: Trouble, passage: Sequence[LogMessage]) -> int | No
         return None
     for message in passage:
         if message.program == "systemd" and _UNIT_ENDS.match(message.text):
-            return message.time_us if message.time_us % SECOND else message.time_us + SECOND - 1
+            return end_of_moment(message.time_us)
     return None
 
 
@@ -91,7 +94,15 @@ def _trouble_of(incident: Incident, finding: Finding) -> Trouble | None:
         matching = matching or [failure for failure in failures if not cited.isdisjoint(failure.sources)]
         if matching:
             return trouble_of_failure(incident, matching[0])
+    return _loss_of_node(incident, finding)
+
+
+def _loss_of_node(incident: Incident, finding: Finding) -> Trouble | None:
+    facts = {*finding.claim.facts, *finding.claim.stated}
     for episode in episodes(incident).values():
-        if episode.fact.id in (*finding.claim.facts, *finding.claim.stated) and finding.node in (episode.node, None):
+        if episode.fact.id in facts and finding.node in (episode.node, None):
             return trouble_of_episode(incident, episode)
+    for end in boot_ends(incident).values():
+        if end.boot.node == finding.node and fact_of_boot(incident, end.boot).id in facts:
+            return replace(trouble_of_boot(end), period=TimeRange(end.time_us - LINK_DETECTION_TIME, end.time_us))
     return None

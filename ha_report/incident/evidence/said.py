@@ -41,6 +41,8 @@ def said_in(incident: Incident, trouble: Trouble) -> tuple[LogMessage, ...]:
     logged = _own_messages(incident, voice, trouble.node, period)
     if trouble.operation == "monitor":
         logged = _before_recovery(trouble, logged)
+    elif trouble.operation == "start":
+        logged = _after_previous_stop(logged, period)
     if any(message.origin == voice.unit for message in logged if message.origin):  # its status tells which are its own
         logged = [message for message in logged if not voice.shares_tag(message)]
     logged = [message for message in logged if not _is_bookkeeping(message)]
@@ -61,6 +63,11 @@ def since_known_well(incident: Incident, trouble: Trouble, period: TimeRange) ->
     return period
 
 
+def end_of_moment(time_us: int) -> int:
+    """Return the latest time that a timestamp can stand for: one in whole seconds covers its second."""
+    return time_us if time_us % SECOND else time_us + SECOND - 1
+
+
 def first_of_each_shape(messages: Iterable[LogMessage]) -> list[LogMessage]:
     """Drop the repeats of each message, also those with the program's name before them, as on standard error."""
     firsts: dict[str, LogMessage] = {}
@@ -70,9 +77,9 @@ def first_of_each_shape(messages: Iterable[LogMessage]) -> list[LogMessage]:
 
 
 def _own_messages(incident: Incident, voice: Voice, node: str | None, period: TimeRange) -> list[LogMessage]:
-    # Some logs have whole seconds, and so may the time of the result.
-    end_us = period.end_us if period.end_us % SECOND else period.end_us + SECOND - 1
-    window = Window(period.begin_us - period.begin_us % SECOND, end_us)
+    window = Window(
+        period.begin_us - period.begin_us % SECOND, end_of_moment(period.end_us)
+    )  # for logs in whole seconds
     files = _logs_for(incident, node)
     latest = log_reader(incident).messages(
         window, files=files, wanted=voice.may_have_written, backwards=True, most_lines=MAX_LINES_READ
@@ -106,6 +113,15 @@ def _is_bookkeeping(message: LogMessage) -> bool:
     if message.program == "systemd" and _UNIT_BOOKKEEPING.match(message.text):
         return True
     return is_login(message) or not any(map(str.isalpha, message.text))
+
+
+def _after_previous_stop(messages: list[LogMessage], period: TimeRange) -> list[LogMessage]:
+    """Drop the end of the previous run, which a restart logs in the same second as the request to start."""
+    first = 0
+    for index, message in enumerate(messages):
+        if message.time_us <= period.begin_us and message.program == "systemd" and message.text.startswith("Stopped "):
+            first = index + 1
+    return messages[first:]
 
 
 def _before_recovery(trouble: Trouble, messages: list[LogMessage]) -> list[LogMessage]:

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from itertools import islice
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.evidence.said import MAX_LINES_READ, usual_shapes
+from ha_report.incident.evidence.said import MAX_LINES_READ, end_of_moment, usual_shapes
 from ha_report.incident.evidence.used_things import UsedThings
 from ha_report.incident.evidence.voice import all_voices, is_outside_cluster, voice_of
 from ha_report.incident.incident import Incident, Window
@@ -40,12 +40,17 @@ def _fair_share() -> LineFilter:
 
 def messages_before(incident: Incident, trouble: Trouble, period: TimeRange) -> list[LogMessage]:
     """Return what programs outside the cluster logged on a trouble's node in `period`, and when its first signs may show."""
-    window = Window(min(period.begin_us, period.end_us - TROUBLE_ONSET), period.end_us)
+    window = Window(min(period.begin_us, period.end_us - TROUBLE_ONSET), end_of_moment(period.end_us))
     nodes = [trouble.node] if trouble.node else []
     latest = log_reader(incident).messages(
         window, nodes, wanted=_fair_share(), backwards=True, most_lines=MAX_LINES_READ
     )
-    return [message for message in islice(latest, _MAX_MESSAGES) if not message.is_from_cluster][::-1]
+    return [message for message in islice(latest, _MAX_MESSAGES) if not _is_of_cluster(message)][::-1]
+
+
+def _is_of_cluster(message: LogMessage) -> bool:
+    """Say whether the cluster or one of its shells wrote a message; what those did is among the changes."""
+    return message.is_from_cluster or str(message.program).startswith(("crmsh", "pcsd"))
 
 
 def unusual_among(

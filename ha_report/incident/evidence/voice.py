@@ -55,16 +55,16 @@ class Voice:
         """Say whether a message is the resource's own."""
         if message.resource:
             return base_name(message.resource) == self.resource
-        if message.program is None or message.is_from_cluster:
+        if not message.program or message.is_from_cluster:
             return False
         if message.origin and UNIT.fullmatch(message.origin) and self.unit:
             return message.origin == self.unit
         if message.origin and self.has_log(message.origin):
             return True
-        if message.program == "systemd" or message.program.startswith("("):  # "(name)" until it runs the program
-            unit = UNIT.search(message.text)
-            return unit is not None and self._is_own_unit(unit[0])
-        names = message.program.lower(), message.program.rpartition("/")[2].lower()
+        # systemd logs as "(name)" until it runs the program.
+        if (message.program == "systemd" or message.program[0] == "(") and (unit := UNIT.search(message.text)):
+            return self._is_own_unit(unit[0])
+        names = message.program.strip("()").lower(), message.program.rpartition("/")[2].lower()
         return message.program in self._tags or any(matches_program_name(name, self.names) for name in names)
 
     def shares_tag(self, message: LogMessage) -> bool:

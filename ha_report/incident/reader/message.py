@@ -32,6 +32,7 @@ _OWN_TIME = lazy_compile(
     r"(?:[\d\[/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d)T){0,30}?(?<![\d:])\d?\d:\d\d:\d\d(?:[.,]\d+)?"
     r"(?:Z| ?[+-]\d\d:?\d\d| UTC| GMT)?(?: \d{4}\b)?\]?[:,|]?\s+(?=\S)"
 )
+_ESCAPED_BLANKS = lazy_compile(r"(?:#01[12])+")  # rsyslog's tab and newline
 _VARYING = lazy_compile(r"(?=[\da-f])(?<!rc=)(?<!status=)(?:\b(?:0x)?[a-f]{0,8}\d[\da-f]*\b|\d+)")
 _SHAPE_LENGTH = 400  # characters that are compared
 CLUSTER_PROGRAMS = r"(?:pacemaker[\w-]*|corosync|crmd|pengine|tengine|lrmd|attrd|cib|stonith(?:d|-ng)|ccm|heartbeat|openais|crm_\w+|cibadmin)\b"
@@ -89,6 +90,8 @@ def _without_numbers(text: str) -> str:
 
 def text_and_level(message: str) -> tuple[str, str | None]:
     """Return what a program says, without its own timestamp, and the level that it names."""
+    if "#01" in message:
+        message = _ESCAPED_BLANKS.sub(" ", message).strip()
     if own_time := _OWN_TIME.match(message):
         message = message[own_time.end() :]
     record = _json_record(message) or _logfmt_record(message)
