@@ -23,7 +23,8 @@ def learn_files(redactor: Redactor, sources: Iterable[SecretSource]) -> None:
             with suppress(*DECOMPRESSION_ERRORS):
                 _learn_file(redactor, source, passages)
     # A log may have more tokens than can be remembered, so the one with the most comes last.
-    for passage in chain.from_iterable(sorted(passages_of_logs, key=len)):
+    passages_of_logs.sort(key=len)
+    for passage in chain.from_iterable(passages_of_logs):
         redactor.find_and_remember(passage)
     redactor.known.make_room()
 

@@ -138,7 +138,7 @@ def locate_message(incident: Incident, trouble: Trouble, message: str) -> Progra
             origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE
             return ProgramMessage(Source(event.file, event.line), words, LogLevel.NONE, origin, event.program or "")
     for line in messages_of(incident, trouble):
-        if is_mentioned(words, line.text) or words == line.words:
+        if is_mentioned(words, line.text) or line.words in (words, message):
             return line._replace(words=words)
     results = result_lines(incident, trouble.failure) if trouble.failure else ()
     source = next((Source(line.file, line.line) for line in results if is_mentioned(words, line.text)), None)

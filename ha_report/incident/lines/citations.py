@@ -10,14 +10,14 @@ from ha_report.incident.model.core import Evidence, Source
 
 _NEARBY_LINES = 20
 _MAX_SOURCES = 20
-_JOINT = lazy_compile(r"…|[;:,] ")  # where a quotation may leave something out, or go on in another line
+_JOINT = lazy_compile(r"…|[;:,.] ")  # where a quotation may leave something out, or go on in another line
 _LAYOUT = lazy_compile(r"&#?\w{2,4};|#0\d\d|\\+[nrt]|\x1b\[[\d;]*m|[\W_]")
 
 
 def cite(incident: Incident, words: str, sources: Iterable[Source]) -> tuple[str, tuple[Evidence, ...]]:
     """Return a quotation with its lines, which are at or near one of `sources`.
 
-    Words that are not there, as they were inferred from a status, give way to the first line's own.
+    Words that are not there, as they were inferred from a status, give way to those of the only source.
     """
     pieces = [*filter(None, map(_letters, _JOINT.split(words)))]
     candidates = [incident.quotes.evidence(source) for source in sorted(sources)[:_MAX_SOURCES]]
@@ -27,9 +27,11 @@ def cite(incident: Incident, words: str, sources: Iterable[Source]) -> tuple[str
     for line in candidates:
         if lines := _lines_with(incident, pieces, line):
             return words, lines
-    if candidates and 0 < len(candidates[0].text) < MAX_QUOTE_LENGTH:  # else the words may be in its unread rest
+    if (
+        len(candidates) == 1 and 0 < len(candidates[0].text) < MAX_QUOTE_LENGTH
+    ):  # else the words may be in its unread rest
         return incident.fields_of(candidates[0].text).message.strip(), (candidates[0],)
-    return words, tuple(candidates[:1])
+    return words, tuple(line for line in candidates[:1] if len(line.text) >= MAX_QUOTE_LENGTH)
 
 
 def _lines_with(incident: Incident, pieces: Sequence[str], first: Evidence) -> tuple[Evidence, ...]:

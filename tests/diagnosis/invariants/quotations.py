@@ -12,7 +12,7 @@ def words_of(text):
 
 def stands_in(quotation, text):
     """Each clause is there word for word; a quotation joins lines with punctuation, and leaves out with "…"."""
-    clauses = re.split(r"…|[;:,] |\n|\*{6}\S*", quotation)
+    clauses = re.split(r"…|[;:,.] |\n|\*{6}\S*", quotation)
     return all("".join(words_of(clause)) in "".join(words_of(text)) for clause in clauses)
 
 
