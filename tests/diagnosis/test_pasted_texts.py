@@ -135,7 +135,7 @@ Failed Resource Actions:
 def test_after_a_primary_failed_it_is_clear_whether_a_replica_took_over(tmp_path):
     [lost, *_] = findings(tmp_path, *PRIMARY.format("Master", "Slaves").splitlines())
     assert "The unpromoted instance of db on node02 has not taken over" in lost.cause
-    assert any(step.startswith("Keep the data of the crashed server") for step in lost.remedy)
+    assert any(step.startswith("Keep the data of every node") for step in lost.remedy)
     [replaced, *_] = findings(tmp_path, *PRIMARY.format("Slave", "Masters").splitlines())
     assert "db is promoted on node02" in replaced.cause
     assert any(step.startswith("Leave node02 promoted") for step in replaced.remedy)

@@ -19,9 +19,11 @@ from ha_report.diagnosis.advice.tools_and_versions import (
     shells,
 )
 from ha_report.incident.cluster_config.lookups import agent_type, configured_resources, known_nodes
+from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.nodes.membership_changes import name_if_known
+from ha_report.incident.nodes.node_network import NodeNetwork, base_interface_name
 from ha_report.incident.wording.phrases import listed
 from ha_report.knowledge.model import Effect
 from ha_report.translation import Phrase
@@ -169,6 +171,25 @@ def _steps_to_stop_duplicates(incident: Incident, node: str) -> Iterator[str]:
         " what runs there:"
     )
     yield stop_cluster(incident, node)
+
+
+def remove_stray_address(incident: Incident, resource: str, ip: str, holders: list[NodeNetwork]) -> list[Command]:
+    """Return the commands that remove an address from all nodes but the one on which the cluster runs it."""
+    location = resource_location(incident, resource)
+    commands = []
+    for network in holders:
+        address = network.find_address(ip)
+        if (
+            address
+            and address.prefix
+            and location.running
+            and network.node not in (*location.running, *location.possibly)
+        ):
+            nic = base_interface_name(address.interface)
+            commands.append(
+                networking.REMOVE_ADDRESS.fill(ip=ip, cidr_netmask=str(address.prefix), nic=nic).on(network.node)
+            )
+    return commands or [networking.REMOVE_ADDRESS.fill(ip=ip, cidr_netmask="PREFIX", nic="INTERFACE")]
 
 
 def node_command(incident: Incident, verb: str, node: str) -> tuple[Command, ...]:

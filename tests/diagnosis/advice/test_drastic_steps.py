@@ -1,12 +1,16 @@
 """A command that can destroy data, interrupt a service or power a node off is printed only in the state in which it is right."""
 
+import re
+
 import pytest
 
 from ha_report.diagnosis.advice import move_monitor, set_timeout
 from ha_report.diagnosis.advice.preconditions import PRECONDITIONS
+from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.model import CommandStep, Shell
+from reports.findings.remedy_steps import numbered_steps, remedy_steps
 from tests.diagnosis.advice.clusters import incident_with
 from tests.diagnosis.advice.safe_commands import harms_of
 from tests.diagnosis.invariants.healing import recovery_of
@@ -159,10 +163,51 @@ def test_a_kernel_bug_puts_no_node_in_standby_that_has_rebooted_or_is_the_last_o
         assert ("standby elm" in printed(write(tmp_path / str(number), files))) == (number == 0)
 
 
+def machines(folder, words):
+    """Return where the first finding says to run the commands with these words."""
+    steps = numbered_steps(diagnosed(folder)[0], ())
+    return [str(command.machine) for step in steps for command in step.commands if words in command.text]
+
+
 def test_the_quorum_server_is_checked_on_that_server(tmp_path):
     log = logged(1, "corosync-qdevice[640]: Can't connect to qnetd host. (-5986): Network address not available")
-    remedy = diagnosed(write(tmp_path, {"messages": log}))[0].remedy
-    assert [line.node for line in remedy if line.startswith("$ ")] == [None, "the quorum server", "the quorum server"]
+    write(tmp_path, {"messages": log})
+    assert machines(tmp_path, "corosync-q")[:2] == ["on elm", "on the quorum server"]
+
+
+def test_the_key_of_a_hypervisor_is_compared_on_the_host_too():
+    (step,) = remedy_steps([command_of(CommandStep("fence_devices.virtual_fence_key"))], ["elm"], "elm")
+    assert step.commands[0].machine == "on the host and each guest"
+
+
+@pytest.mark.parametrize("idle", ["node01", "node02"])
+def test_of_two_nodes_with_different_keys_the_one_without_services_is_stopped(idle):
+    with folder_of("rules/split-brain/positive-keys") as folder:
+        status = folder / idle / "crm_mon.txt"
+        status.write_text(status.read_text().replace(f"Started {idle}", "Stopped"))
+        lines = [line for finding in diagnosed(folder) for line in finding.remedy]
+    assert [line.node for line in lines if "systemctl stop" in line] == [idle]
+
+
+@pytest.mark.parametrize(("active", "stray"), [("node01", "node02"), ("node02", "node01")])
+def test_an_address_that_is_up_twice_stays_where_the_cluster_runs_it(active, stray):
+    with folder_of("rules/ipaddr2-duplicate-address/positive") as folder:
+        for cib in folder.glob("*/cib.xml"):
+            cib.write_text(re.sub(r"(?s)<status>.*</status>", "<status/>", cib.read_text()))
+        status = folder / "node01/crm_mon.txt"
+        status.write_text(
+            re.sub("node0[12]", lambda name: active if name[0] == "node01" else stray, status.read_text())
+        )
+        assert machines(folder, "ip addr del") == [f"on {stray}"]
+
+
+def test_a_ticket_is_not_forced_where_booth_manages_it():
+    with folder_of("rules/start-refused/positive-ticket") as folder:
+        configuration = folder / "node02/crm_configure.txt"
+        configuration.write_text(configuration.read_text() + "primitive site ocf:pacemaker:booth-site\n")
+        text = printed(folder)
+    assert "booth grant" in text
+    assert "--force" not in text
 
 
 @pytest.mark.parametrize(("option", "is_accepted"), [("OCF_CHECK_LEVEL", True), ("trace_ra", False)])

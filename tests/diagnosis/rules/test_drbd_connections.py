@@ -114,3 +114,11 @@ def test_waiting_for_a_node_in_standby_is_no_fault(tmp_path):
 def test_a_split_brain_that_drbd_has_solved_is_no_fault(tmp_path):
     line = "May  4 09:00:00 oak kernel: block drbd0: Split-Brain detected, manually solved. Sync from this node\n"
     assert not [finding for finding in diagnosed(write(tmp_path, {"messages": line})) if finding.symptom]
+
+
+def test_two_statuses_in_one_paste_are_not_both_of_the_node_that_it_names(tmp_path):
+    text = proc("WFConnection", "Primary") + proc(ALONE, "Secondary", "Outdated")
+    text += "oak kernel: block drbd0: Split-Brain detected, dropping connection!\n"
+    assert changes(tmp_path, {"paste.txt": text}) == [
+        "the node of paste.txt:2: drbdadm connect --discard-my-data DRBD_RESOURCE"
+    ]

@@ -6,6 +6,7 @@ Sources: heartbeat/IPaddr2 of resource-agents (`run_arping`, `ip_stop`).
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import locate, networking, set_parameter, watch
+from ha_report.diagnosis.advice.nodes import remove_stray_address
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
@@ -249,7 +250,7 @@ def _up_twice_finding(
             Phrase(
                 "Remove it on a node only if the cluster is not running it there. This interrupts connections to that node:"
             ),
-            networking.REMOVE_ADDRESS.fill(ip=address, cidr_netmask="PREFIX", nic="INTERFACE"),
+            *remove_stray_address(incident, resource.id, address, [network for network, _ in holders]),
         ),
         verify=_verify_steps(address),
     )

@@ -327,7 +327,7 @@ def _steps_to_end_separation(incident: Incident, separated: SeparatedNodes) -> I
             for state in view.snapshot.resources
             if state.runs and is_user_service(incident, base_name(state.id))
         }
-        kept, other = sorted(separated.nodes, key=lambda node: (node not in quorate, node not in serving))
+        kept, other = sorted(separated.nodes, key=lambda node: (node not in serving, node not in quorate))
         yield from copy_corosync_files(incident, kept, other, only_key=only_key)
     else:
         yield Phrase(
