@@ -103,6 +103,8 @@ def _loss_of_node(incident: Incident, finding: Finding) -> Trouble | None:
         if episode.fact.id in facts and finding.node in (episode.node, None):
             return trouble_of_episode(incident, episode)
     for end in boot_ends(incident).values():
-        if end.boot.node == finding.node and fact_of_boot(incident, end.boot).id in facts:
+        if end.boot.node == finding.node and (
+            fact_of_boot(incident, end.boot).id in facts or finding.time == instant(end.time_us)
+        ):
             return replace(trouble_of_boot(end), period=TimeRange(end.time_us - LINK_DETECTION_TIME, end.time_us))
     return None

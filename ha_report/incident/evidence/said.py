@@ -42,7 +42,7 @@ def said_in(incident: Incident, trouble: Trouble) -> tuple[LogMessage, ...]:
     if trouble.operation == "monitor":
         logged = _before_recovery(trouble, logged)
     elif trouble.operation == "start":
-        logged = _after_previous_stop(logged, period)
+        logged = _after_previous_stop(logged)
     if any(message.origin == voice.unit for message in logged if message.origin):  # its status tells which are its own
         logged = [message for message in logged if not voice.shares_tag(message)]
     logged = [message for message in logged if not _is_bookkeeping(message)]
@@ -115,13 +115,14 @@ def _is_bookkeeping(message: LogMessage) -> bool:
     return is_login(message) or not any(map(str.isalpha, message.text))
 
 
-def _after_previous_stop(messages: list[LogMessage], period: TimeRange) -> list[LogMessage]:
-    """Drop the end of the previous run, which a restart logs in the same second as the request to start."""
-    first = 0
+def _after_previous_stop(messages: list[LogMessage]) -> list[LogMessage]:
+    """Drop the end of the previous run, which a restart logs right before the start."""
+    was_stopped = False
     for index, message in enumerate(messages):
-        if message.time_us <= period.begin_us and message.program == "systemd" and message.text.startswith("Stopped "):
-            first = index + 1
-    return messages[first:]
+        if message.program == "systemd" and message.text.startswith(("Starting ", "Started ")):
+            return messages[index:] if was_stopped else messages
+        was_stopped |= message.program == "systemd" and message.text.startswith("Stopped ")
+    return messages
 
 
 def _before_recovery(trouble: Trouble, messages: list[LogMessage]) -> list[LogMessage]:

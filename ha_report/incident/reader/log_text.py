@@ -22,8 +22,7 @@ _CONTINUES = lazy_compile(r"\]: (?:[ \t]|#011|Caused by: |[\w$.]+(?:Error|Except
 # Most lines of a system log: no agent, and no level.  systemd logs as "(name)" before it runs a unit's program.
 _PLAIN_LINE = lazy_compile(
     r"(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* (?P<host>[\w.-]+) (?P<program>\w[\w./-]*|\(\S+\))"
-    r"(?:\[\d+\]|(?<=\))): "
-    r"(?![\s<]|[A-Za-z]+ ?:|\[\d*\]:)"
+    r"(?:(?<=\))(?:\[\d+\])?: |\[\d+\]: (?![\s<]|[A-Za-z]+ ?:|\[\d*\]:))"
 )
 _PADDING_PROGRAMS = ("sbd", "sudo")  # like the cluster and its agents, they indent the first word of any message
 _LOCALHOST = "localhost"
