@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from heapq import merge
 from itertools import islice
 
 from ha_report.assistant.answers import BadArgument, count_fitting, tagged_answer, truncate
@@ -29,8 +30,11 @@ def around(
 ) -> str:
     """Return the lines of a period; if they do not fit and no `skip` is given, the most telling ones."""
     begin_us, end_us = moment_us - before_s * SECOND, moment_us + (after_s + 1) * SECOND - 1
-    files = {file.name for file in bundle.select_files(node, name)}
-    found = list(islice(bundle.reader.messages(Window(begin_us, end_us), files=files), MAX_LINES + 1))
+    chosen = set(bundle.select_files(node, name))
+    files = {file.name for file in chosen if file.link_target not in chosen}
+    groups = [{file} for file in sorted(files & bundle.reader.logs.keys())] if routine else [files]  # apart, twins stay
+    streams = [bundle.reader.messages(Window(begin_us, end_us), files=group) for group in groups]
+    found = list(islice(merge(*streams, key=lambda message: message.time_us), MAX_LINES + 1))
     if len(found) > MAX_LINES:
         raise BadArgument(f"The period has over {MAX_LINES:,} lines. Give fewer seconds, or a node or file.")
     messages = found if routine else _informative(bundle, found, moment_us)

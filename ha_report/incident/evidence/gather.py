@@ -25,7 +25,7 @@ from ha_report.incident.troubles.from_lost_nodes import trouble_of_boot, trouble
 from ha_report.incident.troubles.model import TimeRange, Trouble
 from ha_report.times import instant, microseconds
 
-_UNIT_ENDS = lazy_compile(r"Stopping |\S+: [Mm]ain process exited")
+_UNIT_ENDS = lazy_compile(r"Stopping |\S+: \w+ process exited")
 MAX_FINDINGS = 30  # that get their evidence; like failures are one finding
 
 
@@ -68,7 +68,7 @@ def _end_of_service(trouble: Trouble, passage: Sequence[LogMessage]) -> int | No
     """Return when systemd saw the end that a monitor found later.  What came in between did not bring it about."""
     if trouble.operation != "monitor":
         return None
-    for message in passage:
+    for message in reversed(passage):
         if message.program == "systemd" and _UNIT_ENDS.match(message.text):
             return end_of_moment(message.time_us)
     return None
