@@ -86,7 +86,7 @@ def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[
         return [*telling, *minor[:_MINOR_CLUES]] if name == "unusual" else telling
     if name == "said":
         return telling
-    if name == "done" and not finding.claim.faulty:
+    if name in ("done", "differs") and (not finding.claim.faulty or finding.claim.faulty not in finding.title):
         return telling[:1]
     things = set(_THING.findall(" ".join((finding.title, *(clue.text for clue in evidence.said)))))
     return [clue for clue in telling if not things.isdisjoint(_THING.findall(clue.text))]
@@ -94,13 +94,22 @@ def _worthwhile(name: str, finding: Finding, evidence: TroubleEvidence) -> list[
 
 def _is_told(name: str, clue: Clue, finding: Finding, told: Sequence[Part]) -> bool:
     if clue.program is None:
-        cited = {line for part in told if part.aspect in (Aspect.CAUSE, _ASPECTS[name]) for line in part.proof}
-        return not cited.isdisjoint(clue.proof)
+        return any(_tells(part, name, clue) for part in told)
     words = " ".join(clue.text.split()).rstrip(".! ")
     ending = words[min(_PREFIX_LENGTH, len(words) // 3) :]
     texts = (short_title(finding.title), *(part.words or part.sentence for part in told))
     is_quoted = any(part.words and clue.proof[-1] in part.proof and "…" not in part.words for part in told)
     return is_quoted or any(ending in " ".join(text.split()) for text in texts)
+
+
+def _tells(part: Part, name: str, clue: Clue) -> bool:
+    """Say whether a part rests on the same lines as a clue.  That a file changed or differs does not tell how."""
+    if set(part.proof).isdisjoint(clue.proof):
+        return False
+    if (setting := clue.proof[0].text.strip()) in clue.text:
+        return setting in part.sentence
+    is_comparison = name == "differs" and len(clue.proof) > 1
+    return not (is_comparison and part.aspect is Aspect.CHANGED)
 
 
 def _entry_of(name: str, clue: Clue, evidence: TroubleEvidence) -> _Entry:

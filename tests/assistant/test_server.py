@@ -141,10 +141,10 @@ def test_the_report_is_report_md_with_what_the_whole_bundle_teaches_masked(ask, 
     printed("analyze", place / "shelf/nic", "-o", tmp_path / "report")
     written = (tmp_path / "report/report.md").read_text()
     answer = "\n".join(ask.rows("report", bundle="nic"))
-    assert REPEATED in written
+    assert REPEATED not in written
     assert REPEATED not in answer
     missing = [line for line in written.splitlines() if line not in answer]
-    assert [line for line in missing if REPEATED not in line and "system.journal" not in line] == []
+    assert [line for line in missing if "system.journal" not in line] == []
 
 
 @pytest.mark.parametrize(
