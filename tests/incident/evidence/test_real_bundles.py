@@ -1,0 +1,23 @@
+"""The default view shows the line that matters, though ha-report knows nothing of the program that wrote it."""
+
+import pytest
+from click.testing import CliRunner
+
+from ha_report.commands.main import main
+from tests.support.all_cases import FIELD
+
+WORDS = {
+    "field/desk/hana-ldap-stall": "failed to bind to LDAP server",
+    "field/desk/ascs-stopped-by-hand": "mweber ran",
+    "field/desk/ascs-snapshot-freeze": "guest-fsfreeze called",
+    "field/services/varnish-host-dropped": "could not be resolved",
+}
+
+
+@pytest.mark.long
+@pytest.mark.skipif(not FIELD, reason="the cases of the field are not here")
+@pytest.mark.parametrize("case", WORDS)
+def test_the_cause_is_on_the_first_screen(case):
+    screen = CliRunner().invoke(main, ["show", *map(str, FIELD[case].iterdir())], catch_exceptions=False).stdout
+    assert WORDS[case] in " ".join(screen.split())
+    assert len(screen.splitlines()) <= 40
