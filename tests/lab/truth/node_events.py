@@ -53,6 +53,13 @@ def power_cycle(stage: Stage, node: str = "") -> None:
     power_on(stage, node)
 
 
+def freeze(stage: Stage, node: str) -> None:
+    """Stop all processes of a node, as a hypervisor does, until it is fenced.  Its next boot has new control groups."""
+    code = 'for group in /sys/fs/cgroup/*/; do echo 1 >"$group/cgroup.freeze"; done'
+    stage.on(node, f"freeze {node}", code).check("the freeze")
+    stage.busy_for(LOSS_S)
+
+
 def crash_corosync(stage: Stage, node: str = "") -> None:
     node = node or stage.busy_node()
     stage.on(node, f"kill corosync {node}", "kill -9 $(pidof corosync)")

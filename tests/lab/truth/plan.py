@@ -1,7 +1,7 @@
 """What a seed draws before anything runs: the cluster, its configuration, and the story that must happen."""
 
 import random
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 ADDRESS = "192.168.200.50"
 REMOTE = "remote01"
@@ -22,6 +22,8 @@ STORIES = (
     "cut-off",
     "absent-at-start",
 )
+HISTORY = "history"  # the story of all seeds from FIRST_HISTORY on, which histories.py tells
+FIRST_HISTORY = 10_000
 
 
 @dataclass(frozen=True)
@@ -64,6 +66,11 @@ class Plan:
     def machines(self) -> tuple[str, ...]:
         return self.nodes + self.remotes
 
+    @property
+    def services(self) -> tuple[str, ...]:
+        """What runs in a healthy cluster."""
+        return (*SERVICES, "db:promoted") if self.promotable else SERVICES
+
     def as_json(self) -> dict[str, object]:
         chosen = {name: value for name, value in vars(self).items() if name not in ("policies", "home")}
         return chosen | {"g_shop prefers": self.home} | {name: p.as_json() for name, p in self.policies.items()}
@@ -79,8 +86,16 @@ def draw_policy(dice: random.Random) -> Policy:
 
 
 def draw(seed: int) -> Plan:
+    if seed < FIRST_HISTORY:
+        return draw_for(seed, STORIES[seed % len(STORIES)])
+    # Each incident of a history must end: failed services are restarted, and fenced nodes come back.
+    plan = draw_for(seed, HISTORY)
+    policies = {name: replace(policy, monitor_on_fail="restart") for name, policy in plan.policies.items()}
+    return replace(plan, policies=policies, remotes=(), fence_action="reboot")
+
+
+def draw_for(seed: int, story: str) -> Plan:
     dice = random.Random(f"plan {seed}")
-    story = STORIES[seed % len(STORIES)]
     # Two nodes wait for each other at the start, so only three can fence one that is absent.
     count = 3 if story == "absent-at-start" else dice.choice([2, 2, 3])
     nodes = tuple(f"node{number:02}" for number in range(1, count + 1))

@@ -7,10 +7,10 @@ import sys
 import tempfile
 from pathlib import Path
 
-from tests.lab.truth import node_events, stories
+from tests.lab.truth import histories, node_events, stories
 from tests.lab.truth.configuration import configuration
 from tests.lab.truth.lab import Lab, LabBroke, execute, read
-from tests.lab.truth.plan import SERVICES, draw
+from tests.lab.truth.plan import HISTORY, draw
 from tests.lab.truth.recorder import Recorder
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.soundness import accidents
@@ -32,8 +32,7 @@ def start_cluster(stage: Stage) -> None:
     lab.on(present[0], has_dc, timeout_s=60).check("the election")
     load = "cibadmin --modify --allow-create --scope configuration --xml-pipe"
     stage.do("configure", lambda: lab.on(present[0], load, stdin=configuration(plan))).check("cibadmin")
-    needed = [*SERVICES, "db:promoted"] if plan.promotable else SERVICES
-    if not stage.until(lambda: all(map(stage.recorder.having, needed)), 60):
+    if not stage.until(lambda: all(map(stage.recorder.having, plan.services)), 60):
         raise LabBroke("the services did not start")
     if not absent and " reboot " in read(lab.shared / "fence.log"):
         raise LabBroke("a node was fenced at the start")
@@ -73,7 +72,10 @@ def play(lab: Lab, run: Path) -> None:
     try:
         lab.boot()
         start_cluster(stage)
-        stories.tell(stage)
+        if lab.plan.story == HISTORY:
+            histories.tell(stage)
+        else:
+            stories.tell(stage)
         collect(stage, run / "in")
         for name, code in LAST_WORDS.items():
             (recording / name).write_text(lab.on(stage.member(), code).output)

@@ -44,13 +44,15 @@ def things_on(init: Path | None) -> Things:
     things, root = {"power": init.name}, init / "root"
     if not has_booted(init):
         return things
+    for interface, link in INTERFACES.items():
+        if read(root / "sys/class/net" / interface / "carrier").strip() == "1":
+            things[link] = init.name
+    if read(root / "sys/fs/cgroup/system.slice/cgroup.freeze").strip() == "1":
+        return things  # frozen processes serve nobody
     things |= processes(root)
     last_stop = read(root / "run/vip.stopped")
     if f" {ADDRESS}\n" in read(init / "net/fib_trie"):
         things["vip"] = last_stop
-    for interface, link in INTERFACES.items():
-        if read(root / "sys/class/net" / interface / "carrier").strip() == "1":
-            things[link] = init.name
     if "db" in things and read(root / "run/db.role"):
         things["db:promoted"] = things["db"]
     return things
