@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterator, Mapping, Sequence
-from datetime import timedelta
 
 from ha_report.diagnosis.advice import CLEAN_UP, is_command
 from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
@@ -15,8 +14,8 @@ from ha_report.incident.facts.all_facts import fact_with_id
 from ha_report.incident.incident import Incident
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.repeats import are_apart
 from ha_report.incident.results.finding import Aspect, Finding, Part, Topic
-from ha_report.incident.time_tolerances import FAILURES_APART
 from ha_report.incident.wording.phrases import listed
 from ha_report.times import microseconds
 from ha_report.translation import Phrase
@@ -40,7 +39,7 @@ def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -
     for number in sorted(claims, key=lambda number: _sort_key(claims[number], number)):
         fault = _fault_key(incident, claims[number], failed[number], rules[claims[number].rule])
         group = groups[fault] if fault else []
-        if not _is_kept_separate(claims[number], claims, group, has_failures=bool(failed[number])):
+        if not _is_kept_separate(incident, claims, failed, group, number):
             group.append(number)
     for *earlier, latest in groups.values():
         if earlier:
@@ -59,15 +58,17 @@ def _sort_key(finding: Finding, number: int) -> tuple[int, int]:
     return microseconds(finding.time), number
 
 
-def _is_kept_separate(finding: Finding, claims: Claims, group: Sequence[int], *, has_failures: bool) -> bool:
+def _is_kept_separate(
+    incident: Incident, claims: Claims, failed: Mapping[int, Sequence[Failure]], group: Sequence[int], number: int
+) -> bool:
     """Say whether the rule deliberately kept a claim separate from the claims in `group`.
 
-    Rules already merge a node's identical messages, and identical failures in quick succession.
+    Rules already merge a node's identical messages, and the identical failures of one incident.
     """
-    if finding.claim.topic is Topic.MESSAGE and not has_failures:
-        return any(claims[number].node == finding.node for number in group)
-    before = claims[group[-1]].time if group and has_failures else None
-    return bool(before and finding.time and finding.time - before <= timedelta(microseconds=FAILURES_APART))
+    if group and failed[number]:
+        return not are_apart(incident, failed[group[-1]][0].first, failed[number][0].first)
+    finding = claims[number]
+    return finding.claim.topic is Topic.MESSAGE and any(claims[other].node == finding.node for other in group)
 
 
 def _fault_key(incident: Incident, finding: Finding, failed: Sequence[Failure], rule: Rule) -> Hashable | None:

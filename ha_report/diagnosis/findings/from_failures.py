@@ -32,8 +32,8 @@ from ha_report.incident.operations.failure_wording import NO_RESULT, failure_tit
 from ha_report.incident.operations.fenced_for_failure import decision_to_fence
 from ha_report.incident.operations.folded_failures import failures, lines_of_agent, result_lines
 from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.repeats import are_apart
 from ha_report.incident.results.finding import Aspect, Finding, Part, Tested
-from ha_report.incident.time_tolerances import FAILURES_APART
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.wording.phrases import format_date_time, listed
 from ha_report.knowledge.confidence import CERTAIN, LIKELY, rank_of
@@ -49,25 +49,19 @@ def related_failures(
 ) -> Iterator[list[Failure]]:
     """Yield the relevant failures, grouped by resource and operation across all nodes.
 
-    A long pause starts a new group. With `whole`, a group covers all operations of a resource.
+    Each incident starts a new group. With `whole`, a group covers all operations of a resource.
     """
     groups: dict[tuple[str, str], list[list[Failure]]] = {}
     for failure in failures(incident):
         if not is_relevant(failure):
             continue
         runs = groups.setdefault((failure.resource, "" if whole else failure.operation), [])
-        if runs and not _is_long_after(runs[-1][-1], failure):
+        if runs and not are_apart(incident, runs[-1][-1].operations[-1], failure.first):
             runs[-1].append(failure)
         else:
             runs.append([failure])
     for runs in groups.values():
         yield from runs
-
-
-def _is_long_after(before: Failure, after: Failure) -> bool:
-    if before.time_us is None or after.time_us is None:
-        return False
-    return after.time_us - before.time_us > FAILURES_APART
 
 
 def findings_on(

@@ -15,6 +15,7 @@ from ha_report.incident.event_lookups import (
     time_or_end,
 )
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
+from ha_report.incident.facts.of_stalls import halt_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Absence, absence_at, absences
 from ha_report.incident.history.downtime import Downtime
@@ -145,7 +146,7 @@ def _end_bounds(
     for period in following:
         if absence := _node_absence_causing(incident, period):
             is_first = period is following[0]
-            halt = absence.halt
+            halt = halt_of(incident, absence)
             return within(
                 last_of(halt.earliest_us, last.begin_us) if is_first and halt.earliest_us else earliest_us,
                 halt.latest_us or _found_stopped_us(following),

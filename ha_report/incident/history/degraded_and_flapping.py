@@ -1,5 +1,6 @@
 """Services that run, but not as they should: a clone that lacks instances, and a resource that fails again and again."""
 
+from bisect import bisect_right
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -18,7 +19,8 @@ from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.history.model import RUNNING_STATES, PeriodCause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.time_tolerances import MAX_FLAPPING_INTERVAL
+from ha_report.incident.operations.repeats import same_cause_since
+from ha_report.incident.time_tolerances import MAX_FLAPPING_INTERVAL, ROUNDING
 from ha_report.times import SECOND
 
 _MIN_FAILURES = 3  # in a row, to count as flapping
@@ -34,7 +36,7 @@ class Degraded(NamedTuple):
 
 
 class Flapping(NamedTuple):
-    """A resource that fails soon after each start, up to the end of the files."""
+    """A resource that fails in the same way soon after each start, up to the end of the files."""
 
     name: str
     failures: int
@@ -104,6 +106,7 @@ def _detect_flapping(incident: Incident, name: str) -> Flapping | None:
         for period in periods
         if period.cause == PeriodCause.FAILURE and period.operation == "monitor" and period.begin_us
     )
+    times = times[bisect_right(times, same_cause_since(incident, name, "monitor") + ROUNDING) :]
     first = len(times) - 1
     while first > 0 and times[first] - times[first - 1] <= MAX_FLAPPING_INTERVAL:
         first -= 1

@@ -3,7 +3,16 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_about, events_of, written_by
+from ha_report.incident.cluster_config.lookups import multi_node_resources
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    between,
+    distinct_events,
+    events_about,
+    events_of,
+    results_of,
+    written_by,
+)
 from ha_report.incident.history.degraded_and_flapping import flapping_services
 from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.final_status import last_status, members_of
@@ -18,14 +27,17 @@ from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import next_start
 from ha_report.incident.history.statuses import statuses
+from ha_report.incident.history.time_bounds import first_of
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import Event, FailCount, FailedOperation, base_name
+from ha_report.incident.model.core import Event, FailCount, FailedOperation, OcfRc, base_name
 from ha_report.incident.model.node_system import UnitFile
 from ha_report.incident.nodes.boots import Boot, boots_by_node, next_boot
 from ha_report.incident.nodes.fencing import fencings
 from ha_report.incident.nodes.node_lookups import unit_of
 from ha_report.incident.nodes.sbd_slots import sbd_refuses_to_start, uncleared_slots
+from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.repeats import are_apart, recovery_after
 from ha_report.incident.time_tolerances import CLUSTER_AFTER_BOOT, STATUS_UPDATE_DELAY
 from ha_report.times import microseconds
 
@@ -98,8 +110,9 @@ def _failures_in_last_status(incident: Incident, node: str | None) -> tuple[int,
 
 
 def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | None:
-    """Return when failures were over: they are cleaned up, and their resource has started again on each node.
+    """Return when failures were over: they are cleaned up, and their resource has started again.
 
+    After a failed monitor, a start on any node counts.  Other operations must have worked again on their own node.
     The failures of a resource that was deleted are over, too, unless it may have been left running.
     """
     history, name = history_of(incident), failures[0].resource
@@ -107,16 +120,37 @@ def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | No
         may_still_run(incident, failure) for failure in failures
     ):
         return min(history.disabled_spans[name][-1].begin_us, incident.window_us[1] or 0) or None
-    starts = [
-        next_start(incident, failure.resource, failure.node, microseconds(last))
-        if (last := failure.operations[-1].time) and is_cleaned_up(incident, failure)
-        else None
-        for failure in failures
-        if resource_location(incident, failure.resource).runs
-    ]
-    is_settled = all(starts) and not any(may_still_run(incident, failure) for failure in failures)
-    is_settled = is_settled and failures[0].resource not in _flapping_names(incident)
-    return max((start.begin_us or 0 for start in starts if start), default=None) if is_settled else None
+    ends = [end_us for failure in failures if (end_us := _end_of_failure(incident, failure))]
+    return max(ends) if len(ends) == len(failures) and name not in _flapping_names(incident) else None
+
+
+def _end_of_failure(incident: Incident, failure: Failure) -> int | None:
+    last = failure.operations[-1].time
+    if last is None or not is_cleaned_up(incident, failure):
+        return None
+    failed_us = microseconds(last)
+    recovered_us = recovery_after(incident, failure.resource, failed_us)
+    runs_now = resource_location(incident, failure.resource).runs and not may_still_run(incident, failure)
+    is_earlier_incident = are_apart(
+        incident, failure.operations[-1], failures_of_resource(incident, failure.resource)[-1].first
+    )
+    if not (runs_now or (recovered_us and is_earlier_incident)):
+        return None
+    start = next_start(incident, failure.resource, failure.node, failed_us)
+    started_us = start.begin_us if start else None
+    if failure.is_probe:
+        return started_us or _next_good_probe_us(incident, failure, failed_us)
+    if failure.operation == "monitor" and is_node_up(incident, str(failure.node)) is not False:
+        is_clone = failure.resource in multi_node_resources(incident)
+        return started_us if is_clone else first_of(started_us, recovered_us)
+    return started_us
+
+
+def _next_good_probe_us(incident: Incident, failure: Failure, failed_us: int) -> int | None:
+    for result in between(results_of(incident, failure.resource), failed_us + 1, END_OF_TIME):
+        if (result.node, result.operation, result.rc) == (failure.node, "monitor", OcfRc.NOT_RUNNING):
+            return result.time_us
+    return None
 
 
 @per_incident

@@ -26,15 +26,15 @@ from ha_report.incident.model.core import (
 )
 from ha_report.incident.operations.agent_log import begin_of_run
 from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.repeats import are_apart
 from ha_report.incident.operations.reported_failures import has_result, inferred_failed_operations
 from ha_report.incident.time_tolerances import (
-    FAILURES_APART,
     OUTPUT_AFTER_RESULT,
     OUTPUT_BEFORE_RESULT,
     OUTPUT_BEFORE_TIMEOUT,
 )
 from ha_report.incident.wording.phrases import join_escaped_lines
-from ha_report.times import SECOND, microseconds
+from ha_report.times import SECOND
 
 _LINES_BEFORE = 100  # in logs without times: how far above the result an agent's lines are searched for
 _NOISE = lazy_compile(
@@ -80,7 +80,7 @@ def failures(incident: Incident) -> tuple[Failure, ...]:
             has_result(incident, run[0]),
         )
         for equal in grouped(operations, _outcome_key).values()
-        for run in in_runs(equal, _is_repeat)
+        for run in in_runs(equal, lambda run, operation: not are_apart(incident, run[-1], operation))
     ]
     return tuple(sorted(folded, key=lambda failure: (_begin_us(failure), failure.resource)))
 
@@ -131,11 +131,6 @@ def _outcome_key(operation: FailedOperation) -> tuple[object, ...]:
     """Return what equal failures have in common; the return code of a timeout means nothing."""
     result = TIMED_OUT if operation.status == TIMED_OUT else operation.rc
     return base_name(operation.resource), operation.node, operation.operation, operation.interval_ms, result
-
-
-def _is_repeat(run: list[FailedOperation], operation: FailedOperation) -> bool:
-    before, time = run[-1].time, operation.time
-    return before is None or time is None or microseconds(time) - microseconds(before) <= FAILURES_APART
 
 
 @per_incident
