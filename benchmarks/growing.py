@@ -10,11 +10,13 @@ import random
 import shutil
 import tarfile
 from datetime import datetime, timedelta, timezone
-from itertools import count
+from itertools import count, cycle
 from pathlib import Path
 
 BEGIN = datetime(2026, 9, 1, tzinfo=timezone.utc)
 MINUTE = timedelta(minutes=1)
+MONTH = timedelta(days=30)
+INCIDENTS_IN = {"month": 50, "calm-month": 1}
 CONTROLLER, SCHEDULER = "pacemaker-controld[96]", "pacemaker-schedulerd[95]"
 SAVED = " notice: Calculated transition {0}, saving inputs in /var/lib/pacemaker/pengine/pe-input-{0}.bz2"
 # What one run of a monitor, and one client of the CIB, leave in a debug log.
@@ -105,6 +107,24 @@ class Cluster:
                 if size <= 0:
                     return
 
+    def add_routine(self, size):
+        """Spread `size` bytes of other programs' lines evenly over the written logs."""
+        from generate import NOISE, noise_line  # noqa: PLC0415 - the other kinds need no captures
+
+        rng, forms = random.Random(7), NOISE.strip().splitlines()  # noqa: S311 - the same lines each time
+        messages = [noise_line(rng.choice(forms), rng) for _ in range(20_000)]
+        for node, lines in self.logs.items():
+            rests = [b" %s %s[%s]:%s\n" % (node.encode(), program, pid, text) for program, pid, text in messages]
+            bursts = cycle([b"", *rests[first : first + 20]] for first in range(0, len(rests), 20))
+            waiting, share = sorted(lines, reverse=True), size / len(self.logs)
+            with (self.folder / node / "messages").open("wb") as file:
+                while file.tell() < share:
+                    stamp = (BEGIN + (self.now - BEGIN) * (file.tell() / share)).isoformat(timespec="microseconds")
+                    while waiting and waiting[-1] < stamp:
+                        file.write(waiting.pop().encode())
+                    file.write(stamp.encode().join(next(bursts)))
+                file.write("".join(reversed(waiting)).encode())
+
     def service_log(self, size):
         """Write `size` bytes of stack traces, one each second up to now."""
         path = self.folder / self.dc / "var/log/tomcat/catalina.out"
@@ -170,7 +190,13 @@ class Cluster:
 
 
 def make(kind, number, folder):
-    """Write a bundle with `number` of what `kind` names; for "debug" and "service" it is bytes, for "sos" files."""
+    """Write a bundle with `number` of what `kind` names; for logs and months it is bytes, for "sos" files."""
+    if kind in INCIDENTS_IN:
+        cluster = Cluster(folder, resources=10)  # five failures each, so that all of them are investigated
+        cluster.fail(INCIDENTS_IN[kind], MONTH / INCIDENTS_IN[kind])
+        cluster.write()
+        cluster.add_routine(number)
+        return
     if kind == "nodes":
         cluster = Cluster(folder, nodes=number, resources=3 * number)
     else:
@@ -195,7 +221,9 @@ def make(kind, number, folder):
 def main():
     """Make one bundle."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("kind", choices=("failures", "incidents", "inputs", "nodes", "debug", "service", "sos"))
+    parser.add_argument(
+        "kind", choices=("failures", "incidents", "inputs", "nodes", "debug", "service", "sos", *INCIDENTS_IN)
+    )
     parser.add_argument("number", type=int, help="of a log, its bytes")
     parser.add_argument("folder", type=Path)
     given = parser.parse_args()

@@ -226,6 +226,14 @@ def machine_logs(table):
         table.row("the same, peak memory", "300 MB", {HERE: costs[HERE]}, "megabytes")
 
 
+def month(table):
+    """A month of syslog with 50 incidents, beside the same logs with one."""
+    many, one = (table.bundle(kind, table.scaled(GB)) for kind in ("month", "calm-month"))
+    costs = table.measure(table.report(many), 3, {"one incident": table.report(one)}, only_here=True)
+    table.row(f"a month with 50 incidents in {table.named(GB)}", "1.5 × one incident", costs)
+    table.row("the same, peak memory", "300 MB", {HERE: costs[HERE]}, "megabytes")
+
+
 def sosreport(table):
     """An archive of sos, beside one that has only the files about the cluster."""
     whole, relevant = (next(table.bundle("sos", files).iterdir()) for files in (table.scaled(10_000), 0))
@@ -288,7 +296,7 @@ def packages(table):
         table.row(work, "0.9 at most", table.measure(command(path), 3, without, only_here=True))
 
 
-USUAL = (syslog, small, dense, debug, growth, machine_logs, sosreport, window, lines, compressed, plain)
+USUAL = (syslog, small, dense, debug, growth, machine_logs, month, sosreport, window, lines, compressed, plain)
 PARTS = {part.__name__: part for part in (*USUAL, packages)}
 
 

@@ -17,14 +17,12 @@ from ha_report.diagnosis.claims.graph import Edge
 from ha_report.diagnosis.claims.link_wording import finish_findings
 from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
-from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time
-from ha_report.diagnosis.claims.subjects import affected_resources
+from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
-from ha_report.knowledge.confidence import CERTAIN, LIKELY
 
 
 class Diagnosis(NamedTuple):
@@ -65,9 +63,9 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     kept: dict[int, Finding] = {}
 
     def add(drafts: Iterable[Finding]) -> None:
-        for finding in [
-            with_outages(incident, adjust_if_over(with_recovery_time(incident, draft))) for draft in drafts
-        ]:
+        for draft in list(drafts):
+            finding = without_needless_repair(incident, with_recovery_time(incident, draft))
+            finding = with_outages(incident, adjust_if_over(finding))
             kept[len(claims)] = finding
             claims.append(finding)
 
@@ -88,36 +86,18 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
         if rule.after_others:
             add(rule(incident, list(kept.values())))
     for merged, others in list(recurrences(incident, kept, rules_by_id)):
-        claims[others[0].source] = kept[others[0].source] = merged
+        kept[others[0].source] = merged
         drop(others)
-    _demote_harmless(incident, claims, kept)
-    for edge in list(graph.cause_edges(incident, kept)):
-        edges.append(edge)
-        kept[edge.target] = graph.inherit_depth(claims[edge.source], kept[edge.target])
-    ranks = _prefer_known_cause(incident, kept, ranks_of(incident, kept, rules_by_id))
+    # This late, because only errors compete to explain a failure.
+    kept = {number: as_notice_if_harmless(incident, finding) for number, finding in kept.items()}
+    causes = list(graph.cause_edges(incident, kept))
+    kept |= graph.with_outages_of_effects(kept, causes)
+    edges += causes
+    claims = [kept.get(number, finding) for number, finding in enumerate(claims)]
+    kept |= {target: graph.inherit_depth(claims[source], claims[target]) for source, _, target in causes}
+    ranks = ranks_of(incident, kept, rules_by_id)
     findings = finish_findings(incident, claims, edges, list(ranks), rules_by_id)
     return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
-
-
-def _demote_harmless(incident: Incident, claims: list[Finding], kept: dict[int, Finding]) -> None:
-    """Turn harmless claims into notices. This runs late, because only errors compete to explain a failure."""
-    for number, finding in list(kept.items()):
-        claims[number] = kept[number] = as_notice_if_harmless(incident, finding)
-
-
-def _prefer_known_cause(incident: Incident, claims: graph.Claims, ranks: dict[int, Rank]) -> dict[int, Rank]:
-    """If the top claim has no cause, promote an equally urgent claim that has a cause for the same resource."""
-    first = next(iter(ranks), None)
-    if first is None or not claims[first].claim.is_cause_unknown:
-        return ranks
-    resources = affected_resources(incident, claims[first])
-    for number, rank in ranks.items():
-        finding = claims[number]
-        is_as_urgent = rank._replace(confidence=0, time_us=0) == ranks[first]._replace(confidence=0, time_us=0)
-        has_cause = finding.claim.depth == Depth.CAUSE and finding.confidence in (CERTAIN, LIKELY)
-        if is_as_urgent and has_cause and not resources.isdisjoint(affected_resources(incident, finding)):
-            return {number: rank} | ranks
-    return ranks
 
 
 def _is_bug_notice(finding: Finding) -> bool:

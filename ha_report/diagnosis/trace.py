@@ -57,6 +57,7 @@ def _format_rank_field(rank: Rank, name: str) -> str:
         "urgency": _format_enum(rank.urgency),
         "is_advice": "yes" if rank.is_advice else "no",
         "severity": SEVERITIES[rank.severity],
+        "spares_services": "yes" if rank.spares_services else "no",
         "outage": _format_enum(rank.outage),
         "spared_nodes": "yes" if rank.spared_nodes else "no",
         "later_incidents": str(rank.later_incidents),

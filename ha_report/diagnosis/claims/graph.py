@@ -6,7 +6,7 @@ An edge points from the claim that is kept, or is the cause, to the other claim.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from enum import Enum
 from fnmatch import fnmatchcase
 from math import inf
@@ -21,7 +21,9 @@ from ha_report.diagnosis.claims.subjects import (
 )
 from ha_report.diagnosis.investigation.hypothesis import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
-from ha_report.incident.cluster_config.lookups import parameters_of
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.event_lookups import events_of, quotes
+from ha_report.incident.facts.all_facts import fact_with_id
 from ha_report.incident.history.last_state import is_node_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.named_things import Message
@@ -197,7 +199,7 @@ def cause_edges(incident: Incident, claims: Claims) -> Iterator[Edge]:
             for object_name in _mentioned_objects(effect)
             for source in by_object.get((effect.node, object_name), ())
         )
-        sources += [source for source in object_sources if _was_broken_then(claims[source], effect)]
+        sources += [source for source in object_sources if _was_broken_then(incident, claims[source], effect)]
         if sources:
             yield Edge(
                 min(sources, key=lambda source: (finding_rank(claims[source].confidence), source)),
@@ -225,14 +227,28 @@ def _mentioned_objects(finding: Finding) -> Iterator[str]:
         yield from (part for path in message.paths for part in path_ancestors(path) if part != "/")
 
 
-def _was_broken_then(cause: Finding, effect: Finding) -> bool:
+def _was_broken_then(incident: Incident, cause: Finding, effect: Finding) -> bool:
     """Say whether the cause was present when the effect began.
 
-    A monitor can notice a fault later than a service does.
+    A monitor can notice a fault later than a service does.  A stop that fails later is part of the recovery.
     """
+    operations = {fact_with_id(incident, fact_id).detail for fact_id in cause.claim.facts}
+    if _seconds_between(cause, effect) < 0 and operations and operations <= {None, "stop"}:
+        return False
     is_over = effect.time is not None and (cause.claim.over_us or inf) < microseconds(effect.time)
     is_near = -CONSEQUENCE_PRECEDES_S <= _seconds_between(cause, effect) <= CONSEQUENCE_FOLLOWS_S
     return cause.resource != effect.resource and is_near and not is_over
+
+
+def with_outages_of_effects(claims: Claims, causes: Iterable[Edge]) -> dict[int, Finding]:
+    """Return the causes of otherwise unexplained failures, with the outages that followed.  So the root can lead."""
+    roots: dict[int, Finding] = {}
+    for source, _, target in causes:
+        root, effect = roots.get(source, claims[source]), claims[target].claim
+        if effect.is_cause_unknown and effect.topic is Topic.FAULT and root.claim.over_us is None:
+            outages = tuple(sorted({*root.claim.outages, *effect.outages}))
+            roots[source] = root._replace(claim=root.claim._replace(outages=outages))
+    return roots
 
 
 def inherit_depth(cause: Finding, effect: Finding) -> Finding:
@@ -287,6 +303,14 @@ def _is_unexplained_later_on_its_node(incident: Incident, cause: Finding, effect
     )
 
 
+def _is_storage_after_split_brain(incident: Incident, cause: Finding, effect: Finding) -> bool:
+    if set(cause.evidence).isdisjoint(quotes(incident, events_of(incident, "drbd-split-brain"))):
+        return False
+    is_storage = effect.resource and agent_type(agent_of(incident, effect.resource)) in ("Filesystem", "drbd")
+    is_in_time = not (cause.time and effect.time) or _seconds_between(cause, effect) >= -CLOCK_SKEW_S
+    return bool(is_storage) and is_in_time and effect.claim.is_cause_unknown
+
+
 TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
     "always": lambda _incident, _cause, _effect: True,
     "a_node_is_absent": lambda incident, _cause, effect: bool(_absent_nodes(incident, effect)),
@@ -295,5 +319,6 @@ TESTS: dict[str, Callable[[Incident, Finding, Finding], bool]] = {
     "about_unexplained_resource": _is_about_unexplained_resource,
     "right_after_on_its_node": _is_right_after_on_its_node,
     "unexplained_later_on_its_node": _is_unexplained_later_on_its_node,
+    "storage_after_split_brain": _is_storage_after_split_brain,
     "led_to_its_fencing": _led_to_its_fencing,
 }

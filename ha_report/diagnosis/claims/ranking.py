@@ -37,10 +37,11 @@ class Urgency(IntEnum):
 
     ERROR_LASTS = 0
     NODE_OR_QUORUM_IS_LOST = 1
-    ERROR_IS_OVER = 2
-    EXPLAINS_WHAT_IS_DOWN = 3
-    NONE = 4
-    OUTDATED = 5
+    EXPLAINS_OUTAGE = 2
+    ERROR_IS_OVER = 3
+    EXPLAINS_WHAT_IS_DOWN = 4
+    NONE = 5
+    OUTDATED = 6
 
 
 class OutageRelevance(IntEnum):
@@ -59,9 +60,10 @@ class Rank(NamedTuple):
     urgency: Urgency
     is_advice: bool
     severity: int  # index into SEVERITIES
+    spares_services: bool  # no service is down now because of it
     outage: OutageRelevance
-    spared_nodes: bool  # among past troubles, those that took a node down come first
     later_incidents: int  # among past troubles, the latest incident comes first
+    spared_nodes: bool  # within a past incident, what took a node down comes first
     confidence: int
     time_us: int  # the earliest is most likely the cause of the others
 
@@ -97,37 +99,30 @@ def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[s
             outage = max(outage, OutageRelevance.MAY_KEEP_ONE_DOWN)  # the cluster is free to try again
         is_old = is_outdated(incident, finding) or _is_stale_monitor_failure(incident, finding, latest)
         ranks[number] = Rank(
-            urgency=Urgency.OUTDATED if is_old else _urgency(incident, finding, rule, outage),
+            urgency=_urgency(incident, finding, rule, outage, is_old=is_old),
             is_advice=finding.claim.depth == Depth.ADVICE,
             severity=SEVERITIES.index(_severity(incident, finding)),
+            spares_services=not _explains_outage(incident, finding),
             outage=outage,
             spared_nodes=outage > OutageRelevance.NONE and not involves_node_loss(incident, finding),
             later_incidents=later_incident_counts.get(id(finding), 0) if outage > OutageRelevance.NONE else 0,
             confidence=finding_rank(finding.confidence),
             time_us=microseconds(finding.time) if finding.time else END_OF_TIME,
         )
-    return _current_outage_first(incident, claims, dict(sorted(ranks.items(), key=lambda entry: entry[1])))
+    return dict(sorted(ranks.items(), key=lambda entry: entry[1]))
 
 
-def _current_outage_first(incident: Incident, claims: Mapping[int, Finding], ranks: dict[int, Rank]) -> dict[int, Rank]:
-    """Move the best claim that explains a current outage to the top.
-
-    If that claim has no cause or is not an error, an ongoing error stays on top, since it may be the cause.
-    """
-    down = {name for name in unintended_outages(incident) if is_down_now(incident, name)}
-    best = next((number for number in ranks if not down.isdisjoint(claims[number].claim.outages)), None)
-    if best is None:
-        return ranks
-    first = next(iter(ranks))
-    is_lasting = ranks[first].urgency < Urgency.ERROR_IS_OVER
-    is_vague = (claims[best].claim.is_cause_unknown and not claims[first].resource) or claims[best].severity != "error"
-    return ranks if is_lasting and is_vague else {best: ranks[best]} | ranks
+def _explains_outage(incident: Incident, finding: Finding) -> bool:
+    return any(is_down_now(incident, name) for name in finding.claim.outages)
 
 
-def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: OutageRelevance) -> Urgency:
-    if finding.severity == "error":
-        return Urgency.ERROR_IS_OVER if outage > OutageRelevance.NONE else Urgency.ERROR_LASTS
+def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: OutageRelevance, *, is_old: bool) -> Urgency:
     claim, is_warning = finding.claim, finding.severity == "warning"
+    explains_outage = _explains_outage(incident, finding)
+    if is_old and not explains_outage:
+        return Urgency.OUTDATED
+    if finding.severity == "error":
+        return Urgency.ERROR_LASTS if explains_outage or outage <= OutageRelevance.NONE else Urgency.ERROR_IS_OVER
     if claim.depth >= Depth.QUOTATION:
         return Urgency.NONE
     if claim.lacks_redundancy:
@@ -136,6 +131,8 @@ def _urgency(incident: Incident, finding: Finding, rule: Rule, outage: OutageRel
     lacks_quorum = claim.includes_quorum and bool(incident.snapshots) and is_blocked_by_lost_quorum(incident)
     if is_warning and ((is_node_down and rule.until_node_returns and claim.depth < Depth.STATE) or lacks_quorum):
         return Urgency.NODE_OR_QUORUM_IS_LOST
+    if explains_outage:
+        return Urgency.EXPLAINS_OUTAGE
     if is_node_down or (is_warning and (outage < OutageRelevance.NONE or claim.topic == Topic.HELD_BACK)):
         return Urgency.EXPLAINS_WHAT_IS_DOWN
     return Urgency.NONE

@@ -3,14 +3,17 @@
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.origins import remote_node_of
 from ha_report.incident.cluster_config.lookups import stack_facts
-from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
-from ha_report.incident.facts.model import FactKind
+from ha_report.incident.facts.all_facts import fact_with_id, facts_of, facts_of_resource
+from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.later_recovery import cluster_recovered_after_finding
+from ha_report.incident.history.run_intervals import next_start
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.operations.folded_failures import failures, failures_of_resource
-from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.incident.results.finding import Aspect, Depth, Finding, Topic
+from ha_report.incident.time_tolerances import SETTLED
 from ha_report.placement.intended_stops import present_state
+from ha_report.translation import Phrase
 
 
 def as_notice_if_harmless(incident: Incident, finding: Finding) -> Finding:
@@ -33,6 +36,30 @@ def with_recovery_time(incident: Incident, finding: Finding) -> Finding:
     )
     ends = [_recovery_us(incident, problem) or 0 for problem in problems]
     return finding._replace(claim=finding.claim._replace(over_us=max(ends))) if ends and all(ends) else finding
+
+
+def without_needless_repair(incident: Incident, finding: Finding) -> Finding:
+    """Drop the steps for a fault that is gone, because the operation that failed has since worked on the same node."""
+    facts = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts]
+    if not facts or any(fact.kind is not FactKind.FAILED or fact.how == "timed out" for fact in facts):
+        return finding
+    if finding.claim.over_us and all(fact.detail in ("start", "probe") for fact in facts):
+        return finding._replace(remedy=(), workaround=(), verify=())
+    if all(_is_lapse_of_fence_device(incident, fact) for fact in facts):
+        return finding._replace(
+            cause=Phrase("The device worked again within seconds, so the fault was temporary."),
+            parts=tuple(part for part in finding.parts if part.aspect not in (Aspect.CAUSE, Aspect.OPEN)),
+        )
+    return finding
+
+
+def _is_lapse_of_fence_device(incident: Incident, failed: Fact) -> bool:
+    """Say whether a fence device started right after its monitor had failed.  Its start runs the same check."""
+    name, failed_us = str(failed.resource), failed.span[1]
+    if failed.detail != "monitor" or not failures_of_resource(incident, name)[0].is_fence_device:
+        return False
+    start = next_start(incident, name, failed.node, failed_us)
+    return bool(start and start.begin_us and start.begin_us - failed_us <= SETTLED)
 
 
 def _is_repaired_probe(incident: Incident, finding: Finding) -> bool:

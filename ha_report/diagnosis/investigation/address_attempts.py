@@ -9,8 +9,8 @@ from typing import NamedTuple
 from ha_report.diagnosis.investigation.faults.can_start import start_faults
 from ha_report.diagnosis.investigation.faults.inquiry import Fault
 from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile
+from ha_report.incident.changes.earlier_settings import parameters_at
 from ha_report.incident.cluster_config.ip_addresses import is_address
-from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import ip_of, network_at
@@ -86,7 +86,10 @@ class Attempt(NamedTuple):
 def attempt_of(incident: Incident, failure: Failure) -> Attempt:
     """Collect what is known of a failed start of an address."""
     texts = [text for event in lines_of_agent(incident, failure) for text in (agent_message(event), event.text)]
-    parameters, network = parameters_of(incident, failure.resource), network_at(incident, failure.node, failure.time_us)
+    parameters, network = (
+        parameters_at(incident, failure.resource, failure.time_us),
+        network_at(incident, failure.node, failure.time_us),
+    )
     faults = start_faults(incident, failure.resource, network.node, failure.time_us) if network else ()
     fault = next((fault for fault in faults if fault.kind in ("no-interface", *ROUTE_FAULT_KINDS)), None)
     had_segment = network is not None and bool(network.in_segment((parameters or {}).get("ip", "")))

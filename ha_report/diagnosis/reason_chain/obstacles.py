@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.reason_chain.changes import CHANGE
 from ha_report.diagnosis.reason_chain.for_all_nodes import merge_across_nodes
-from ha_report.diagnosis.reason_chain.origins import latest_answers, with_origins
+from ha_report.diagnosis.reason_chain.origins import latest_answers, unconnected_remote_reasons, with_origins
 from ha_report.diagnosis.why.remedies import is_after_failure, remedies
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.last_state import is_down_now, stopped_everywhere
@@ -96,6 +96,8 @@ def obstacles(incident: Incident) -> dict[str, Obstacles]:
         answers = latest_answers(incident, name)
         if answers and all(answer.verdict == NodeVerdict.MAY_NOT_RUN and answer.reasons for answer in answers):
             by_resource[name] = _obstacles_from(incident, answers)
+        elif unconnected := list(unconnected_remote_reasons(incident, answers)):
+            by_resource[name] = Obstacles("", tuple(unconnected), is_after_failure=False)
         elif status_reasons := reasons_without_cib(incident, name):
             roots = tuple(with_origins(incident, reason) for reason in status_reasons)
             by_resource[name] = Obstacles("", roots, any(map(is_after_failure, status_reasons)))

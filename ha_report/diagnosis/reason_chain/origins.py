@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 
 from ha_report.diagnosis.advice import cluster_daemons, watch_attributes
+from ha_report.diagnosis.advice.resources import reprobe_command
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.reason_chain.attribute_agents import attribute_setters, reason_for_attribute_value
@@ -13,6 +14,7 @@ from ha_report.diagnosis.why.remedies import is_after_failure, remedies
 from ha_report.incident.cluster_config.lookups import known_nodes, parameters_of, stack_facts
 from ha_report.incident.event_lookups import events_about, time_or_end
 from ha_report.incident.facts.all_facts import facts_of, facts_of_resource
+from ha_report.incident.facts.episodes import lasting_absence
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.incident import Incident, per_incident
@@ -216,6 +218,21 @@ def _connection_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
             if time_or_end(problem.events[-1]) >= since_us
         )
     yield from causes
+
+
+def unconnected_remote_reasons(incident: Incident, answers: list[PlacementAnswer]) -> Iterator[Reason]:
+    """Yield the remote nodes that have shut down, but on which the scheduler would start a resource at its next run."""
+    for answer in answers:
+        node, is_planned = answer.node, any(reason.kind == "starts" for reason in answer.reasons)
+        absence = lasting_absence(incident, node) if is_planned and node in remote_nodes(incident) else None
+        if absence and absence.how == "request":
+            text = Phrase("Pacemaker Remote on {node} was shut down, and the cluster has not reconnected", node=node)
+            step = Phrase(
+                "Make sure that pacemaker_remote is running on {node}. Then have the cluster reconnect:", node=node
+            )
+            file, line = next(iter(absence.sources), (None, None))
+            steps = step, reprobe_command(incident, node)
+            yield Reason("remote-offline", text, line, file=file, node=node, resource=node, clause=text, steps=steps)
 
 
 def remote_node_of(incident: Incident, problem: DaemonProblem) -> str | None:

@@ -3,7 +3,8 @@
 from bisect import bisect_left
 from collections.abc import Iterator
 
-from ha_report.incident.cluster_config.lookups import migration_threshold_of, primitives_in, resource_of
+from ha_report.incident.changes.earlier_settings import resource_at
+from ha_report.incident.cluster_config.lookups import migration_threshold_of, primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.incident.grouping import grouped, in_runs
@@ -134,7 +135,7 @@ def failures_with_on_fail(incident: Incident, on_fail: str) -> Iterator[tuple[Fa
 
 def _on_fail(incident: Incident, failure: Failure) -> str | None:
     """Return the on-fail of a failed operation.  Without fencing, the default for a stop is "block"."""
-    resource, interval_ms = resource_of(incident, failure.resource), failure.first.interval_ms
+    resource, interval_ms = resource_at(incident, failure.resource, failure.time_us), failure.first.interval_ms
     if failure.is_probe:
         return None
     operations = (

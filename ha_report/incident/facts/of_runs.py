@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.lookups import resource_of
+from ha_report.incident.changes.earlier_settings import resource_at
 from ha_report.incident.event_lookups import (
     END_OF_TIME,
     TimeIndex,
@@ -15,7 +15,6 @@ from ha_report.incident.event_lookups import (
     time_or_end,
 )
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
-from ha_report.incident.facts.of_stalls import halt_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import Absence, absence_at, absences
 from ha_report.incident.history.downtime import Downtime
@@ -146,7 +145,7 @@ def _end_bounds(
     for period in following:
         if absence := _node_absence_causing(incident, period):
             is_first = period is following[0]
-            halt = halt_of(incident, absence)
+            halt = absence.halt
             return within(
                 last_of(halt.earliest_us, last.begin_us) if is_first and halt.earliest_us else earliest_us,
                 halt.latest_us or _found_stopped_us(following),
@@ -240,7 +239,7 @@ def _last_good_monitor_us(incident: Incident, last: ResourcePeriod, failed: Reso
 
 def _interval_us(incident: Incident, failed: ResourcePeriod, result: Event | None) -> int | None:
     """Return a monitor's interval from its result line, else the longest configured one: syslog omits it."""
-    resource = resource_of(incident, failed.resource)
+    resource = resource_at(incident, failed.resource, failed.begin_us)
     configured = [
         operation.interval_ms or 0
         for operation in (resource.operations if resource else ())
@@ -254,7 +253,7 @@ def _timeout_us(incident: Incident, failed: ResourcePeriod, result: Event | None
     """Return how long a monitor that timed out had run; the others are quick."""
     if result is None or result.status != TIMED_OUT:
         return 0
-    resource = resource_of(incident, failed.resource)
+    resource = resource_at(incident, failed.resource, failed.begin_us)
     limits = [
         operation.timeout_ms or 0
         for operation in (resource.operations if resource else ())

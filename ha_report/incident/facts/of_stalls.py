@@ -6,16 +6,14 @@ and kernel/hung_task.c of Linux.
 
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_of, logged_by, time_or_end
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_of, logged_by
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids, with_ids_by_key
 from ha_report.incident.grouping import grouped, in_runs
-from ha_report.incident.history.absences import Absence
-from ha_report.incident.history.time_bounds import Bounds, at, within
+from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.partitions import Partition
-from ha_report.incident.nodes.signs_of_life import last_event_logged_by
 from ha_report.incident.nodes.token_timeout import SECOND_MS
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
@@ -24,8 +22,6 @@ from ha_report.incident.time_tolerances import (
     HANG_REPORTED,
     IO_ERROR_TO_TIMEOUT,
     ONE_MOMENT,
-    ROUNDING,
-    SETTLED,
     STALL_REPORTED,
     TIMEOUTS_TOGETHER,
 )
@@ -121,20 +117,6 @@ def stall_of_reporter(incident: Incident, departure: Departure) -> Fact | None:
     states = logged_by(incident, stall.node, _reported_us(stall) + 1, departure.time_us, "node-state")
     was_seen = any(event.node == departure.node and event.value in ("member", "active", "up") for event in states)
     return None if was_seen else stall
-
-
-def halt_of(incident: Incident, absence: Absence) -> Bounds:
-    """Return when the services of an absent node stopped serving.  If it woke up only to be fenced, that is when it froze."""
-    if absence.fenced is None or absence.noticed_us is None:
-        return absence.halt
-    fenced_us = absence.fenced.end_us
-    stall = _longest_by_node(incident, fenced_us - SETTLED, fenced_us).get(absence.node)
-    if stall is None or stall.how != "paused" or order_of(stall) > absence.noticed_us:
-        return absence.halt
-    last = last_event_logged_by(incident, absence.node, _reported_us(stall) - ROUNDING)
-    if last and time_or_end(last) > (absence.begin.latest_us or absence.noticed_us):  # only corosync was stopped
-        return absence.halt
-    return within(order_of(stall), absence.begin.latest_us)
 
 
 def stalls_of_split(incident: Incident, partition: Partition) -> list[Fact]:

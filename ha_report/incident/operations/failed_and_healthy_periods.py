@@ -4,7 +4,7 @@ from bisect import bisect_left, bisect_right
 from collections import defaultdict
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import resource_of
+from ha_report.incident.changes.earlier_settings import resource_at
 from ha_report.incident.event_lookups import END_OF_TIME, any_between, results_of
 from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.run_intervals import RunInterval, run_intervals_of
@@ -46,7 +46,7 @@ def period_of(incident: Incident, failure: Failure) -> TimeRange | None:
 
 def _timeout_us(incident: Incident, failure: Failure) -> int:
     """Return an operation's timeout, from the configuration or its result line; syslog does not show when it began."""
-    resource = resource_of(incident, failure.resource)
+    resource = resource_at(incident, failure.resource, failure.time_us)
     limits = [op.timeout_ms for op in (resource.operations if resource else ()) if op.name == failure.operation]
     if limits and limits[0]:
         return limits[0] * 1000

@@ -16,7 +16,8 @@ from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
 from ha_report.diagnosis.investigation.symptom_search import symptom_for
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, cman_relay_steps
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
+from ha_report.incident.changes.earlier_settings import parameters_at
+from ha_report.incident.cluster_config.lookups import agent_of, agent_type
 from ha_report.incident.event_lookups import END_OF_TIME, distinct_events, events_of, quotes
 from ha_report.incident.facts.all_facts import facts_during, facts_of_node
 from ha_report.incident.facts.model import Fact, FactKind
@@ -148,7 +149,7 @@ def _sbd_disk_steps(incident: Incident, failure: Failure) -> Iterator[str]:
         "With SBD, check on {node} that each disk responds immediately, and check the paths to it:",
         node=failure.node or Phrase("the node"),
     )
-    parameters = parameters_of(incident, failure.resource) or {}
+    parameters = parameters_at(incident, failure.resource, failure.time_us) or {}
     yield from of_devices.SBD_SLOTS.for_each_disk({"devices": "DEVICES", **parameters})
     yield system.ISCSI_SESSIONS
     yield system.DISK_PATHS

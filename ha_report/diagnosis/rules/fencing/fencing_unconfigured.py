@@ -102,6 +102,8 @@ def fencing_unconfigured(incident: Incident) -> Iterator[Finding]:
         are_all_stopped = set(stopped) == {base_name(instance.id) for instance in incident.resources}
         if stopped and are_all_stopped and not any(is_disabled_or_unmanaged(incident, name) for name in stopped):
             yield _nothing_starts_finding(incident, stopped, proof)
+        elif failures(incident) and (warning := pcs_no_device_warning(incident)):
+            yield _no_device_finding(incident, warning)._replace(severity="warning")
 
 
 def _no_device_evidence(incident: Incident) -> tuple[Evidence, ...] | None:
@@ -254,18 +256,24 @@ def _fencing_off_finding(incident: Incident, lost: list[Departure]) -> Finding:
 
 
 def _nothing_starts_finding(incident: Incident, stopped: list[str], proof: tuple[Evidence, ...]) -> Finding:
-    source = property_source(incident, "fencing-enabled", "stonith-enabled")
-    return Finding(
-        confidence=LIKELY,
+    return _no_device_finding(incident, proof)._replace(
         title=with_reason(
             not_started_clause(incident, stopped), Phrase("fencing is on, and no fence device is configured")
         ),
+        resource=stopped[0],
+        claim=Claim(resources=tuple(stopped)),
+    )
+
+
+def _no_device_finding(incident: Incident, proof: tuple[Evidence, ...]) -> Finding:
+    source = property_source(incident, "fencing-enabled", "stonith-enabled")
+    return Finding(
+        confidence=LIKELY,
+        title=Phrase("Fencing is on, but no fence device is configured"),
         cause=Phrase(
             "With stonith-enabled=true, which is the default, the cluster starts nothing until a fence device is"
             " defined."
         ),
-        resource=stopped[0],
-        claim=Claim(resources=tuple(stopped)),
         evidence=merge_evidence(proof, quotes(incident, [source])),
         remedy=(*add_fence_devices(incident),),
         verify=(CHECK_CONFIGURATION,),

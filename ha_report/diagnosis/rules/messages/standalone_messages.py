@@ -56,12 +56,14 @@ _LEFTOVER = lazy_compile(r"\bcli-(?:ban|prefer|standby)-[\w.-]+")  # ids that `c
 
 @rule("lone-report", after_others=True)
 def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Finding]:
-    """Say what the most serious message in a log means, if no other rule concludes anything and no recovery follows it."""
-    if not has_only_notices(incident, findings):
+    """Say what the most serious message in a log means, if no other rule finds a cause and no recovery follows it."""
+    is_alone = has_only_notices(incident, findings)
+    if not (is_alone or any(finding.claim.outages and finding.claim.is_cause_unknown for finding in findings)):
         return
+    quoted = {(line.file, line.line) for finding in findings for line in finding.evidence}
     reported_nodes = {finding.node for finding in findings if finding.node and finding.time}
     for symptom in event_symptoms():
-        if incident.snapshots and not symptom.beside_status:
+        if (incident.snapshots or not is_alone) and not symptom.beside_status:
             continue
         events = [
             event
@@ -70,7 +72,7 @@ def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
         ]
         if symptom.severity != "error":  # an existing notice about the node is more specific
             events = [event for event in events if event.node not in reported_nodes]
-        if events:
+        if events and (is_alone or quoted.isdisjoint((event.file, event.line) for event in events)):
             yield _with_reason_for_fencing(incident, _finding(incident, symptom, events), events[0])
             return
 

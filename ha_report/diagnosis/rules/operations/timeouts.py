@@ -13,7 +13,7 @@ from ha_report.diagnosis.investigation.deciding_line import has_given_up, is_stu
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import simultaneous_failure_parts
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.cluster_config.lookups import resource_of
+from ha_report.incident.changes.earlier_settings import resource_at
 from ha_report.incident.event_lookups import quotes, results_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines
@@ -126,7 +126,7 @@ def _last_messages_sentence(agent_lines: list[Evidence]) -> Phrase:
 
 def _timeout_ms(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:
     """Return the timeout in milliseconds by the configuration or the log, and the line that configures it."""
-    resource = resource_of(incident, failure.resource)
+    resource = resource_at(incident, failure.resource, failure.time_us)
     named = [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
     matching = [operation for operation in named if operation.interval_ms == failure.first.interval_ms] or named
     if matching and matching[0].timeout_ms is not None:

@@ -5,16 +5,19 @@ hana_SID_roles is P (primary), S (secondary) or N (no replication).
 """
 
 from collections.abc import Iterator
+from functools import partial
 from typing import NamedTuple
 
 from ha_report.diagnosis.advice import sap, watch_attributes
 from ha_report.diagnosis.findings.from_failures import finding_from, related_failures
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.history.remaining_effects import end_of_failures
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.status_lines import status_line_of
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.operations.failure_wording import failure_title
+from ha_report.incident.operations.folded_failures import lines_of_agent
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.wording.phrases import listed
@@ -48,7 +51,7 @@ def hana_replication(incident: Incident) -> Iterator[Finding]:
         if not replication.not_in_sync and not replication.without_replication:
             continue
         draft, lines = _draft(incident, replication), _attribute_lines(incident, replication)
-        failed = list(related_failures(incident, _is_hana_database, whole=True))
+        failed = list(related_failures(incident, partial(_may_follow_from_state, incident), whole=True))
         for failures in failed:
             conclusion = draft._replace(
                 confidence=LIKELY, title=failure_title(failures, draft.title), cause=_NEEDS_SYNC
@@ -72,6 +75,13 @@ def _replications(incident: Incident) -> Iterator[Replication]:
         modes = {node: roles.split(":")[1:2] for node, roles in by_attribute.get("roles", {}).items()}
         failed = [node for node, state in by_attribute.get("sync_state", {}).items() if state == "SFAIL"]
         yield Replication(sid, failed, [node for node, mode in modes.items() if mode == [_NO_REPLICATION]])
+
+
+def _may_follow_from_state(incident: Incident, failure: Failure) -> bool:
+    """Say whether the last state can explain a failure: not one that is over, or a monitor with a reason of its own."""
+    if not _is_hana_database(failure) or end_of_failures(incident, [failure]):
+        return False
+    return failure.operation != "monitor" or not lines_of_agent(incident, failure)
 
 
 def _is_hana_database(failure: Failure) -> bool:
