@@ -7,14 +7,14 @@ from ha_report.disruptions.model import Disruption
 from ha_report.disruptions.planned_work import planned_periods, request_before, return_before
 from ha_report.disruptions.service_downtime import service_outages
 from ha_report.disruptions.trouble_pieces import TroublePiece, outage_piece, trouble_pieces
-from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.incident.facts.all_facts import facts_following
 from ha_report.incident.facts.effects import INTENDED_DOWNTIME, TRANSFERS
 from ha_report.incident.facts.model import Fact, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.time_bounds import Bounds, first_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.time_tolerances import SETTLED
+from ha_report.incident.time_tolerances import CLOCK_SKEW, SETTLED
 
 _Link = tuple[int, int]  # the positions of two pieces
 
@@ -52,8 +52,32 @@ def _groups(incident: Incident) -> list[list[TroublePiece]]:
     pieces = [*trouble_pieces(incident), *(outage_piece(incident, outage) for outage in service_outages(incident))]
     pieces.sort(key=lambda piece: piece.begin_us)
     positions = range(len(pieces))
-    firsts = representatives(positions, [*_links_by_fact(pieces), *_links_by_time(incident, pieces)])
+    links = [*_links_by_fact(pieces), *_links_by_time(incident, pieces)]
+    groups = grouped(positions, representatives(positions, links).get).values()
+    firsts = representatives(positions, [*links, *_links_by_rebalancing(incident, pieces, groups)])
     return [[pieces[position] for position in group] for group in grouped(positions, firsts.get).values()]
+
+
+def _links_by_rebalancing(
+    incident: Incident, pieces: Sequence[TroublePiece], groups: Iterable[list[int]]
+) -> Iterator[_Link]:
+    """Link moves that nothing else explains to the outage of another service, whose move shifted the load."""
+    moves: list[int] = []
+    outages: list[int] = []
+    for positions in groups:
+        group = [pieces[position] for position in positions]
+        is_orderly = not any(piece.trouble or piece.lasts or piece.shared[0].how == "failure" for piece in group)
+        if is_orderly and not _is_planned(incident, group):
+            moves.append(positions[0])
+        else:
+            outages += [position for position in positions if pieces[position].outage]
+    edges = [
+        (time_us, position) for position in outages for time_us in (pieces[position].begin_us, pieces[position].end_us)
+    ]
+    index = TimeIndex(edges, lambda edge: (edge[0] - CLOCK_SKEW, edge[0] + SETTLED))
+    for move in moves:
+        if near := index.overlapping(pieces[move].begin_us, pieces[move].begin_us):
+            yield max(near)[1], move
 
 
 def _links_by_fact(pieces: Sequence[TroublePiece]) -> Iterator[_Link]:

@@ -25,7 +25,7 @@ class Disruption(NamedTuple):
     begin: Bounds
     end_us: int | None  # when the cluster had settled; None if it has not, or if no time is known
     lasts: bool
-    # Failures, lost nodes and the like, in order of time.  Of a repeated failure, only the repeats in this incident.
+    # Failures, lost nodes and the like, in order of time.
     troubles: tuple[Fact, ...]
     outages: tuple[ServiceOutage, ...]  # in order of time
     facts: tuple[Fact, ...]  # the troubles, outages, moves and fencings, in order of time

@@ -1,6 +1,6 @@
 """Turns troubles and outages into the pieces that incidents are put together from."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from ha_report.disruptions.client_services import family_of
@@ -10,17 +10,12 @@ from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.incident.facts.all_facts import facts_during, facts_of, facts_of_resource
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES, with_effects
 from ha_report.incident.facts.model import Fact, FactKind, order_of
-from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.grouping import in_runs
 from ha_report.incident.history.absences import Onset
-from ha_report.incident.history.time_bounds import Bounds, at
+from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.operations.model import Failure
-from ha_report.incident.time_tolerances import ATTRIBUTE_TO_STOP, REPEATS_APART, ROUNDING, SETTLED, WIDEST_RANGE
-from ha_report.times import microseconds
+from ha_report.incident.time_tolerances import ATTRIBUTE_TO_STOP, ROUNDING, SETTLED, WIDEST_RANGE
 
 MEMBERSHIP = None  # the subject of all troubles of nodes, their links and their fencing
-_MIN_SERIES = 3  # so many equal failures in quick succession show that the cluster did not settle between them
 _FENCINGS = (FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
 _NODE_TROUBLES = (
     FactKind.LINK_DOWN, FactKind.PING_LOST, FactKind.HUNG, FactKind.DAEMON_DIED, FactKind.SPLIT, FactKind.ABSENT,
@@ -44,11 +39,7 @@ class TroublePiece(NamedTuple):
 
 def trouble_pieces(incident: Incident) -> list[TroublePiece]:
     """Return a piece for each failure, and for each trouble of nodes."""
-    pieces = [
-        _resource_piece(incident, repeat)
-        for failure, fact in failed_facts(incident).items()
-        for repeat in _separate_repeats(failure, fact)
-    ]
+    pieces = [_resource_piece(incident, fact) for fact in facts_of(incident, FactKind.FAILED)]
     failures = TimeIndex(pieces, lambda piece: (piece.begin_us, piece.end_us))
     pieces += [_resource_piece(incident, fact) for fact in facts_of(incident, FactKind.RAN_TWICE)]
     node_troubles = filter(_is_trouble, facts_of(incident, *_NODE_TROUBLES))
@@ -72,21 +63,6 @@ def onset_us(begin: Bounds) -> int:
     if begin.earliest_us and begin.latest_us and begin.latest_us - begin.earliest_us <= WIDEST_RANGE:
         return begin.earliest_us
     return begin.time_us or END_OF_TIME
-
-
-def _separate_repeats(failure: Failure, fact: Fact) -> Iterator[Fact]:
-    """Yield a fact for each repeat of a failure, and one for each series of quick repeats."""
-    timed = [(microseconds(run.time), run.sources) for run in failure.operations if run.time]
-    if len(timed) <= 1:
-        yield fact
-        return
-    for series in in_runs(timed, lambda series, repeat: repeat[0] - series[-1][0] <= REPEATS_APART):
-        if len(series) >= _MIN_SERIES:
-            (first_us, sources), (last_us, _) = series[0], series[-1]
-            yield fact._replace(begin=at(first_us), end=at(last_us), occurrences=len(series), sources=sources[:1])
-        else:
-            for time_us, sources in series:
-                yield fact._replace(begin=at(time_us), end=at(time_us), occurrences=1, sources=sources[:1])
 
 
 def _resource_piece(incident: Incident, fact: Fact) -> TroublePiece:

@@ -32,7 +32,7 @@ def are_apart(incident: Incident, first: FailedOperation, second: FailedOperatio
         return False
     first_us, second_us = microseconds(first.time), microseconds(second.time)
     starts = _lasting_starts(incident, base_name(first.resource))
-    return second_us - first_us > FAILURES_APART or any_between(starts, first_us, second_us)
+    return second_us - first_us > FAILURES_APART or any_between(starts, first_us, second_us - SETTLED)
 
 
 def recovery_after(incident: Incident, resource: str, time_us: int) -> int | None:
@@ -61,7 +61,7 @@ def _lasting_starts(incident: Incident, resource: str) -> list[int]:
     return [
         start_us
         for start_us in starts
-        if not (series.overlapping(start_us, start_us) or any_between(failed, start_us + 1, start_us + SETTLED))
+        if not (series.touches(start_us, start_us) or any_between(failed, start_us + 1, start_us + SETTLED))
     ]
 
 

@@ -25,7 +25,9 @@ def onsets(world: World, node: str) -> Iterator[tuple[str, Moment]]:
     freezes = recording.did("freeze", node)
     yield from (("abrupt", action.moment) for action in freezes)
     for run in exits:  # Pacemaker stops by itself if it learns, after a quick boot, that its node was fenced
-        is_killed = any(a.moment.meets(run.end, tolerances.LINE_S) for a in recording.did("kill", "corosync", node) + freezes)
+        is_killed = any(
+            a.moment.meets(run.end, tolerances.LINE_S) for a in recording.did("kill", "corosync", node) + freezes
+        )
         if not is_killed and not (~world.up("power", node)).may_hold(run.end.widened(after_s=tolerances.LINE_S / 2)):
             yield "left", run.end.widened(tolerances.EXIT_S)
     for power in recording.up("power", node):

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.lab.truth.forms import Form
-from tests.lab.truth.plan import STORIES
+from tests.lab.truth.plan import HISTORY, STORIES
 from tests.lab.truth.recording import Recording
 from tests.lab.truth.store import STORED
 from tests.lab.truth.trial import verdicts_on
@@ -14,7 +14,7 @@ RUNS = sorted(STORED.iterdir(), key=lambda run: int(run.name))
 
 def test_the_runs_cover_all_that_a_seed_draws():
     chosen = [Recording(run).chosen for run in RUNS]
-    assert {each["story"] for each in chosen} == set(STORIES)
+    assert {each["story"] for each in chosen} == {*STORIES, HISTORY}
     assert len({(each["release"], each["logs"]) for each in chosen}) == 2 * 3
     assert len({(each["release"], bool(each["remotes"])) for each in chosen}) == 2 * 2
 

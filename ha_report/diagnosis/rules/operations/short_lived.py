@@ -19,11 +19,13 @@ from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import failure_timeout_of
 from ha_report.incident.event_lookups import quotes, results_of
 from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.grouping import in_runs
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, OcfRc
 from ha_report.incident.operations.failure_wording import failure_title, reported_reason
 from ha_report.incident.operations.folded_failures import failures, result_lines
 from ha_report.incident.operations.model import Failure
+from ha_report.incident.operations.repeats import are_apart
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
 from ha_report.incident.time_tolerances import START_SETTLED
 from ha_report.incident.troubles import from_failures
@@ -66,9 +68,15 @@ def ends_after_start(incident: Incident) -> Iterator[Finding]:
             for run in _short_runs(incident, resource, resource_failures)
             if symptom_of_failure(incident, run.failure) is None
         )
-        runs = sorted(unexplained, key=lambda run: run.end_us)
-        if max(Counter(run.start.node for run in runs).values(), default=0) >= _MIN_SHORT_RUNS:
-            yield _finding(incident, resource, runs)
+        ordered = sorted(unexplained, key=lambda run: run.end_us)
+        for runs in in_runs(ordered, partial(_is_in_same_incident, incident)):
+            if max(Counter(run.start.node for run in runs).values()) >= _MIN_SHORT_RUNS:
+                yield _finding(incident, resource, runs)
+
+
+def _is_in_same_incident(incident: Incident, runs: list[ShortRun], run: ShortRun) -> bool:
+    before = runs[-1].failure
+    return before is run.failure or not are_apart(incident, before.operations[-1], run.failure.first)
 
 
 def _has_service_exited(incident: Incident, failure: Failure) -> bool:
