@@ -14,14 +14,15 @@ import ha_report.diagnosis.rules
 from ha_report.diagnosis.claims import graph
 from ha_report.diagnosis.claims.explained_outages import with_outages
 from ha_report.diagnosis.claims.graph import Edge
-from ha_report.diagnosis.claims.link_wording import finish_findings
+from ha_report.diagnosis.claims.link_wording import finish_findings, with_repeats
 from ha_report.diagnosis.claims.ranking import Rank, ranks_of
 from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
+from ha_report.disruptions.their_findings import is_asked_for
 from ha_report.incident.history.last_state import has_outage
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import ALL_TIMES, Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
 
 
@@ -57,6 +58,7 @@ def findings_of(incident: Incident) -> list[Finding]:
 
 def diagnosis_of(incident: Incident) -> Diagnosis:
     """Return the findings with all claims, edges and ranks."""
+    incident = incident.whole or incident
     rules_by_id = {rule.id: rule for rule in rules()}
     claims: list[Finding] = []
     edges: list[Edge] = []
@@ -85,6 +87,7 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     for rule in rules():
         if rule.after_others:
             add(rule(incident, list(kept.values())))
+    kept = _in_window(incident, kept)
     for merged, others in list(recurrences(incident, kept, rules_by_id)):
         kept[others[0].source] = merged
         drop(others)
@@ -97,7 +100,14 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     kept |= {target: graph.inherit_depth(claims[source], claims[target]) for source, _, target in causes}
     ranks = ranks_of(incident, kept, rules_by_id)
     findings = finish_findings(incident, claims, edges, list(ranks), rules_by_id)
+    findings = with_repeats(incident, dict(zip(ranks, findings, strict=True)), claims, edges)
     return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
+
+
+def _in_window(incident: Incident, claims: dict[int, Finding]) -> dict[int, Finding]:
+    if incident.asked == ALL_TIMES:
+        return claims
+    return {number: finding for number, finding in claims.items() if is_asked_for(incident, finding)}
 
 
 def _is_bug_notice(finding: Finding) -> bool:

@@ -36,7 +36,7 @@ def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]
         if number in explanations:
             rank = diagnosis.ranks[number]
             yield f"  rank: {'; '.join(_format_rank_field(rank, name) for name in Rank._fields)}"
-        reason = "dropped" if edges[number] else "dropped: it does not explain the outage"
+        reason = "dropped" if edges[number] else "dropped: it does not explain the outage, or is outside the window"
         yield f"  result: {explanations.get(number, reason)}"
 
 

@@ -13,15 +13,18 @@ from ha_report.incident.facts.effects import INTENDED_DOWNTIME, TRANSFERS
 from ha_report.incident.facts.model import Fact, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.time_bounds import Bounds, first_of, within
-from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.incident import Incident, per_incident, per_window
 from ha_report.incident.time_tolerances import CLOCK_SKEW, SETTLED
 
 _Link = tuple[int, int]  # the positions of two pieces
 
 
-@per_incident
+@per_window
 def disruptions_of(incident: Incident) -> list[Disruption]:
     """Return the incidents in order of time, those without a time last."""
+    if incident.whole:
+        shown = (each for each in disruptions_of(incident.whole) if is_in_window(incident, each))
+        return [each._replace(number=number) for number, each in enumerate(shown, 1)]
     unplanned = (group for group in _groups(incident) if not _is_planned(incident, group))
     return [
         _disruption(incident, group, number, _request(incident, group)) for number, group in enumerate(unplanned, 1)
@@ -43,7 +46,16 @@ def planned_work_of(incident: Incident) -> list[Disruption]:
         else:
             work.append(_disruption(incident, group, None, None))
     work += [_disruption(incident, group, None, request) for request, group in by_request.items()]
-    return sorted(work, key=lambda disruption: disruption.span)
+    return sorted((each for each in work if is_in_window(incident, each)), key=lambda disruption: disruption.span)
+
+
+def is_in_window(incident: Incident, disruption: Disruption) -> bool:
+    """Say whether the asked window touches an incident.  Without a status, one that is not over ends with its last fact."""
+    begin_us, end_us = disruption.span
+    if disruption.lasts and not incident.snapshots:
+        failed = (fact.span[1] for fact in disruption.troubles if fact.end)
+        end_us = max(begin_us, *failed, *map(order_of, disruption.facts))
+    return begin_us == END_OF_TIME or incident.asked.meets(begin_us, end_us)
 
 
 @per_incident

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from ha_report.disruptions.all_disruptions import disruptions_of
+from ha_report.disruptions.all_disruptions import disruptions_of, is_in_window
 from ha_report.disruptions.client_services import family_of
 from ha_report.disruptions.model import Disruption
 from ha_report.incident.event_lookups import TimeIndex
-from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.incident import Incident, per_window
 from ha_report.incident.results.finding import Finding, Topic
 from ha_report.incident.time_tolerances import SETTLED
 from ha_report.times import microseconds
@@ -26,13 +26,22 @@ def disruptions_about(incident: Incident, finding: Finding) -> list[Disruption]:
     return _concurrent(incident, finding)
 
 
+def is_asked_for(whole: Incident, finding: Finding) -> bool:
+    """Say whether the asked window holds a finding, or touches its incident."""
+    if disruptions := disruptions_about(whole, finding):
+        return any(is_in_window(whole, disruption) for disruption in disruptions)
+    return finding.time is None or whole.asked.holds(microseconds(finding.time))
+
+
 def findings_by_number(incident: Incident, findings: Sequence[Finding]) -> dict[int | None, list[Finding]]:
     """Return the findings of each incident in their order; under None, those that are about no incident."""
     by_number: dict[int | None, list[Finding]] = {}
     for finding in findings:
         numbers = [disruption.number for disruption in disruptions_about(incident, finding)]
-        for number in numbers or [None]:
-            by_number.setdefault(number, []).append(finding)
+        own = {each.number: repeat for repeat in finding.claim.repeats for each in disruptions_about(incident, repeat)}
+        for number in numbers[:-1]:
+            by_number.setdefault(number, []).append(own.get(number, finding))
+        by_number.setdefault(numbers[-1] if numbers else None, []).append(finding)
     return by_number
 
 
@@ -61,7 +70,7 @@ def _concurrent(incident: Incident, finding: Finding) -> list[Disruption]:
     return candidates[-1:]
 
 
-@per_incident
+@per_window
 def _families_by_number(incident: Incident) -> dict[int | None, set[str]]:
     return {
         disruption.number: {family_of(incident, fact.resource) for fact in disruption.facts if fact.resource}
@@ -69,12 +78,12 @@ def _families_by_number(incident: Incident) -> dict[int | None, set[str]]:
     }
 
 
-@per_incident
+@per_window
 def _by_time(incident: Incident) -> TimeIndex[Disruption]:
     return TimeIndex(disruptions_of(incident), lambda disruption: disruption.span)
 
 
-@per_incident
+@per_window
 def _positions_by_fact(incident: Incident) -> dict[str, list[int]]:
     positions: dict[str, list[int]] = {}
     for position, disruption in enumerate(disruptions_of(incident)):
@@ -83,7 +92,7 @@ def _positions_by_fact(incident: Incident) -> dict[str, list[int]]:
     return positions
 
 
-@per_incident
+@per_window
 def _positions_by_lasting_outage(incident: Incident) -> dict[str | None, int]:
     return {
         fact.resource: position

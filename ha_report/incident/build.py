@@ -1,6 +1,7 @@
 """Builds the incident from the rows that the parsers made."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import timedelta, timezone
 
 from ha_report.files.rotation import file_order
@@ -29,16 +30,12 @@ _DC_ONLY_EVENT_KINDS = {"dc-takeover", "transition-ended", "transition-calculate
 
 
 def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) -> Incident:
-    """Build the incident from `readings`.
-
-    A failure is filtered by its own time, not by the time of its reports: the scheduler repeats them much later.
-    """
+    """Build the incident from `readings`."""
     normalise_node_names(readings)
     _leave_out_private_arguments(readings)
     snapshots = sorted(readings.snapshots, key=_snapshot_sort_key)
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = split_off_leftovers(snapshot.nodes)
-        snapshot.fencings = [event for event in snapshot.fencings if window.holds(event.time_us)]
     agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
     events_by_time = sorted(readings.events, key=lambda event: (event.time_us is not None, event.time_us or 0))
     correct_remote_node_names(readings, events_by_time)
@@ -48,17 +45,10 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         for instance in snapshot.resources
         if instance.agent is not None
     }
-    failed = [
-        operation
-        for operation in failed_operations(readings.records, agents, recovery_times(events_by_time))
-        if window.holds(None if operation.time is None else microseconds(operation.time))
-    ]
+    failed = list(failed_operations(readings.records, agents, recovery_times(events_by_time)))
     incident = Incident(
         sources=sources,
-        event_rows=sorted(
-            (event for event in attribute_agent_lines(readings.events, agents) if window.holds(event.time_us)),
-            key=_event_sort_key,
-        ),
+        event_rows=sorted(attribute_agent_lines(readings.events, agents), key=_event_sort_key),
         failed_operations=failed,
         cluster=_cluster_facts(snapshots, events_by_time, readings.programs),
         nodes=[],
@@ -81,8 +71,22 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         cibs=readings.cibs,
         secret_sources=readings.secret_sources,
         line_maps=readings.line_maps,
+        asked=window,
     )
     _add_last_state(incident, agents)
+    return incident if window == ALL_TIMES else _cut_to(window, incident)
+
+
+def _cut_to(window: Window, whole: Incident) -> Incident:
+    """Hide the rows outside a window.  A failure counts by its own time: the scheduler repeats it much later."""
+    incident = replace(
+        whole,
+        whole=whole,
+        event_rows=[event for event in whole.event_rows if window.holds(event.time_us)],
+        failed_operations=[
+            failed for failed in whole.failed_operations if not failed.time or window.holds(microseconds(failed.time))
+        ],
+    )
     incident.caveats = [*incident.caveats, *empty_window_caveats(incident, window)]
     return incident
 

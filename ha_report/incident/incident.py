@@ -49,6 +49,31 @@ def _knows_no_message(_message: str) -> bool:
     return False
 
 
+class Window(NamedTuple):
+    """The time range of a report, in microseconds since 1970; None means unbounded."""
+
+    begin_us: int | None = None
+    end_us: int | None = None
+
+    @property
+    def is_reversed(self) -> bool:
+        """Whether it begins after its end."""
+        return self.begin_us is not None and self.end_us is not None and self.begin_us > self.end_us
+
+    def holds(self, time_us: int | None) -> bool:
+        """Say whether a time is in the window; an unknown time counts as inside."""
+        if time_us is None:
+            return True
+        return (self.begin_us or time_us) <= time_us <= (self.end_us or time_us)
+
+    def meets(self, begin_us: int, end_us: int) -> bool:
+        """Say whether any part of a period is in the window."""
+        return (self.begin_us or end_us) <= end_us and begin_us <= (self.end_us or begin_us)
+
+
+ALL_TIMES = Window()
+
+
 class FileFacts(NamedTuple):
     """The parsed content of a file other than a log: network, configuration, membership or versions."""
 
@@ -127,6 +152,9 @@ class Incident:
     secret_sources: list[SecretSource] = field(default_factory=list)
     # Maps line numbers to those of the original files, which outputs show.
     line_maps: dict[str, LineMap] = field(default_factory=dict)
+    asked: Window = ALL_TIMES  # by --from and --to
+    # If a window hides some events and failed operations: the same incident with all of them.
+    whole: Incident | None = None
 
     def __repr__(self) -> str:
         """Return only counts, as the rows would fill many pages of a notebook."""
@@ -152,27 +180,6 @@ class Incident:
         return to_frame(self.event_rows)
 
 
-class Window(NamedTuple):
-    """The time range of a report, in microseconds since 1970; None means unbounded."""
-
-    begin_us: int | None = None
-    end_us: int | None = None
-
-    @property
-    def is_reversed(self) -> bool:
-        """Whether it begins after its end."""
-        return self.begin_us is not None and self.end_us is not None and self.begin_us > self.end_us
-
-    def holds(self, time_us: int | None) -> bool:
-        """Say whether a time is in the window; an unknown time counts as inside."""
-        if time_us is None:
-            return True
-        return (self.begin_us or time_us) <= time_us <= (self.end_us or time_us)
-
-
-ALL_TIMES = Window()
-
-
 def with_original_lines(incident: Incident) -> Incident:
     """Return the incident with the line numbers of the original files; its lines can no longer be quoted."""
     if not incident.line_maps:
@@ -186,12 +193,24 @@ def with_original_lines(incident: Incident) -> Incident:
         inputs=in_original_lines(incident.inputs, maps),
         quotes=Quotes({}),
         line_maps={},
+        whole=incident.whole and with_original_lines(incident.whole),
     )
 
 
 def per_incident(function: Function) -> Function:
-    """Cache the results of `function` in its first argument, an incident.  The other arguments must be hashable."""
+    """Cache the results of `function` in its first argument, an incident.  The other arguments must be hashable.
 
+    It is given all events, so that a window never changes what things were.
+    """
+    return _cached(function, sees_whole=True)
+
+
+def per_window(function: Function) -> Function:
+    """Like `per_incident`, for a function that chooses what is shown."""
+    return _cached(function, sees_whole=False)
+
+
+def _cached(function: Function, *, sees_whole: bool) -> Function:
     @wraps(function)
     def cached(incident: Any, *arguments: Any) -> Any:
         key = (cached, *arguments)
@@ -199,6 +218,8 @@ def per_incident(function: Function) -> Function:
             return incident.cache[key]
         except KeyError:
             pass
+        if sees_whole and getattr(incident, "whole", None):
+            return cached(incident.whole, *arguments)
         result = incident.cache[key] = function(incident, *arguments)
         return result
 

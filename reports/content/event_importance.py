@@ -6,7 +6,7 @@ from operator import itemgetter
 from typing import Any
 
 from ha_report.incident.changes.model import Change
-from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.incident import Incident, per_window
 from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source
 from ha_report.times import SECOND, utc
 from reports.content.event_table import EventRow, EventTable
@@ -57,7 +57,7 @@ def event_table(events: Sequence[Event], failures: Iterable[FailedOperation] = (
     )
 
 
-@per_incident
+@per_window
 def event_table_of(incident: Incident) -> EventTable:
     """Return the events of an incident as a table."""
     return event_table(incident.event_rows, incident.failed_operations)

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import islice
+from operator import itemgetter
 
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.claims.graph import Edge, Relation, inherit_depth
@@ -35,6 +36,7 @@ _NETWORK_TOPICS = (Topic.SPLIT, Topic.NETWORK, Topic.LOST_NODE)
 _ERROR_WORDS = lazy_compile(
     r"(?i)\b(?:emerg|crit|fatal|err(?:or)?|warn(?:ing)?|stderr|kernel|failed|can't|cannot|unable)\b"
 )
+_MAX_REPEATS = 50  # the latest earlier incidents of recurring faults keep their own findings
 _MAX_QUOTED = 2  # limit on the lines quoted from a cause, and on unexplained errors
 
 
@@ -64,6 +66,22 @@ def finish_findings(
             parts=(*findings[0].parts, *islice(_unexplained_errors(incident, findings), _MAX_QUOTED))
         )
     return [_finish_finding(incident, with_impact(incident, with_changes(incident, finding))) for finding in findings]
+
+
+def with_repeats(
+    incident: Incident, findings: Mapping[int, Finding], claims: Sequence[Finding], edges: Sequence[Edge]
+) -> list[Finding]:
+    """Add to each merged finding those on its earlier incidents.  `findings` are keyed by their claims' numbers."""
+    monitors = {edge.source: claims[edge.target] for edge in edges if edge.relation == Relation.PRECEDING_MONITOR}
+    merged = [(time, edge) for edge in edges if edge.relation == Relation.RECURS and (time := claims[edge.target].time)]
+    repeats: dict[int, list[Finding]] = {number: [] for number in findings}
+    for _, (source, _, target) in sorted(merged, key=itemgetter(0))[-_MAX_REPEATS:]:
+        repeat = _with_monitor(incident, claims[target], monitors.get(target))
+        repeats[source].append(_finish_finding(incident, with_impact(incident, with_changes(incident, repeat))))
+    return [
+        finding._replace(claim=finding.claim._replace(repeats=tuple(repeats[number])))
+        for number, finding in findings.items()
+    ]
 
 
 def _causes_on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> Iterator[Part]:

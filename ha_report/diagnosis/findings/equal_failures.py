@@ -22,7 +22,9 @@ def series_ends_by_failure(incident: Incident) -> dict[Failure, tuple[Failure, F
     timed = (failure for failure in failures(incident) if failure.time_us is not None)
     return {
         failure: (equal[0], equal[-1])
-        for same_result in _long_series(timed, _result_key)
+        for same_result in _long_series(
+            timed, lambda failure: (_result_key(failure), incident.asked.holds(failure.time_us))
+        )
         for equal in _long_series(same_result, lambda failure: _messages(incident, failure))
         for failure in equal[1:-1]
     }

@@ -74,6 +74,7 @@ class Claim(NamedTuple):
     caused_by: int | None = None  # the index of the finding that it names as its cause
     stated: tuple[str, ...] = ()  # ids of facts that its title states but it does not explain
     basis: Basis | None = None  # None in a draft: its `Rule` then derives it from the depth and the confidence
+    repeats: tuple["Finding", ...] = ()  # the findings on earlier incidents with the same fault, which it sums up
 
     @property
     def is_about_future(self) -> bool:

@@ -27,13 +27,17 @@ class _Batch(NamedTuple):
 
 
 def with_change_steps(incident: Incident, story: Sequence[FactStep]) -> list[FactStep]:
-    """Merge the changes into the story.  A step with a time in whole seconds sorts at the end of that second."""
+    """Merge the changes into the story of the asked window.
+
+    A step with a time in whole seconds sorts at the end of that second.
+    """
 
     def sort_key(step: FactStep) -> tuple[bool, int]:
         is_rounded = step.kind != "changed" and not (step.time_us or 0) % SECOND
         return step.time_us is None, (step.time_us or 0) + (SECOND - 1 if is_rounded else 0)
 
-    return list(merge(change_steps(incident), story, key=sort_key))
+    steps = merge(change_steps(incident), story, key=sort_key)
+    return [step for step in steps if incident.asked.holds(step.time_us)]
 
 
 @per_incident

@@ -1,0 +1,103 @@
+"""Other incidents, days of health and a window change neither the cause nor the downtime of an incident."""
+
+import random
+from datetime import timedelta, timezone
+
+import pytest
+
+from benchmarks.growing import BEGIN, CONTROLLER, Cluster
+from ha_report.diagnosis.engine import findings_of
+from ha_report.disruptions.all_disruptions import disruptions_of
+from ha_report.disruptions.their_findings import findings_by_number
+from ha_report.incident.history.degraded_and_flapping import flapping_services
+from ha_report.incident.incident import ALL_TIMES, Window
+from ha_report.reading import read_incident
+from ha_report.reporting import report_on
+from ha_report.times import SECOND, microseconds
+from tests.lab.truth.forms import Form, unpack
+from tests.lab.truth.store import STORED
+
+NIGHT = BEGIN + timedelta(days=20)
+PAUSES = (timedelta(minutes=2), timedelta(minutes=7), timedelta(minutes=40), timedelta(days=2))
+ERRORS = ("the queue index is damaged", "the licence check failed", "cannot lock the spool", "the journal is corrupt")
+
+
+def crash(cluster, time, error, start_s=2):
+    """Let r_0 fail its monitor with an error, and start again."""
+    cluster.now = time
+    cluster.log("node01", "Dummy(r_0)[77]", f"ERROR: {error}")
+    result = " notice: Result of {} operation for r_0 on node01: {}"
+    cluster.log("node01", CONTROLLER, result.format("monitor", "not running"), 5)
+    cluster.log("node01", CONTROLLER, result.format("stop", "ok"), 500)
+    cluster.log("node01", CONTROLLER, result.format("start", "ok"), 1000 * start_s)
+    cluster.log("node01", CONTROLLER, result.format("monitor", "ok"), 1000 * start_s + 100)
+
+
+def bundle_of(folder, crashes, health=timedelta(minutes=1)):
+    cluster = Cluster(folder)
+    for each in crashes:
+        crash(cluster, *each)
+    for _ in range(20):
+        cluster.now += health / 20
+        cluster.log("node01", "CRON[88]", "(root) CMD (run-parts /etc/cron.hourly)")
+    cluster.write()
+    return folder
+
+
+def read(folder, window=ALL_TIMES):
+    return read_incident([str(folder)], timezone.utc, lambda _line: None, window, jobs=1)
+
+
+def told_of(folder, window=ALL_TIMES):
+    """Return the cause and the downtime of each incident, by its period."""
+    with read(folder, window) as (incident, _):
+        by_number, told = findings_by_number(incident, findings_of(incident)), {}
+        for each in disruptions_of(incident):
+            first = by_number[each.number][0]
+            told[each.span] = first.title.partition("; over by")[0], first.rule, first.time, each.downtimes
+        return told
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_an_incident_is_the_same_alone_and_in_a_history(tmp_path, seed):
+    dice, time, crashes = random.Random(seed), NIGHT, []
+    for error in dice.sample(ERRORS * 2, 5):
+        time += dice.choice(PAUSES)
+        crashes.append((time, error, dice.randint(1, 20)))
+    history = bundle_of(tmp_path / "history", crashes, health=dice.choice(PAUSES) * 3)
+    told = told_of(history)
+    assert len(told) == len(crashes)
+    number = dice.randrange(len(crashes))
+    alone = told_of(bundle_of(tmp_path / "alone", [crashes[number]]))
+    [(span, (title, *_))] = alone.items()
+    assert crashes[number][1] in title
+    assert told[span] == alone[span]
+    assert told_of(history, Window(span[0] - dice.randint(0, 60) * SECOND, span[1] + SECOND)) == alone
+
+
+@pytest.mark.parametrize(("errors", "count"), [(ERRORS[:3], 3), (ERRORS[:1] * 3, 1)])
+def test_only_the_same_cause_again_is_flapping(tmp_path, errors, count):
+    crashes = [(NIGHT + timedelta(minutes=3 * number), error) for number, error in enumerate(errors)]
+    with read(bundle_of(tmp_path, crashes)) as (incident, _):
+        assert len(disruptions_of(incident)) == count
+        assert bool(flapping_services(incident)) == (count == 1)
+
+
+@pytest.mark.long
+def test_a_window_that_cuts_through_a_recorded_incident_does_not_change_it(tmp_path):
+    folder = unpack(STORED / "10003", Form.WHOLE, tmp_path)
+    told = told_of(folder)
+    assert len(told) == 4
+    for span, answer in told.items():
+        assert told_of(folder, Window(sum(span) // 2, span[1] - SECOND)) == {span: answer}
+
+
+def test_a_report_leaves_out_what_is_outside_its_window(tmp_path):
+    crashes = [(NIGHT + timedelta(hours=number), error) for number, error in enumerate(ERRORS[:3])]
+    window = Window(*(microseconds(NIGHT + timedelta(minutes=minutes)) for minutes in (30, 90)))
+    with read(bundle_of(tmp_path, crashes), window) as (incident, _):
+        report = report_on(incident).report
+    assert ERRORS[1] in report.verdict.finding.title
+    assert (len(report.failed_operations), len(report.downtime)) == (1, 1)
+    assert [fact.kind.value for fact, _ in report.facts].count("failed") == 1
+    assert {window.holds(microseconds(step.time)) for step in report.story} == {True}

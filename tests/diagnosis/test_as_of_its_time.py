@@ -1,0 +1,79 @@
+"""A failure is judged by the settings of its time; what has been repaired is over; the root leads."""
+
+from datetime import timedelta
+
+from benchmarks.growing import CONTROLLER, Cluster
+from ha_report.diagnosis.engine import findings_of
+from ha_report.incident.changes.earlier_settings import parameters_at
+from ha_report.times import microseconds
+from tests.support.incidents import diagnosed, incident_of
+
+STATUS = """\
+Cluster Summary:
+  * Current DC: red (version 2.1.7) - partition with quorum
+  * Last updated: Mon Sep 14 03:21:55 2026
+
+Node List:
+  * Online: [ red blue ]
+
+Full List of Resources:
+  * data	(ocf:heartbeat:{agent}):	 Stopped
+
+Failed Resource Actions:
+  * data_start_0 on red 'error' (1): call=31, status='complete', last-rc-change='Mon Sep 14 03:21:20 2026', queued=0ms, exec=9ms
+
+red kernel: block drbd0: Split-Brain detected but unresolved, dropping connection!
+"""
+
+
+class Edited(Cluster):
+    """A cluster whose resource has a timeout and a parameter."""
+
+    epoch, timeout, state = 5, "30s", "/run/old"
+
+    def cib(self):
+        parameter = (
+            f'<instance_attributes id="p"><nvpair id="s" name="state" value="{self.state}"/></instance_attributes>'
+        )
+        text = super().cib().replace(' epoch="5"', f' epoch="{self.epoch}"')
+        text = text.replace("<operations>", f"{parameter}<operations>")
+        return text.replace('interval="10s"', f'interval="10s" timeout="{self.timeout}"')
+
+
+def results(cluster, *outcomes, resource="r_0", node="node01"):
+    for operation, outcome in outcomes:
+        cluster.now += timedelta(seconds=2)
+        cluster.log(node, CONTROLLER, f" notice: Result of {operation} operation for {resource} on {node}: {outcome}")
+
+
+def test_a_timeout_and_a_parameter_are_those_before_the_repair(tmp_path):
+    cluster = Edited(tmp_path)
+    cluster.schedule(1)
+    results(cluster, ("monitor", "Timed Out"), ("stop", "ok"), ("start", "ok"))
+    cluster.schedule(1)
+    cluster.epoch, cluster.timeout, cluster.state = 6, "120s", "/run/new"
+    cluster.schedule(1)
+    cluster.write()
+    with incident_of(tmp_path) as incident:
+        finding = findings_of(incident)[0]
+        assert "timed out after 30 s" in finding.title
+        assert "timeout=60" not in " ".join(finding.remedy), "that would undo the repair"
+        assert parameters_at(incident, "r_0", microseconds(finding.time)) == {"state": "/run/old"}
+        assert parameters_at(incident, "r_0", microseconds(cluster.now)) == {"state": "/run/new"}
+
+
+def test_a_start_that_has_worked_since_needs_no_step(tmp_path):
+    cluster = Cluster(tmp_path)
+    results(cluster, ("stop", "ok"), ("start", "not installed"), ("stop", "ok"))
+    cluster.log("node01", "pacemaker-attrd[94]", " notice: Setting fail-count-r_0#start_0[node01]: INFINITY -> (unset)")
+    results(cluster, ("start", "ok"))
+    cluster.write()
+    finding = diagnosed(tmp_path)[0]
+    assert finding.claim.over_us
+    assert finding.remedy == ()
+
+
+def test_a_split_brain_leads_only_the_failure_that_it_can_explain(tmp_path):
+    for agent, position in (("Filesystem", 0), ("Dummy", 1)):
+        (tmp_path / "paste.txt").write_text(STATUS.format(agent=agent))
+        assert "split brain" in diagnosed(tmp_path)[position].title

@@ -1,0 +1,28 @@
+"""The judge of incidents notices each kind of mistake in a stored history."""
+
+import pytest
+
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.times import SECOND
+from tests.lab.truth.forms import Form, unpack
+from tests.lab.truth.of_incidents import judge_incidents
+from tests.lab.truth.recording import Recording
+from tests.lab.truth.store import STORED
+from tests.lab.truth.trial import told_of
+
+RUN = STORED / "10003"
+
+
+@pytest.mark.long
+def test_a_wrong_number_trouble_or_downtime_fails_the_run(tmp_path):
+    first, frozen, *later = told_of(unpack(RUN, Form.WHOLE, tmp_path))[1]
+
+    def failures(*second):
+        return sum(verdict.is_failure for verdict in judge_incidents([first, *second, *later], Recording(RUN)))
+
+    brief = tuple(outage._replace(length=Bounds(0, SECOND)) for outage in frozen.outages)
+    assert failures(frozen) == 0
+    assert failures() == 1
+    assert failures(frozen._replace(troubles=frozen.troubles[1:])) == 1
+    assert failures(frozen._replace(outages=brief)) == 1
+    assert failures(frozen._replace(outages=())) == 1
