@@ -27,7 +27,7 @@ def crash(cluster, time, error, start_s=2):
     cluster.now = time
     cluster.log("node01", "Dummy(r_0)[77]", f"ERROR: {error}")
     result = " notice: Result of {} operation for r_0 on node01: {}"
-    cluster.log("node01", CONTROLLER, result.format("monitor", "not running"), 5)
+    cluster.log("node01", CONTROLLER, result.format("monitor", "error"), 5)
     cluster.log("node01", CONTROLLER, result.format("stop", "ok"), 500)
     cluster.log("node01", CONTROLLER, result.format("start", "ok"), 1000 * start_s)
     cluster.log("node01", CONTROLLER, result.format("monitor", "ok"), 1000 * start_s + 100)
@@ -60,7 +60,7 @@ def told_of(folder, window=ALL_TIMES):
 
 @pytest.mark.parametrize("seed", range(8))
 def test_an_incident_is_the_same_alone_and_in_a_history(tmp_path, seed):
-    dice, time, crashes = random.Random(seed), NIGHT, []
+    dice, time, crashes = random.Random(seed), NIGHT, []  # noqa: S311 - the same history each time
     for error in dice.sample(ERRORS * 2, 5):
         time += dice.choice(PAUSES)
         crashes.append((time, error, dice.randint(1, 20)))

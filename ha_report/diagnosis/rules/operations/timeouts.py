@@ -59,7 +59,9 @@ def _is_timeout(failure: Failure) -> bool:
 
 def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
-    limit, source = _timeout_ms(incident, first)
+    limit, source = _timeout_ms(incident, first, first.time_us)
+    present_limit, _ = _timeout_ms(incident, first, None)
+    is_raised = bool(limit and present_limit and present_limit > limit)
     after_limit = Phrase(" after {seconds} s", seconds=f"{limit / 1000:.10g}") if limit else ""
     reason = reported_reason(incident, first)
     trouble = from_failures.trouble_of_failure(incident, first)
@@ -99,7 +101,7 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         ),
         remedy=(
             *diagnostic_steps(incident, first.resource, first.node, first.time_us),
-            *(() if is_hung else timeout_steps),
+            *(() if is_hung or is_raised else timeout_steps),
             *cleanup_steps(incident, failures),
         ),
         verify=()
@@ -124,9 +126,9 @@ def _last_messages_sentence(agent_lines: list[Evidence]) -> Phrase:
     return Phrase("The agent's last messages: {messages}.", messages=messages)
 
 
-def _timeout_ms(incident: Incident, failure: Failure) -> tuple[int | None, Source | None]:
-    """Return the timeout in milliseconds by the configuration or the log, and the line that configures it."""
-    resource = resource_at(incident, failure.resource, failure.time_us)
+def _timeout_ms(incident: Incident, failure: Failure, time_us: int | None) -> tuple[int | None, Source | None]:
+    """Return the timeout at a time (None: now) by the configuration or the log, and the line that configures it."""
+    resource = resource_at(incident, failure.resource, time_us)
     named = [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
     matching = [operation for operation in named if operation.interval_ms == failure.first.interval_ms] or named
     if matching and matching[0].timeout_ms is not None:
