@@ -13,12 +13,11 @@ from typing import Any
 import pandas as pd
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.disruptions.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.errors import UserError
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import Change
 from ha_report.incident.facts.model import Fact
-from ha_report.incident.facts.of_runs import corrected_downtimes, corrected_run_intervals
-from ha_report.incident.history.downtime import downtime
 from ha_report.incident.history.model import ResourcePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, with_original_lines
@@ -26,7 +25,7 @@ from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model.core import FailedOperation, InputFile
 from ha_report.incident.requested_window import AskedWindow
 from ha_report.incident.results.finding import Finding
-from ha_report.incident.wording.statements import WordedFact, all_facts
+from ha_report.incident.wording.statements import WordedFact
 from ha_report.knowledge.site import site_files, using_files
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
@@ -102,17 +101,13 @@ class Loaded:
     @cached_property
     def placement(self) -> pd.DataFrame:
         """One row for each time that a resource ran on a node; `to` is NaT if it still ran there at the end."""
-        rows = [
-            (run.resource, run.node, run.role, run.begin, run.end) for run in corrected_run_intervals(self.incident)
-        ]
+        rows = [(run.resource, run.node, run.role, run.begin, run.end) for run in runs_in_window(self.incident)]
         return _with_time_columns(pd.DataFrame(rows, columns=["resource", "node", "role", "from", "to"]), "from", "to")
 
     @cached_property
     def downtime(self) -> pd.DataFrame:
         """One row for each time that a resource ran nowhere; `seconds` is NaN if it did not come back."""
-        rows = [
-            (gap.resource, gap.begin, gap.end) for gap in corrected_downtimes(self.incident, downtime(self.incident))
-        ]
+        rows = [(gap.resource, gap.begin, gap.end) for gap in downtimes_in_window(self.incident)]
         frame = _with_time_columns(pd.DataFrame(rows, columns=["resource", "from", "to"]), "from", "to")
         frame["seconds"] = (frame["to"] - frame["from"]).dt.total_seconds()
         return frame
@@ -197,7 +192,7 @@ def _masked_changes(incident: Incident, mask: Mask) -> tuple[Change, ...]:
 
 def _masked_facts(incident: Incident, mask: Mask) -> tuple[WordedFact, ...]:
     """Return the facts with secrets masked; file names are kept, so that they match the other tables."""
-    worded = in_original_lines(all_facts(incident), incident.line_maps)
+    worded = in_original_lines(facts_in_window(incident), incident.line_maps)
     masked = mask(worded)
     return tuple(
         new._replace(fact=new.fact._replace(sources=old.fact.sources)) for old, new in zip(worded, masked, strict=True)

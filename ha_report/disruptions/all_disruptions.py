@@ -10,13 +10,15 @@ from ha_report.disruptions.trouble_pieces import TroublePiece, outage_piece, tro
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.incident.facts.all_facts import facts_following
 from ha_report.incident.facts.effects import INTENDED_DOWNTIME, TRANSFERS
-from ha_report.incident.facts.model import Fact, order_of
+from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.time_bounds import Bounds, first_of, within
 from ha_report.incident.incident import Incident, per_incident, per_window
 from ha_report.incident.time_tolerances import CLOCK_SKEW, SETTLED
 
 _Link = tuple[int, int]  # the positions of two pieces
+_BY_SCHEDULER = ("placement", "dependency", None)  # how a resource stopped
+_RECOVERIES = (FactKind.CLEANED_UP, FactKind.BANNED)
 
 
 @per_window
@@ -73,23 +75,24 @@ def _groups(incident: Incident) -> list[list[TroublePiece]]:
 def _links_by_rebalancing(
     incident: Incident, pieces: Sequence[TroublePiece], groups: Iterable[list[int]]
 ) -> Iterator[_Link]:
-    """Link moves that nothing else explains to the outage of another service, whose move shifted the load."""
-    moves: list[int] = []
-    outages: list[int] = []
+    """Link moves that nobody asked for to the trouble or outage just before them, which shifted the load."""
+    moves: list[list[int]] = []
+    edges: list[tuple[int, int, bool]] = []  # a time, the position of its piece, and whether that is part of a trouble
     for positions in groups:
         group = [pieces[position] for position in positions]
-        is_orderly = not any(piece.trouble or piece.lasts or piece.shared[0].how == "failure" for piece in group)
-        if is_orderly and not _is_planned(incident, group):
-            moves.append(positions[0])
-        else:
-            outages += [position for position in positions if pieces[position].outage]
-    edges = [
-        (time_us, position) for position in outages for time_us in (pieces[position].begin_us, pieces[position].end_us)
-    ]
+        is_trouble = any(piece.trouble for piece in group)
+        if not is_trouble and not any(piece.lasts or piece.shared[0].how not in _BY_SCHEDULER for piece in group):
+            moves.append(positions)
+        elif not _is_intended(group[0]):
+            edges += [(pieces[position].begin_us, position, is_trouble) for position in positions]
+            edges += [(pieces[position].end_us, position, is_trouble) for position in positions]
     index = TimeIndex(edges, lambda edge: (edge[0] - CLOCK_SKEW, edge[0] + SETTLED))
-    for move in moves:
-        if near := index.overlapping(pieces[move].begin_us, pieces[move].begin_us):
-            yield max(near)[1], move
+    for first, *_ in moves:
+        if near := index.overlapping(pieces[first].begin_us, pieces[first].begin_us):
+            time_us, position, is_trouble = max(near)
+            request = _request(incident, [pieces[first]])
+            if request is None or (is_trouble and (request.kind in _RECOVERIES or order_of(request) < time_us)):
+                yield position, first
 
 
 def _links_by_fact(pieces: Sequence[TroublePiece]) -> Iterator[_Link]:

@@ -135,7 +135,7 @@ def _has_error_keywords(header: LineHeader, message: str) -> bool:
 
 def _has_decisive_words(header: LineHeader, message: str) -> bool:
     is_relevant_program = (
-        header.program in (None, "systemd", "kernel", "dlm_stonith", "watchdog-mux", "fence_kdump")
+        header.program in (None, "systemd", "kernel", "dlm_stonith", "watchdog-mux", "pve-ha-crm", "fence_kdump")
         or header.program in DAEMONS
     )
     return is_relevant_program and any(map(message.__contains__, decisive_words()))

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ha_report.disruptions.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.limits import notes_on_limits
 from ha_report.incident.evidence.gather import with_evidence
-from ha_report.incident.facts.of_runs import corrected_downtimes, corrected_run_intervals
-from ha_report.incident.history.downtime import downtime
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model.core import NodeState, Source
 from ha_report.incident.nodes.node_differences import differences_of
@@ -16,7 +15,6 @@ from ha_report.incident.story.build_story import fact_steps
 from ha_report.incident.story.changes import with_change_steps
 from ha_report.incident.story.chapters import is_outdated
 from ha_report.incident.story.model import FactStep
-from ha_report.incident.wording.statements import all_facts
 from reports.content.configuration_table import settings_of
 from reports.content.context_lines import line_contexts
 from reports.content.event_importance import change_rows, event_table_of, quoted_rows
@@ -61,9 +59,9 @@ def build_report(
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
     report.events, report.placement_answers = event_table_of(incident), answers
     report.placement = tuple(
-        Placement(run.resource, run.node, run.role, run.begin, run.end) for run in corrected_run_intervals(incident)
+        Placement(run.resource, run.node, run.role, run.begin, run.end) for run in runs_in_window(incident)
     )
-    report.downtime, report.facts = tuple(corrected_downtimes(incident, downtime(incident))), all_facts(incident)
+    report.downtime, report.facts = tuple(downtimes_in_window(incident)), facts_in_window(incident)
     report.settings, report.changes = settings_of(incident), changes_of(incident)
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
     report.older_failures = older_failures(incident, findings, report.verdict)

@@ -2,14 +2,18 @@
 
 import json
 import runpy
+from datetime import timezone
 from functools import cache
+from itertools import pairwise
 
 import pytest
 
 from ha_report.incident.cluster_config.lookups import primitives_in
+from ha_report.incident.requested_window import AskedWindow
 from ha_report.placement.cib_at_time import latest_evaluation
+from ha_report.reading import read_incident
 from reports.exports import report_json
-from tests.support.all_cases import FIELD, each_case, label_of
+from tests.support.all_cases import FIELD, Diagnosed, each_case, label_of
 from tests.support.known_failures import KNOWN_MISSES
 from tests.support.paths import SHARED
 
@@ -39,7 +43,12 @@ def explains_state(incident, report):
 def report_data(case):
     if case.incident is None:
         return scorer()["NO_REPORT"]
-    return json.loads(json.dumps(report_json.document_without_events(case.report)))
+    report, options = case.report, dict(pairwise(label_of(case.name).get("options", [])))
+    if "-f" in options or "-t" in options:
+        window = AskedWindow(options.get("-f"), options.get("-t"), timezone.utc)
+        with read_incident([str(case.folder)], None, lambda _line: None, window) as (incident, _):
+            report = Diagnosed(case.folder, incident).report
+    return json.loads(json.dumps(report_json.document_without_events(report)))
 
 
 @each_case(LABELLED)
