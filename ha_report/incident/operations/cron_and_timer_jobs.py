@@ -52,15 +52,18 @@ def _jobs_just_before(
     times_of_day_s = [(time_us // SECOND + zone_s) % DAY_S for zone_s in _utc_offsets_s(incident, failure)]
     days = {stamp_at(time_us, incident.zone).day, stamp_at(time_us).day, None}
     for line in lines:
-        stamp, match = stamp_of(line.text), _CRON.search(line.text) or _TIMER.search(line.text)
-        if not (stamp and match and stamp.day in days) or _SYSSTAT.search(match["job"]):
+        stamp = stamp_of(line.text)
+        if stamp is None or stamp.day not in days:
+            continue
+        match = _CRON.search(line.text) or _TIMER.search(line.text)
+        if match is None or _SYSSTAT.search(match["job"]):
             continue
         lead_times_s = [
             (failed_s - stamp.second) % DAY_S
             for failed_s in times_of_day_s
             if stamp.is_near(PartialTimestamp(failed_s, None), look_back_s, 0)
         ]
-        if lead_times_s:
+        if lead_times_s and _is_job_line(incident, failure.node, line):
             yield ScheduledJob(
                 match["job"].strip().removesuffix(" ..."), (time_us // SECOND - lead_times_s[0]) * SECOND, line
             )
@@ -74,7 +77,7 @@ def _utc_offsets_s(incident: Incident, failure: Failure) -> set[int]:
 
 
 def _job_lines(incident: Incident, failure: Failure) -> list[Evidence]:
-    """Return the lines about jobs: around the first failures, at the end of the system logs, and in jobs.txt."""
+    """Return the lines that may be about jobs: around the first failures, at the end of the system logs, and in jobs.txt."""
     first_lines_by_file = (dict(sorted(run.sources, reverse=True)) for run in failure.operations[:_MAX_FAILURES])
     positions = (place for first in first_lines_by_file for place in first.items())
     has_timers = bool(_units_of_timers(incident, failure.node or ""))
@@ -84,15 +87,19 @@ def _job_lines(incident: Incident, failure: Failure) -> list[Evidence]:
         if file.node == failure.node and (is_job_list or posixpath.basename(file.path) in _LOGS_OF_CRON):
             ranges.append((file.path, file.lines - _MAX_JOB_LINES, file.lines, is_job_list or has_timers))
     lines = (line for line_range in ranges[-_MAX_RANGES:] for line in _job_lines_in(incident, *line_range))
-    list_files = {file.path for file in incident.inputs if file.format == "system-jobs"}
-    node_lines = (line for line in dict.fromkeys(lines) if incident.fields_of(line.text).node in (None, failure.node))
-    return [line for line in node_lines if line.file in list_files or _is_job_line(incident, failure.node or "", line)]
+    return list(dict.fromkeys(lines))
 
 
-def _is_job_line(incident: Incident, node: str, line: Evidence) -> bool:
-    """Say whether a system log line reports a cron job or a timer's unit."""
-    if " CMD (" in line.text:
+def _is_job_line(incident: Incident, node: str | None, line: Evidence) -> bool:
+    """Say whether a line reports a cron job or a timer's unit on a node."""
+    if incident.fields_of(line.text).node not in (None, node):
+        return False
+    if " CMD (" in line.text or any(
+        file.path == line.file and file.format == "system-jobs" for file in incident.inputs
+    ):
         return True
+    if node is None:
+        return False
     message = with_unit_name(incident, node, incident.fields_of(line.text).message.strip())
     return not _units_of_timers(incident, node).isdisjoint(message.rstrip(".").split()[1:2])
 
