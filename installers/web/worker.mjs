@@ -50,7 +50,10 @@ function readOutput() {
 
 async function incidentsOf(report) {
   const incidents = report ? JSON.parse(await report.text()).incidents ?? [] : [];
-  return incidents.map(({ number, title }) => ({ number, label: `${number}. ${title}` }));
+  return incidents.map(({ number, begin, title }) => {
+    const time = begin?.latest && `${new Date(begin.latest).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+    return { number, label: [number, time, title].filter(Boolean).join(" · ") };
+  });
 }
 
 // `files` is null if they are those of the previous command.
