@@ -8,8 +8,8 @@ from ha_report.diagnosis.advice.command_type import fill_template
 from ha_report.diagnosis.advice.symptom_steps import command_of
 from ha_report.diagnosis.engine import rules
 from ha_report.diagnosis.investigation.daemon_problems import symptom_of
-from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
-from ha_report.diagnosis.investigation.symptom_hypotheses import match_candidate
+from ha_report.diagnosis.investigation.probes.row_tests import TESTS
+from ha_report.diagnosis.investigation.row_causes import match_candidate
 from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.knowledge.base import active_site, built_in_symptoms

@@ -7,8 +7,8 @@ from typing import NamedTuple
 from ha_report.audit.failover_obstacle import FailoverObstacle
 from ha_report.audit.simulated_cluster import Baseline, Instance, instances_of
 from ha_report.audit.untested_needs import untested_takeovers
-from ha_report.diagnosis.investigation.faults.can_start import start_proof
-from ha_report.diagnosis.investigation.faults.spares.all_faults import spare_faults
+from ha_report.diagnosis.investigation.probes.can_start import start_proof
+from ha_report.diagnosis.investigation.probes.spares.all_faults import spare_faults
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc

@@ -6,11 +6,11 @@ A service's "needs" are the files, accounts and ports that it uses; `collect` re
 from collections.abc import Iterator
 
 from ha_report.diagnosis.checks.cluster import services
-from ha_report.diagnosis.investigation.faults.can_start import inquiry_into, runs_elsewhere
-from ha_report.diagnosis.investigation.faults.inquiry import Inquiry
-from ha_report.diagnosis.investigation.faults.spares.all_faults import spare_faults
-from ha_report.diagnosis.investigation.faults.spares.comparison import SpareComparison
-from ha_report.diagnosis.investigation.faults.spares.file_contents import differing_package_versions
+from ha_report.diagnosis.investigation.probes.can_start import inquiry_into, runs_elsewhere
+from ha_report.diagnosis.investigation.probes.inquiry import Inquiry
+from ha_report.diagnosis.investigation.probes.spares.all_faults import spare_faults
+from ha_report.diagnosis.investigation.probes.spares.comparison import SpareComparison
+from ha_report.diagnosis.investigation.probes.spares.file_contents import differing_package_versions
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.grouping import grouped

@@ -30,8 +30,8 @@ def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]
         yield f"  claim: {finding.severity}, {finding.confidence}, {finding.claim.topic.value}, {_format_enum(finding.claim.depth)}"
         if names:
             yield f"  affects: {', '.join(names)}"
-        for basis, confidence, clause, is_chosen in finding.claim.tested:
-            yield f"  hypothesis: {confidence}, {basis}{', chosen' * is_chosen}: {clause}"
+        for kind, confidence, clause, is_chosen in finding.claim.tested:
+            yield f"  hypothesis: {confidence}, {kind}{', chosen' * is_chosen}: {clause}"
         yield from (f"  edge: {edge}" for edge in edges[number])
         if number in explanations:
             rank = diagnosis.ranks[number]

@@ -146,11 +146,11 @@ PROXY, REDIS = "/etc/haproxy/haproxy.cfg", "/etc/redis/redis.conf"
 UNMET = {
     "one fault of many services": ([gone("/usr/bin/python3.11")], "will fail.* podcast, rota, rds, rtsp and playout run nowhere"),
     "a mode": ([access("/opt/rds/bin/rds", "esr"), (SPARE, "(/opt/rds/bin/rds root root) 755", r"\1 644")], "will fail.*may not execute.*chmod 755"),
-    "noexec": ([access("/opt/rds/bin/rds", "esr"), mounted("node02", "/opt/rds", "noexec")], "will fail.*option noexec"),
+    "noexec": ([access("/opt/rds/bin/rds", "esr"), mounted("node02", "/opt/rds", "noexec")], "will fail.*mounted noexec"),
     "a group": ([access(REDIS, "es", "redis"), (SPARE, r"(id\t-\tredis \S+) .*", r"\1 gid=9(x)"), ("node02/accounts.txt", "redis\t.*\n", "")], "will fail.*Add redis to the group redis"),
     "a file that root may read": ([access("/etc/tinyproxy/tinyproxy.conf", "es", "tinyproxy")], "at risk.*unless root reads"),
     "no mount": ([gone("/opt/rds/bin"), mounted("node01", "/opt/rds")], "will fail.*/opt/rds is mounted on node01, but not"),
-    "no data directory": ([gone("/var/lib/redis")], "will fail.*add any data"),
+    "no data directory": ([gone("/var/lib/redis")], "will fail.*Restore or create /var/lib/redis"),
     "a dead link": ([gone("/opt/rds/bin"), added(SPARE, "link - /opt/rds/bin /opt/rds/2")], "will fail.*is a link to /opt/rds/2"),
     "no link to the storage": ([added(HOME, "link - /var/lib/redis /srv/data/redis")], "will fail.*leads to the shared"),
     "an old path": ([added(SPARE, "names rds /etc/old -", "access - /etc/old root -")], "will fail.*the unit names /etc/old"),
@@ -183,7 +183,7 @@ UNMET = {
     "an optional file with a secret": (optional_file(secrets="1"), "at risk.*has /etc/default/rds"),
     "an optional file with a path": (optional_file("names rds /etc/rds/licence.key /etc/default/rds"), "at risk.*has /etc/default/rds"),
     "a directory of all services": (pid_file_of("tinyproxy"), "will fail.*may not write to /run .*of its own.$"),
-    "a library without a package": (only_at_home("/opt/a.so", "code rds /opt/a.so process", "library - a.so /opt/a.so"), "will fail.*Copy it.*run ldconfig"),
+    "a library without a package": (only_at_home("/opt/a.so", "code rds /opt/a.so process", "library - a.so /opt/a.so"), "will fail.*Copy /opt/a.so.*run ldconfig"),
     "a UID that is taken": ([(name, r"\brds(\s)(uid=.*)", rf"rds\1missing\n{start}other\1\2") for name, start in ((SPARE, "id\t-\t"), ("node02/accounts.txt", ""))], "will fail(?!.*useradd).*belongs to other"),
     "a limit": ([added(SPARE, "files rds 2000 -"), ("node02/units.txt", r"LimitNOFILE=\d+", "LimitNOFILE=1024")], "will fail.* rds runs.*needs 2000"),
 }  # fmt: skip

@@ -28,7 +28,7 @@ def diagnosis_after(folder, times, lines=None):
 
 
 def compared_days(diagnosis):
-    claims = (each for each in diagnosis.claims if any(tested.basis == "compared" for tested in each.claim.tested))
+    claims = (each for each in diagnosis.claims if any(tested.kind == "compared" for tested in each.claim.tested))
     return sorted(each.time.day - 2 for each in claims)
 
 
@@ -74,4 +74,4 @@ def test_failures_that_come_in_pairs_with_two_causes_are_compared_too(tmp_path):
         claims = [
             each for each in diagnosis_of(incident).claims if (each.rule, each.resource) == ("start-failed", "r_quiet")
         ]
-    assert any(tested.basis == "compared" for each in claims for tested in each.claim.tested)
+    assert any(tested.kind == "compared" for each in claims for tested in each.claim.tested)

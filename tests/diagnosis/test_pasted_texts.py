@@ -231,9 +231,7 @@ def test_a_heading_and_its_first_entry_may_share_a_line(tmp_path):
         "httpd_start_0 on red 'not running' (7): call=190, status=complete, exit-reason='none', queued=0ms, exec=0ms"
     )
     [found] = findings(tmp_path, f"Failed actions: {entry}")
-    assert (
-        found.title == "httpd could not start on red: it was not running right after its start; the cause is not known"
-    )
+    assert found.title == "httpd could not start on red: it was not running right after its start"
 
 
 def test_a_silent_answer_for_which_the_agent_has_one_reason_names_it(tmp_path):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.diagnosis.investigation.faults.permissions import permission_fault
+from ha_report.diagnosis.investigation.probes.access import probe_access
 from tests.diagnosis.investigation.two_nodes import CONFIGURATION, failed_start, paths, result
 from tests.scaling.line_counts import faster_than_linear, work_on
 
@@ -50,5 +50,5 @@ def test_the_lines_of_a_configuration_are_not_compared_each_with_all(said, files
 
     work(3)  # fills the caches of the process
     few, many = work(30), work(120)
-    assert any(code is permission_fault.__code__ and lines > 120 for code, lines in many.items())
+    assert any(code is probe_access.__code__ and lines > 120 for code, lines in many.items())
     assert faster_than_linear(few, many) == {}

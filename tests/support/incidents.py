@@ -11,6 +11,7 @@ from pathlib import Path
 from collectors.archives.unpack import unpack
 from ha_report.diagnosis.engine import findings_of
 from ha_report.errors import NothingToRead
+from ha_report.incident.evidence.gather import with_evidence
 from ha_report.reading import read_incident
 from tests.support.paths import ROOT
 
@@ -93,3 +94,8 @@ def without_one_line(case, whole):
             except NothingToRead:  # it was the only readable line
                 findings = []
             yield line, [finding for finding in errors(findings) if finding.confidence == "certain"]
+
+
+def clues(incident, finding, part):
+    """Return the text of one part of a finding's evidence: said, unusual, done or differs."""
+    return " ".join(clue.text for clue in with_evidence(incident, [finding])[0].observed.parts[part])

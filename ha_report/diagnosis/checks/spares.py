@@ -23,8 +23,8 @@ from ha_report.diagnosis.checks.verdicts import (
     check,
     failing_if,
 )
-from ha_report.diagnosis.investigation.faults import inquiry
-from ha_report.diagnosis.investigation.faults.can_start import start_faults, start_proof
+from ha_report.diagnosis.investigation.probes import inquiry
+from ha_report.diagnosis.investigation.probes.can_start import start_faults, start_proof
 from ha_report.incident.cluster_config.constraint_graph import is_linked
 from ha_report.incident.cluster_config.ip_addresses import address_resources, interfaces_in_segment, needs_route
 from ha_report.incident.cluster_config.lookups import agent_type

@@ -19,7 +19,7 @@ from ha_report.diagnosis.claims.subjects import (
     failures_of_each,
     involves_node_loss,
 )
-from ha_report.diagnosis.investigation.hypothesis import CauseKind
+from ha_report.diagnosis.investigation.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, parameters_of
 from ha_report.incident.event_lookups import events_of, quotes
@@ -150,7 +150,7 @@ def preceding_monitor_edges(incident: Incident, claims: Claims) -> Iterator[Edge
 
 
 def _precedes_with_same_cause(incident: Incident, monitor: Finding, later: Finding) -> bool:
-    is_inherited = any(tested.is_chosen and tested.basis == CauseKind.EARLIER.value for tested in later.claim.tested)
+    is_inherited = any(tested.is_chosen and tested.kind == CauseKind.EARLIER.value for tested in later.claim.tested)
     is_same = _cause_of(incident, monitor) is not None and _cause_of(incident, monitor) == _cause_of(incident, later)
     return (is_inherited or is_same) and 0 <= _seconds_between(monitor, later) <= CONSEQUENCE_FOLLOWS_S
 

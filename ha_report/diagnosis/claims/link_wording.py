@@ -6,13 +6,12 @@ from operator import itemgetter
 
 from ha_report.diagnosis.advice import for_this_cluster
 from ha_report.diagnosis.claims.graph import Edge, Relation, inherit_depth
-from ha_report.diagnosis.findings.from_explanation import also_relevant
+from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.diagnosis.investigation.related_changes import with_changes
-from ha_report.diagnosis.investigation.trigger_in_headline import shorten_title
 from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import events_of, quotes
@@ -133,7 +132,6 @@ def _add_once(
 
 def _finish_finding(incident: Incident, finding: Finding) -> Finding:
     """Assemble a finding's explanation, remove duplicate evidence, and adapt its commands to the cluster."""
-    finding = finding._replace(title=shorten_title(incident, finding.title))
     distinct: list[Part] = []
     for part in (Part(Aspect.CAUSE, finding.cause), *finding.parts):
         if part not in distinct and not (

@@ -8,7 +8,7 @@ from ha_report.diagnosis.claims.graph import Claims, Edge, Relation
 from ha_report.diagnosis.claims.subjects import failures_of_each
 from ha_report.diagnosis.findings.equal_failures import cause_key
 from ha_report.diagnosis.findings.from_failures import cleanup_commands
-from ha_report.diagnosis.investigation.hypothesis import CauseKind
+from ha_report.diagnosis.investigation.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
 from ha_report.incident.facts.all_facts import fact_with_id
 from ha_report.incident.incident import Incident
@@ -98,7 +98,7 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
         note = Phrase("The same was reported on {nodes}, so the steps apply there too.", nodes=listed(nodes))
     elif not facts:
         note = Phrase("It happened {count} times.", count=len(earlier) + 1)
-    elif any(tested.basis == CauseKind.COMPARED.value for finding in earlier for tested in finding.claim.tested):
+    elif any(tested.kind == CauseKind.COMPARED.value for finding in earlier for tested in finding.claim.tested):
         note = Phrase("The first and the latest were investigated; the others have the same result and messages.")
     else:
         note = Phrase("")

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Hashable, Iterable
 
-from ha_report.diagnosis.investigation.hypothesis import CauseKind
+from ha_report.diagnosis.investigation.cause import CauseKind
 from ha_report.incident.event_lookups import SYSTEM_PROGRAMS, between, time_or_end
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -33,13 +33,13 @@ def series_ends_by_failure(incident: Incident) -> dict[Failure, tuple[Failure, F
 def cause_key(finding: Finding) -> tuple[str | None, ...]:
     """Return a key that is equal for findings about failures with the same cause."""
     rule_clauses = (
-        tested.clause for tested in finding.claim.tested if tested.is_chosen and tested.basis == CauseKind.RULE.value
+        tested.clause for tested in finding.claim.tested if tested.is_chosen and tested.kind == CauseKind.RULE.value
     )
     quotation = next((part.words for part in finding.parts if part.words), "")
     return (
         finding.symptom,
         finding.claim.faulty,
-        without_varying_numbers(next(rule_clauses, "").partition(": ")[2]),
+        without_varying_numbers(next(rule_clauses, "")),
         without_varying_numbers(quotation),
     )
 

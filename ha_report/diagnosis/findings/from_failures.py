@@ -9,13 +9,15 @@ from ha_report.diagnosis.advice import cleanup, watch
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
 from ha_report.diagnosis.advice.resources import CLEAN_UP
 from ha_report.diagnosis.findings.equal_failures import cause_key, series_ends_by_failure
-from ha_report.diagnosis.findings.from_explanation import apply_explanation, hypothesis_of
-from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.from_cause import completed, rule_cause
+from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.title import fullest_title
+from ha_report.diagnosis.findings.trigger_wording import trigger_clause, trigger_parts, with_trigger_step
 from ha_report.diagnosis.impact.from_facts import with_explained_facts
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
-from ha_report.diagnosis.investigation.explain import explain
-from ha_report.diagnosis.investigation.hypothesis import CauseKind, Explanation
-from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
+from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision
+from ha_report.diagnosis.investigation.decide import decide, precedence_of
+from ha_report.diagnosis.investigation.trigger import trigger_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.model import FactKind
@@ -26,6 +28,7 @@ from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.remaining_effects import end_of_failures, is_cleaned_up, may_still_run
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.lines.message_form import is_mentioned
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failure_wording import NO_RESULT, failure_title, on_nodes_phrase
@@ -72,8 +75,8 @@ def findings_on(
 ) -> Iterator[Finding]:
     """Yield one finding for each distinct cause of the failures.
 
-    `conclude` builds the rule's conclusion for a group of failures. `consequences_of` returns the failures that the group
-    caused.
+    `conclude` builds the rule's conclusion for a group of failures; its title is only the clause that says why, or
+    how they ended. `consequences_of` returns the failures that the group caused.
     """
     reusable = _reusable_findings(incident, failures, conclude, consequences_of)
     for group, first in reusable:
@@ -160,34 +163,43 @@ def _investigate_failures(
     consequences_of: Callable[[list[Failure]], Iterable[Failure]],
 ) -> Iterator[Finding]:
     draft = _draft(incident, failures, conclude(failures), consequences_of(failures))
-    explanations = [
-        explain(incident, from_failures.trouble_of_failure(incident, failure), hypothesis_of(draft))
-        for failure in failures
+    decisions = [
+        decide(incident, from_failures.trouble_of_failure(incident, failure), rule_cause(draft)) for failure in failures
     ]
-    for group in _group_by_cause(explanations):
-        members = {explanation.trouble.failure for explanation in group}
+    for group in _group_by_cause(decisions):
+        members = {decision.trouble.failure for decision in group}
         group_failures = [failure for failure in failures if failure in members]
         group_draft = (
             draft
             if group_failures == failures
             else _draft(incident, group_failures, conclude(group_failures), consequences_of(group_failures))
         )
-        best = min(
-            group,
-            key=lambda explanation: (
-                explanation.cause.basis is not CauseKind.FAULT,
-                explanation.symptom_cause is None,
-                rank_of(explanation.cause.confidence),
-            ),
-        )
-        if len(failures) > 1:
+        best = min(group, key=lambda decision: (precedence_of(decision.cause), rank_of(decision.cause.confidence)))
+        if len(failures) > 1:  # the same choice, with steps for all nodes
             nodes = listed(failure.node or Phrase("the node") for failure in group_failures)
-            best = explain(incident, best.trouble, hypothesis_of(group_draft), nodes=nodes)
-        finding = apply_explanation(incident, group_draft, best, _frame(incident, group_failures, best), group)
-        other_faulty_nodes = (
-            node for hypothesis in (best.symptom_cause, best.fault) if hypothesis for node in hypothesis.also_on
+            best = decide(incident, best.trouble, rule_cause(group_draft), nodes=nodes)
+        yield _finding_of(incident, group_failures, group_draft, best, group)
+
+
+def _finding_of(
+    incident: Incident, failures: list[Failure], draft: Finding, decision: Decision, peers: list[Decision]
+) -> Finding:
+    """Word the decision on failures that have one cause."""
+    finding = completed(incident, draft, decision, _frame(incident, failures, decision.cause), peers)
+    if trigger := trigger_of(incident, decision):
+        finding = finding._replace(
+            parts=(*finding.parts, *trigger_parts(incident, trigger, decision.trouble)),
+            remedy=with_trigger_step(incident, finding.remedy, trigger, decision),
         )
-        yield _with_consequences(incident, group_failures, finding, tuple(other_faulty_nodes))
+    title = fullest_title(decision, partial(_title_for, failures), draft.title, trigger_clause(trigger, decision))
+    faults = filter(None, (decision.row, decision.cause, decision.fact))
+    also_on = [node for fault in faults for node in fault.also_on]
+    return _with_consequences(incident, failures, finding._replace(title=title), also_on)
+
+
+def _title_for(failures: list[Failure], why: str, trigger: str | None) -> str:
+    title = failure_title(failures, why, trigger)
+    return Phrase("The fence device {title}", title=title) if failures[0].is_fence_device else title
 
 
 def finding_from(incident: Incident, failures: list[Failure], conclusion: Finding) -> Finding:
@@ -195,54 +207,56 @@ def finding_from(incident: Incident, failures: list[Failure], conclusion: Findin
     return _with_consequences(incident, failures, _draft(incident, failures, conclusion), ())
 
 
-def _group_by_cause(explanations: Iterable[Explanation]) -> list[list[Explanation]]:
-    """Group the explanations by cause, since two nodes can fail for different reasons."""
-    groups: list[list[Explanation]] = []
-    for explanation in sorted(explanations, key=lambda explanation: explanation.symptom_cause is None):
+def _group_by_cause(decisions: Iterable[Decision]) -> list[list[Decision]]:
+    """Group the decisions by cause, since two nodes can fail for different reasons."""
+    groups: list[list[Decision]] = []
+    for decision in sorted(decisions, key=lambda decision: decision.row is None):
         if group := next(
-            (group for group in groups if all(_have_same_cause(explanation, other) for other in group)), None
+            (group for group in groups if all(_have_same_cause(decision, other) for other in group)), None
         ):
-            group.append(explanation)
+            group.append(decision)
         else:
-            groups.append([explanation])
+            groups.append([decision])
     return groups
 
 
-def _have_same_cause(first: Explanation, second: Explanation) -> bool:
+def _have_same_cause(first: Decision, second: Decision) -> bool:
     """Say whether two failures have the same cause.
 
     A failure with an unknown message matches any failure with the same return code. A systemd unit always fails with
-    the same code, so units are compared by their explanations.
+    the same code, so units are compared by their decisions.
     """
     is_unit = unit_name(first.trouble.agent) is not None and first.trouble.node != second.trouble.node
-    proved = [side.cause.basis is CauseKind.FAULT and side.cause.confidence == CERTAIN for side in (first, second)]
-    if all(proved) or (is_unit and all(side.cause.basis is CauseKind.FAULT for side in (first, second))):
+    proved = [side.cause.kind is CauseKind.PROBE and side.cause.confidence == CERTAIN for side in (first, second)]
+    if all(proved) or (is_unit and all(side.cause.kind is CauseKind.PROBE for side in (first, second))):
         return first.cause.key == second.cause.key
-    if is_unit and (any(proved) or _has_cause(first) != _has_cause(second)):
+    if is_unit and (any(proved) or first.cause.basis.names_cause != second.cause.basis.names_cause):
         return first.trouble.node in second.cause.also_on or second.trouble.node in first.cause.also_on
-    if first.symptom_cause and second.symptom_cause:
-        return first.symptom_cause.key == second.symptom_cause.key
-    have_no_reason = not (first.symptom_cause or second.symptom_cause or first.reason or second.reason)
+    if first.trouble.node != second.trouble.node and _quote_different_reasons(first, second):
+        return False
+    if first.row and second.row:
+        return first.row.key == second.row.key
+    have_no_reason = not (first.row or second.row or first.reason or second.reason)
     return have_no_reason or first.trouble.rc == second.trouble.rc
 
 
-def _has_cause(explanation: Explanation) -> bool:
-    cause = explanation.cause
-    return cause.basis is not CauseKind.RULE and not (cause.symptom and cause.symptom.restates)
+def _quote_different_reasons(first: Decision, second: Decision) -> bool:
+    """Say whether two agents each gave a reason of their own that no row or probe unites."""
+    if (first.row and second.row) or not (first.reason and second.reason):
+        return False
+    reasons = first.reason.words, second.reason.words
+    nodes = [str(side.trouble.node) for side in (first, second)]
+    return not (is_mentioned(reasons[0], reasons[1], *nodes) or is_mentioned(reasons[1], reasons[0], *nodes))
 
 
-def _frame(incident: Incident, failures: list[Failure], explanation: Explanation) -> FindingFrame:
-    def title_for(clause: str) -> str:
-        title = failure_title(failures, clause)
-        device_title = Phrase("The fence device {title}", title=title)
-        return device_title if failures[0].is_fence_device and len(device_title) <= LONGEST_HEADLINE else title
-
-    is_fault = explanation.fault is not None and (
-        explanation.symptom_cause is None or explanation.fault is explanation.cause
-    )
-    before = still_running_warning(incident, failures) if is_fault and failures[0].operation == "stop" else ()
-    data_steps = steps_for_data(incident, failures[0]) if is_fault else ()
-    return FindingFrame(title_for, before, (*data_steps, *cleanup_steps(incident, failures)))
+def _frame(incident: Incident, failures: list[Failure], cause: Cause) -> FindingFrame:
+    before: tuple[str, ...] = ()
+    after = cleanup_steps(incident, failures)
+    if cause.symptom is None and not cause.rests_on_rule:  # rows and rules have these steps of their own
+        after = *steps_for_data(incident, failures[0]), *after
+        if failures[0].operation == "stop":
+            before = still_running_warning(incident, failures)
+    return FindingFrame(before=before, after=after)
 
 
 def still_running_warning(incident: Incident, failures: list[Failure]) -> tuple[str, ...]:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Iterator
 
 from ha_report.diagnosis.advice import clear_bans, node_command
-from ha_report.diagnosis.investigation.faults.can_start import start_faults
+from ha_report.diagnosis.investigation.probes.can_start import start_faults
 from ha_report.diagnosis.reason_chain.obstacles import obstacles, why_no_failover
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import CLONES, failure_timeout_of, parents_of, properties_of

@@ -6,8 +6,8 @@ Sources: heartbeat/IPaddr2, heartbeat/findif.sh and tools/findif.c of resource-a
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.faults.can_start import start_faults
-from ha_report.diagnosis.investigation.faults.inquiry import Fault
+from ha_report.diagnosis.investigation.probes.can_start import start_faults
+from ha_report.diagnosis.investigation.probes.inquiry import Fault
 from ha_report.files.safe_regex import anchor_leading_runs, lazy_compile
 from ha_report.incident.changes.earlier_settings import parameters_at
 from ha_report.incident.cluster_config.ip_addresses import is_address

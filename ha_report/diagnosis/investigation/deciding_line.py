@@ -3,14 +3,9 @@
 The earliest is preferred, since later errors are usually consequences. A lead proves nothing, so reports only quote it.
 """
 
+from ha_report.diagnosis.investigation.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.investigation.error_classes import error_class_symptom
-from ha_report.diagnosis.investigation.program_messages import (
-    MessageOrigin,
-    ProgramMessage,
-    messages_in,
-    messages_of,
-    system_messages,
-)
+from ha_report.diagnosis.investigation.program_messages import messages_in, messages_of, system_messages
 from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end, was_ended_from_outside
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
@@ -21,6 +16,7 @@ from ha_report.incident.lines.message_form import (
     reports_success,
     without_varying_numbers,
 )
+from ha_report.incident.lines.named_things import Message
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.operations.failed_and_healthy_periods import baseline_period, good_periods
 from ha_report.incident.time_tolerances import EDGE_OF_TROUBLE, LASTING_TROUBLE, TIMEOUT_REACTION
@@ -40,9 +36,9 @@ _PROGRESS = lazy_compile(
     r"(?i)\b(?:recover|redo|replay|loading|in progress|syncing|rebuilding|upgrading|migrating|checking)|\d ?%"
 )
 _NON_FATAL = lazy_compile(
-    r"(?i)\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal|deprecated)\b"
+    r"(?i)\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal|deprecated)\b|\(yet\?\)"
 )
-_CLEANUP_MESSAGE = lazy_compile(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock)")
+_CLEANUP_MESSAGE = lazy_compile(r"(?i)\b(?:remov|unlink|delet).{0,200}(?:pid|sock|no such file)")
 # A program's summary of its failure, which follows the line with the reason.
 _SUMMARY = lazy_compile(
     r"(?i)\b(?:see|check) (?:the )?(?:\w+ )?log(?:s| ?file)?(?: for \w+(?: \w+)?)?$|due to (?:an? )?(?:\w+ )?errors?\W*$|^[\w ]+: fail(?:ure|ed)$"
@@ -91,6 +87,7 @@ def _unrelated_lines(incident: Incident, trouble: Trouble, lines: list[ProgramMe
     return {
         *early,
         *(line for line in service_lines if _is_from_similar_name(trouble, line) or _NON_FATAL.search(line.words)),
+        *(line for line in service_lines if _CLEANUP_MESSAGE.search(line.words)),
     }
 
 
@@ -151,7 +148,7 @@ def _names_reason(line: ProgramMessage) -> bool:
     """Say whether a line is an error of the service whose words, and not only its level, give a reason."""
     if line.origin is not MessageOrigin.SERVICE or _CLEANUP_MESSAGE.search(line.words):
         return False
-    has_reason = clarity(line.words) >= Clarity.REASON or " at line " in line.words
+    has_reason = clarity(line.words) >= Clarity.REASON or " at line " in line.words or bool(Message(line.words).lines)
     return error_class_symptom(line.words) is not None or (has_reason and line.level >= LogLevel.ERROR)
 
 
@@ -252,9 +249,8 @@ def is_stuck(incident: Incident, trouble: Trouble) -> bool:
     """Say whether more time would not have helped a start: the service gave up, or wrote lines and then made no progress."""
     if has_given_up(incident, trouble):
         return True
-    has_logged = any(
-        line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in messages_of(incident, trouble)
-    )
+    logged = messages_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
+    has_logged = any(line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in logged)
     return trouble.operation == "start" and has_logged and last_progress(incident, trouble) is None
 
 
@@ -265,7 +261,7 @@ def last_progress(incident: Incident, trouble: Trouble) -> ProgramMessage | None
     middle_us = (period.begin_us + period.end_us) // 2
     lines = [
         line
-        for line in messages_of(incident, trouble)
+        for line in messages_in(incident, trouble, trouble.node, period)  # the passage lacks the repeats
         if line.origin is MessageOrigin.SERVICE and line.speaker != "systemd"
     ]
     early = {without_varying_numbers(line.words) for line in lines if line.time_us < middle_us}

@@ -3,25 +3,21 @@
 import posixpath
 from bisect import bisect_left, bisect_right
 
-from ha_report.diagnosis.investigation.hypothesis import CauseKind, Hypothesis
+from ha_report.diagnosis.investigation.cause import Cause, CauseKind
 from ha_report.diagnosis.investigation.service_endings import service_end
-from ha_report.incident.changes.model import FILE, Change
-from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
-from ha_report.incident.nodes.node_paths import owner_and_mode_of, status_of
 from ha_report.incident.operations.cron_and_timer_jobs import is_recurring_monitor, jobs_before
-from ha_report.incident.operations.failed_and_healthy_periods import last_good_run, last_good_start
 from ha_report.incident.operations.folded_failures import failures_at, failures_of_resource
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Part
+from ha_report.incident.results.finding import Aspect, Basis, Part
 from ha_report.incident.time_tolerances import MIN_SERVICE_UPTIME, STOP_FOLLOWS_MONITOR
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import shortened
-from ha_report.knowledge.confidence import LIKELY, POSSIBLE
-from ha_report.times import SECOND, microseconds
+from ha_report.knowledge.confidence import LIKELY
+from ha_report.times import microseconds
 from ha_report.translation import Phrase
 
 _MAX_COMPARED_FAILURES = 5
@@ -46,10 +42,10 @@ def _failure_times_us(failure: Failure) -> list[int]:
 
 
 @per_incident
-def preceding_job_hypothesis(incident: Incident, trouble: Trouble) -> Hypothesis | None:
-    """Return the job that ran right before a monitor failed: a likely cause if it did so each time, else a coincidence."""
+def preceding_job_cause(incident: Incident, trouble: Trouble) -> Cause | None:
+    """Return the job that ran right before each of several failures of a monitor."""
     failure = trouble.failure
-    if failure is None or not is_recurring_monitor(failure):
+    if failure is None or not is_recurring_monitor(failure) or len(failure.operations) == 1:
         return None
     jobs_per_failure = [{job.name: job.line for job in jobs} for jobs in jobs_before(incident, failure)]
     common = _suspected_jobs(incident, failure)
@@ -58,10 +54,7 @@ def preceding_job_hypothesis(incident: Incident, trouble: Trouble) -> Hypothesis
     proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in jobs_per_failure}.values())
     words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
     if len(proof) == 1 or len(common) > 1:
-        if len(jobs_per_failure) > len(proof) or not last_good_run(incident, failure.resource, None, None):
-            return None
-        sentence = Phrase("The scheduled job {job} ran on {node} just before. That may be a coincidence.", **words)
-        return Hypothesis(CauseKind.COINCIDENCE, POSSIBLE, "", parts=(Part(Aspect.OPEN, sentence, proof),))
+        return None
     sentence = Phrase(
         "The scheduled job {job} ran on {node} seconds before each of {count} failures. Only the timing suggests a connection.",
         **words,
@@ -73,9 +66,7 @@ def preceding_job_hypothesis(incident: Incident, trouble: Trouble) -> Hypothesis
     program = posixpath.basename(common[0].partition(" ")[0]) if common[0].startswith("/") else words["job"]
     clause = Phrase("each failure came just after the scheduled job {job} ran", job=program)
     parts, sources = (Part(Aspect.CAUSE, sentence, proof),), tuple(Source(line.file, line.line) for line in proof)
-    return Hypothesis(
-        CauseKind.COINCIDENCE, LIKELY, clause, parts=parts, sources=sources, fix=(step,), key=(common[0],)
-    )
+    return Cause(CauseKind.JOB, Basis.NONE, LIKELY, clause, parts=parts, sources=sources, fix=(step,), key=(common[0],))
 
 
 def _suspected_jobs(incident: Incident, failure: Failure) -> list[str]:
@@ -121,21 +112,3 @@ def _starts_and_failures(incident: Incident, resource: str) -> tuple[list[int], 
     starts = (run.begin_us for run in runs if run.end_us is None or run.end_us - run.begin_us > MIN_SERVICE_UPTIME)
     failed = (failure for failure in failures_of_resource(incident, resource) if not failure.is_probe)
     return sorted(starts), sorted(time_us for failure in failed for time_us in _failure_times_us(failure))
-
-
-def has_worked_with(incident: Incident, resource: str, change: Change) -> bool:
-    """Say whether a resource has started successfully on another node with an identical copy of a changed file."""
-    changed = status_of(incident, change.node or "", change.subject) if change.kind == FILE else None
-    if changed is None or changed.checksum is None:
-        return False
-    for node in cluster_nodes(incident):
-        copy = status_of(incident, node, change.subject) if node != change.node else None
-        if (
-            copy
-            and copy.changed_us
-            and (copy.checksum, owner_and_mode_of(copy)) == (changed.checksum, owner_and_mode_of(changed))
-        ):
-            started_us = last_good_start(incident, resource, node, None)
-            if started_us and copy.changed_us + SECOND < started_us:
-                return True
-    return False

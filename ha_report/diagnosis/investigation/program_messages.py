@@ -1,13 +1,12 @@
 """Collects the messages logged during a trouble from all sources, and classifies how closely each program is involved."""
 
+import posixpath
 import re
 from collections.abc import Iterable, Iterator
-from enum import IntEnum
 from itertools import compress, groupby
 from operator import attrgetter, itemgetter
-from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.error_classes import error_class_symptom
+from ha_report.diagnosis.investigation.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.investigation.pasted_lines import (
     PastedLine,
     lines_before,
@@ -19,13 +18,13 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.cluster_config.service_names import matches_program_name, service_names
 from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.evidence.said import said_in, undated_log_ends
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import (
     LogLevel,
     are_informative,
     bare_message,
-    clarity_at_level,
     clause_of,
     is_complaint,
     is_generic_error,
@@ -38,8 +37,10 @@ from ha_report.incident.lines.system_log import hosts_near, lines_between
 from ha_report.incident.lines.timestamps import stamp_of, stamps_of
 from ha_report.incident.lines.whole_messages import is_stack_frame, whole_messages
 from ha_report.incident.model.core import Event, Evidence, Source, base_name
+from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.incident.operations.folded_failures import agent_message, failures, is_result_logged, result_lines
+from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.time_tolerances import PROGRAM_CLOCKS_S
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
 from ha_report.incident.wording.phrases import join_escaped_lines
@@ -58,50 +59,7 @@ _LINES_OF_INFO = 2
 _KINDS_WITH_LOG_TIME = (TroubleKind.DAEMON, TroubleKind.LOST_NODE)  # their time, if any, comes from a log
 # Event kinds whose meaning the rules do not know.
 _UNINTERPRETED_KINDS = ("unexplained", "daemon-warning", "agent-error", "agent-warning", "agent-output")
-
-
-class MessageOrigin(IntEnum):
-    """Who wrote a line, the closest to the trouble first."""
-
-    SERVICE = 0  # or the daemon, or another program that names it
-    AGENT = 1
-    KERNEL = 2
-    PASTE = 3  # somebody chose the line, which can be of any program or none
-    BYSTANDER = 4  # any other program: it may be the service under an unknown name
-
-
-class ProgramMessage(NamedTuple):
-    """A program's message, in one line or in several that belong together."""
-
-    source: Source | None  # None if the cluster recorded it, but no log line contains it
-    words: str
-    level: LogLevel
-    origin: MessageOrigin
-    speaker: str = ""  # the program, or the path of its log
-    time_us: int = 0
-    text: str = ""  # the whole line
-    hint: str = ""  # what the program added in a line of its own
-    is_exit_message: bool = False  # the service wrote it right before it exited with an error
-
-    @property
-    def clarity(self) -> Clarity:
-        """How informative the message is about a failure."""
-        if self.origin is MessageOrigin.PASTE:
-            if clarity(self.text) >= Clarity.REASON:
-                return Clarity.REASON
-            return Clarity.TROUBLE if clarity(self.text) >= Clarity.EVENT else Clarity.NOTHING
-        if self.is_exit_message:
-            return Clarity.REASON
-        if (
-            self.origin is MessageOrigin.SERVICE
-            and self.level > LogLevel.LOW
-            and not is_generic_error(self.words)
-            and error_class_symptom(self.words)
-        ):
-            return Clarity.REASON
-        if self.origin is not MessageOrigin.AGENT and self.level is LogLevel.NONE and not is_complaint(self.words):
-            return Clarity.NOTHING
-        return clarity_at_level(self.words, self.level)
+_LEVELS = {"crit": LogLevel.FATAL, "error": LogLevel.ERROR}
 
 
 @per_incident
@@ -110,19 +68,76 @@ def messages_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, .
     agent_messages = (
         [*_reasons_before_vague_error(incident, trouble), *_agent_messages(trouble.reports)] if trouble.agent else []
     )
-    logged = messages_in(incident, trouble, trouble.node, trouble.period) if trouble.period else []
-    logged = _without_recovery_lines(trouble, logged)
+    logged = _without_recovery_lines(trouble, _logged_messages(incident, trouble))
     by_source: dict[Source | None, ProgramMessage] = {}
     for line in (
         *agent_messages,
         *_lines_above(incident, trouble),
         *logged,
-        *_collected_errors(incident, trouble),
+        *_collected_errors(incident, trouble, logged),
         *_pasted_messages(incident, trouble),
     ):
         by_source.setdefault(line.source, line)
     reported = trouble.sources if trouble.agent is None else ()
     return tuple(line for line in by_source.values() if line.source not in reported)
+
+
+def _logged_messages(incident: Incident, trouble: Trouble) -> list[ProgramMessage]:
+    """Return the passage that the service said, and then what systemd, the kernel and other programs logged."""
+    if trouble.period is None:
+        return []
+    others = system_messages(incident, trouble.node, trouble.period, trouble.speakers)
+    if trouble.failure is None:
+        return others
+    ignored = {"systemd", *_optional_commands(incident, trouble)}
+    said = [message for message in said_in(incident, trouble) if message.program not in ignored]
+    output = _start_output(incident, trouble, trouble.node, trouble.period)
+    own = [message for message in said if not message.resource] or undated_log_ends(incident, trouble)
+    passage = _merge_multiline(line for message in own for line in _lines_of(message, trouble.period))
+    if not passage:  # a log that was given as a file of its own, or whose clock is a second behind
+        passage = [
+            line
+            for line in _own_log_messages(incident, trouble, trouble.node, trouble.period)
+            if line.time_us < trouble.period.begin_us or (line.source and line.source.file not in incident.gathered)
+        ]
+    others = [line for line in others if line.origin is not MessageOrigin.SERVICE or line.speaker == "systemd"]
+    return [*passage, *output, *others]
+
+
+def _optional_commands(incident: Incident, trouble: Trouble) -> set[str]:
+    """Return the programs whose failure a unit ignores, by the prefix "-" of systemd.service(5)."""
+    unit = unit_name(trouble.agent)
+    if unit is None or trouble.node is None:
+        return set()
+    settings = unit_on(incident, trouble.node, unit).all("ExecStartPre", "ExecStart", "ExecStartPost")
+    optional, needed = set[str](), set[str]()
+    for setting in settings:
+        programs = optional if setting.value.startswith("-") and setting.name != "ExecStart" else needed
+        programs.add(posixpath.basename(setting.value.partition(" ")[0]))
+    return optional - needed
+
+
+def _lines_of(message: LogMessage, period: TimeRange) -> Iterator[tuple[ProgramMessage, str]]:
+    speaker = message.origin if message.origin and message.origin.startswith("/") else message.program or ""
+    time_us = (message.time_us or period.end_us) // SECOND * SECOND
+    for line, text in zip(message.lines, message.text.split("\n", len(message.lines) - 1), strict=False):
+        said = _program_message(line, text.strip(), MessageOrigin.SERVICE, speaker, time_us)
+        if said.level is LogLevel.NONE and message.level:
+            said = said._replace(level=_LEVELS.get(message.level, LogLevel.LOW))
+        yield said, text.strip()
+
+
+def _start_output(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
+    """Return what the start before a monitor printed: an init script reports success although its program has failed."""
+    if trouble.operation != "monitor":
+        return []
+    output = (event for event in between(events_of(incident, "agent-output"), *period) if event.writer == node)
+    own = (
+        event for event in output if event.operation == "start" and base_name(event.resource or "") == trouble.resource
+    )
+    return [
+        line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type or "") for line in _agent_messages(own)
+    ]
 
 
 def locate_message(incident: Incident, trouble: Trouble, message: str) -> ProgramMessage:
@@ -138,8 +153,8 @@ def locate_message(incident: Incident, trouble: Trouble, message: str) -> Progra
             origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE
             return ProgramMessage(Source(event.file, event.line), words, LogLevel.NONE, origin, event.program or "")
     for line in messages_of(incident, trouble):
-        if is_mentioned(words, line.text) or line.words in (words, message):
-            return line._replace(words=words)
+        if is_mentioned(words, line.text, line.words):
+            return line if line.origin is MessageOrigin.SERVICE and trouble.failure else line._replace(words=words)
     results = result_lines(incident, trouble.failure) if trouble.failure else ()
     source = next((Source(line.file, line.line) for line in results if is_mentioned(words, line.text)), None)
     if trouble.kind is TroubleKind.MESSAGE:
@@ -149,20 +164,20 @@ def locate_message(incident: Incident, trouble: Trouble, message: str) -> Progra
 
 def messages_in(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
     """Return the lines of the service's own log and of the system log, without those of the cluster and its agents."""
+    return [
+        *_own_log_messages(incident, trouble, node, period),
+        *_start_output(incident, trouble, node, period),
+        *system_messages(incident, node, period, trouble.speakers),
+    ]
+
+
+def _own_log_messages(
+    incident: Incident, trouble: Trouble, node: str | None, period: TimeRange
+) -> list[ProgramMessage]:
     logged = service_log_between(incident, trouble, node, period.begin_us - SECOND, period.end_us)
-    messages = _merge_multiline(
+    return _merge_multiline(
         (_program_message(line, line.text, MessageOrigin.SERVICE, path, at), line.text) for at, path, line in logged
     )
-    if trouble.operation == "monitor":  # an init script reports success, although its program has ended with an error
-        output = between(events_of(incident, "agent-output"), *period)
-        resource_output = (
-            event for event in output if event.writer == node and base_name(event.resource or "") == trouble.resource
-        )
-        start_output = _agent_messages(event for event in resource_output if event.operation == "start")
-        messages += [
-            line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type or "") for line in start_output
-        ]
-    return [*messages, *system_messages(incident, node, period, trouble.speakers)]
 
 
 @per_incident  # the failures of a resource share its good periods
@@ -301,12 +316,18 @@ def _lines_above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessag
             )
 
 
-def _collected_errors(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
+def _collected_errors(incident: Incident, trouble: Trouble, logged: list[ProgramMessage]) -> Iterator[ProgramMessage]:
     """Yield the errors from the configuration test and the unit status that were collected later."""
-    messages = []
+    has_passage = any(line.origin is MessageOrigin.SERVICE and line.speaker != "systemd" for line in logged)
+    messages, optional = [], _optional_commands(incident, trouble)
     for line in errors_in_service_log(incident, trouble, with_logs=trouble.time_us is None):
         fields = incident.fields_of(line.text)
-        text = fields.message if fields.program and fields.node else line.text
+        is_from_journal = fields.program and fields.node
+        if is_from_journal and (
+            (has_passage and fields.program != "systemd") or fields.program in optional or "(yet?)" in line.text
+        ):
+            continue  # the passage has it, unless it is routine or of another attempt
+        text = fields.message if is_from_journal else line.text
         messages.append((_program_message(line, text, MessageOrigin.SERVICE, time_us=trouble.time_us or 0), text))
     error_sources = {line.source for line, text in messages if clarity(text) >= Clarity.TROUBLE}
     yield from (line for line in _merge_multiline(messages) if line.source in error_sources)

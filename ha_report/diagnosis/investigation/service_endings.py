@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from enum import Enum
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, messages_of
+from ha_report.diagnosis.investigation.cause import MessageOrigin, ProgramMessage
+from ha_report.diagnosis.investigation.program_messages import messages_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import lines_between

@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from ha_report.diagnosis.investigation.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.investigation.deciding_line import deciding_line, irrelevant_messages, only_finds_service_down
 from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, unresolved_lines
-from ha_report.diagnosis.investigation.program_messages import MessageOrigin, ProgramMessage, messages_of
+from ha_report.diagnosis.investigation.program_messages import messages_of
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
 from ha_report.diagnosis.investigation.symptom_match import (
     FoundSymptom,
@@ -23,6 +24,7 @@ from ha_report.incident.nodes.fence_devices import fence_agent_text
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.operations.model import Failure
+from ha_report.incident.reader.message import text_and_level
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble, TroubleKind
 from ha_report.knowledge.confidence import CERTAIN
@@ -164,7 +166,7 @@ def _symptom_in_lines(incident: Incident, trouble: Trouble, lines: Iterable[Prog
     texts = []
     for line in lines:
         has_header = line.text != line.words
-        texts += [incident.fields_of(line.text).message, line.text] if has_header else [line.text]
+        texts += [text_and_level(incident.fields_of(line.text).message)[0], line.text] if has_header else [line.text]
     agents = dict.fromkeys((trouble.agent, trouble.agent_type))
     symptom_match = _first_with_cause(filter(None, (_match_messages(trouble, agent, texts) for agent in agents)))
     return symptom_match and symptom_match._replace(is_from_service=True)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from ha_report.diagnosis.investigation.faults.spares.unmet_needs import start_obstacles
+from ha_report.diagnosis.investigation.probed_causes import start_obstacles
 from ha_report.diagnosis.reason_chain.origins import with_origins
 from ha_report.diagnosis.why.remedies import remedies
 from ha_report.incident.cluster_config.lookups import primitives_in

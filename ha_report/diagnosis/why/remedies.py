@@ -25,7 +25,7 @@ from ha_report.diagnosis.advice import (
     start_cluster,
     watch_attributes,
 )
-from ha_report.diagnosis.investigation.faults.spares.unmet_needs import start_obstacles
+from ha_report.diagnosis.investigation.probed_causes import start_obstacles
 from ha_report.incident.cluster_config.constraint_graph import DRBD_CONSTRAINT_PREFIX, MOVE_CONSTRAINT_PREFIXES
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.incident import Incident

@@ -17,7 +17,7 @@ _MAX_CLAUSE_LENGTH, _MAX_BARE_LENGTH = 300, 200  # characters of a quotation, an
 _MAX_SEARCHED_LENGTH = 2048  # characters of a message
 # What programs put before a message: a date and a time in any order, then process, level and module.
 _TIMESTAMP = lazy_compile(r"^(?:[\d\[\]:/ ._-]|\b[A-Z][a-z]{2}\b|(?<=\d:)[A-Z] |(?<=\d)T){0,40}?(?<![\d:])\d{1,2}:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?(?: \d{4}(?=\])| [A-Z]{3,4}(?= \[))?\]?:?\s+")  # fmt: skip
-_TAGS = lazy_compile(r"^(?:\[[^\]]{0,40}\]:?\s+|LOG\d\[\w+\]: |\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
+_TAGS = lazy_compile(r"^(?:\[(?!/[^\]]{0,40}:\d)[^\]]{0,40}\]:?\s+|[IWEF]\d{4} [\d:.]{15} +\d+ \S{1,60}\] |\d{8}T[\d.]{6,16} |[\dA-F]{16}:(?=error:)|LOG\d\[\w+\]: |\d+#\d+: |\(\d+\) : |\d+ (?=\[)|[#*] |[a-z]+\d\| |1\d{9}: |\(\w+\.c[.:]\d+\) |(?:LOG|ERROR|FATAL|PANIC|CRIT|CRITICAL|SEVERE|WARNING|WARN|INFO):?\s+)+")  # fmt: skip
 # Agents log several lines of a program as one; a date or a level shows where the next began.
 _NEXT_LINE = lazy_compile(r"\s(?=\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d:\d\d\S* (?:\S+ )?\[)|; (?=\[[A-Z]{4,8}\])")
 _SYSLOG_HEADER = lazy_compile(r"^(?:.{0,40}?\d\d:\d\d:\d\d\S* )?(?:[\w.-]{1,80} )?[\w./-]{1,80}\[\d+\]: ")
@@ -70,6 +70,7 @@ _AGENT_OUTPUT = lazy_compile(r"^\S* ?(?:error output|stderr:?) \[ (.*) \]\s*$")
 _ESCAPES_AND_CARETS = lazy_compile(r" *(?:#01[12])+ *|(?<!\S)[~^]*\^[~^]*(?!\S)")
 _WORD = lazy_compile(r"[^\W\d_]{3,}")
 _DEBUG_SEPARATOR = " | "  # what follows is left out of syslog, too (CRM_XS in Pacemaker's logging.h)
+_SENTENCE_END = lazy_compile(r"[.;]\s")
 
 
 class LogLevel(IntEnum):
@@ -107,9 +108,12 @@ def clause_of(text: str) -> str:
 
 
 def elide_middle(message: str, max_length: int) -> str:
-    """Return a long message with its beginning, which says what failed, and its end, which says why."""
+    """Return a long message up to the sentence with its reason, or else its beginning and its end, which says why."""
     if len(message) <= max_length:
         return message
+    for end in _SENTENCE_END.finditer(message, 0, max_length):
+        if clarity(message[: end.start()]) >= Clarity.REASON:
+            return f"{message[: end.start()]} …"
     half = max_length // 2 - 2
     return f"{message[:half].rsplit(' ', 1)[0]} … {message[-half:].split(' ', 1)[-1]}"
 

@@ -1,14 +1,16 @@
 """Looks up the test results in needs.txt: each account's access to a path on a node, and the targets of symlinks."""
 
+import re
 from typing import NamedTuple
 
 from ha_report.files.needed_paths import PATH_KINDS, with_parents
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
-from ha_report.incident.model.node_system import Need
+from ha_report.incident.model.node_system import Need, PathStatus
 from ha_report.incident.nodes.node_paths import cluster_links, cluster_mounts, is_below
 from ha_report.incident.nodes.node_system import system_of
 from ha_report.incident.nodes.service_needs import needs_of
+from ha_report.times import SECOND
 
 # The letters in the result of `NeedTests.access`.
 EXISTS, DIRECTORY, SOCKET, NOT_EMPTY, REMOTE = "e", "d", "S", "s", "n"
@@ -62,6 +64,27 @@ class NeedTests:
         row = self.row("status", path)
         return (
             Ownership(row.word(1), row.word(2), row.word(3), row.number(4), row.number(5), row.source) if row else None
+        )
+
+    def status(self, path: str) -> PathStatus | None:
+        """Return what the tests show of a path; None if it was not tested, or the cluster provides it."""
+        letters, source = self.access(path), self.source(path)
+        if source is None or REMOTE in letters or self.is_provided(path):
+            return None
+        if letters == "-":
+            return PathStatus(path, exists=False, source=source)
+        status = PathStatus(path, exists=True, source=source, kind="directory" if DIRECTORY in letters else "file")
+        if "r" in letters and NOT_EMPTY not in letters and SOCKET not in letters:
+            status = status._replace(size=0)
+        row = self.ownership(path)
+        if row is None or not re.fullmatch("[0-7]{1,4}", row.mode):
+            return status
+        return status._replace(
+            source=row.source,
+            owner=row.owner,
+            group=row.group,
+            mode=int(row.mode, 8),
+            modified_us=row.modified_s * SECOND,
         )
 
     def real_path(self, path: str) -> str:

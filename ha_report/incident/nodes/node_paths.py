@@ -2,6 +2,7 @@
 
 from pathlib import PurePosixPath
 
+from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import agent_type, configurations, configured_resources, resource_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
@@ -11,6 +12,9 @@ from ha_report.incident.nodes.node_system import system_of
 _VOLATILE_SUFFIXES = (".pid", ".sock", ".socket", ".lock", ".state")
 _VOLATILE_FOLDERS = ("/run", "/var/run", "/var/lock", "/tmp", "/dev", "/proc", "/sys")  # noqa: S108 - not opened
 _DATA_FOLDERS = ("/var", "/srv")
+_SYSTEM_DIRECTORY = lazy_compile(
+    r"(?:/(?:etc|usr|var|run|tmp|opt|srv|mnt|home|lib|lib64|s?bin|local|share|log|lock|spool|cache|ssl|private))+"
+)
 
 
 def status_of(incident: Incident, node: str, path: str) -> PathStatus | None:
@@ -108,3 +112,8 @@ def owner_and_mode_of(status: PathStatus) -> str | None:
     if status.owner is None or status.mode is None:
         return None
     return f"{status.owner}:{status.group or '?'} {status.mode:03o}"
+
+
+def is_system_directory(path: str) -> bool:
+    """Say whether the whole system shares a directory."""
+    return path == "/" or _SYSTEM_DIRECTORY.fullmatch(path) is not None

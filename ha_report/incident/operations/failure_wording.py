@@ -111,14 +111,17 @@ def return_code_text(failure: Failure) -> str:
     return f"{failure.rc} ({text})" if text else str(failure.rc)
 
 
-def failure_title(failures: list[Failure], why: str) -> Phrase:
+def failure_title(failures: list[Failure], why: str, trigger: str | None = None) -> Phrase:
     """Return a title such as "r_ip could not start on node02: no nic"."""
     first = failures[0]
+    where = failure_nodes_phrase([failure for failure in failures if failure.operation == first.operation])
+    if trigger:
+        where = Phrase("{where} after {occasion}", where=where, occasion=trigger)
     return Phrase(
         "{resource} {attempted}{where}: {why}",
         resource=first.resource,
         **failure_predicate_values(first),
-        where=failure_nodes_phrase([failure for failure in failures if failure.operation == first.operation]),
+        where=where,
         why=why,
     )
 

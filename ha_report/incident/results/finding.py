@@ -49,9 +49,9 @@ class Basis(Enum):
 
 
 class Tested(NamedTuple):
-    """A hypothesis that was tested on the way to a claim."""
+    """A cause that was considered on the way to a claim."""
 
-    basis: str
+    kind: str
     status: str  # its confidence
     clause: str
     is_chosen: bool

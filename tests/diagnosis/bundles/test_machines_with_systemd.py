@@ -65,7 +65,7 @@ def test_a_node_that_booted_before_its_peer_missed_it_was_fenced_and_not_cut_off
     assert [each["rule"] for each in errors] == ["fenced-alive", "stop-failed"]
     assert "/usr/bin/spoolctl is missing" in errors[0]["cause"]
     assert "fenced by node02 at 04:50:22" in errors[1]["cause"]
-    assert "acme-tools" in errors[1]["cause"]
+    assert "acme-tools" in str(errors[1]["observed"]["done"])
 
 
 def test_the_change_just_before_the_links_went_down_is_named():

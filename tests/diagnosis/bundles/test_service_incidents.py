@@ -8,24 +8,23 @@ import pytest
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.reading import read_incident
+from tests.support.incidents import clues, incident_of
 from tests.support.paths import ROOT
 
 # The end of the first finding's title, and words of its first step.
 CAUSES = {
     "binlog-owner": ("files in /var/lib/beanstalkd belong to root instead of beanstalkd", "the owner of these files"),
-    "full-spool-hung-stop": ("as the file system of /var/spool/shop/journal was full", "/var/spool/shop"),
+    "full-spool-hung-stop": ("/var/spool/shop/journal: No space left on device", "/var/spool/shop"),
     "logrotate-signal": ("each failure came just after the scheduled job logrotate ran", "/etc/logrotate.d/shop"),
     "maintenance-forgotten": ("the cluster is in maintenance and monitors nothing", "turn off maintenance mode"),
     "memcached-listen-drift": ("as cache listens on 127.0.0.1 only", "Make cache listen on 192.168.200.50"),
-    "nats-new-option": ('has "logfile_max_num", which it does not know', "line 3 of /etc/nats-server.conf"),
+    "nats-new-option": ('unknown field "logfile_max_num"', "line 3 of /etc/nats-server.conf"),
     "nginx-module-removed": ("the package libnginx-mod-stream was removed", "Install libnginx-mod-stream"),
     "order-missing": ("as no order constraint makes it wait", "Make billing start after db"),
-    "pg-old-setting-new-edit": ("a request for memory was refused", "huge pages"),
+    "pg-old-setting-new-edit": ("shared memory: Cannot allocate memory", "huge pages"),
     "postfix-vip-renumbered": ("ip of vip was changed to 192.168.200.55", "line 4 of /etc/postfix/main.cf"),
     "rsync-port-taken": ("its port 873 is already in use by rsync", "If it has a unit, disable that too"),
-    "slapd-schema": ("could not start", "corp.schema"),
     "squid-swap-dirs": ("/var/spool/squid/00 is missing", "the program itself advises: \"Run 'squid -z'"),
-    "tomcat-keystore-password": ("IOException: keystore password was incorrect", "What changed"),
 }
 
 
@@ -90,3 +89,18 @@ def test_a_new_ctime_of_a_directory_of_the_system_is_no_change():
         changed = {change.subject for change in changes_of(incident)}
     assert "/etc/nats-server.conf" in changed
     assert "/etc" not in changed
+
+
+@pytest.mark.parametrize(
+    ("name", "title", "done"),
+    [
+        ("slapd-schema", "could not start", "corp.schema"),
+        ("tomcat-keystore-password", "keystore password was incorrect", "oncall"),
+    ],
+)
+def test_a_change_that_no_message_names_is_evidence_and_no_cause(name, title, done):
+    with incident_of(ROOT / f"tests/data/services/{name}.tar.xz") as incident:
+        first = findings_of(incident)[0]
+        assert title in first.title
+        assert not first.basis.names_cause
+        assert done in clues(incident, first, "done")

@@ -135,7 +135,7 @@ def test_root_that_is_refused_a_file_points_to_selinux(tmp_path):
     [found] = diagnosed(tmp_path)
     assert found.symptom == "agent-permission"
     assert "/var/lock/state-0" in found.title
-    assert "SELinux" in found.cause
+    assert "SELinux" in " ".join(found.remedy)
 
 
 def test_a_function_that_the_library_of_the_agents_lacks_is_the_cause_in_a_pasted_line(tmp_path):

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from ha_report.diagnosis.advice import CLEAN_UP, Command
-from ha_report.diagnosis.investigation.faults.verify_candidate_causes import TESTS
+from ha_report.diagnosis.investigation.probes.row_tests import TESTS
 from ha_report.incident.results.finding import Aspect
 from ha_report.knowledge.schema import SCHEMA
 from tests.knowledge.manual import CANDIDATES, ran, written
@@ -56,16 +56,15 @@ def effects(finding):
 def test_words_confirm_a_cause_and_give_its_values(found):
     lines = ("depth=0 CN = pay.example", "verify error:num=10:certificate has expired", "notAfter=Mar 1 08:00:00 2026")
     finding = found(failed("gateway", *lines))
-    assert finding.title.endswith("the TLS certificate of pay.example has expired")
-    assert "valid until Mar 1 08:00:00 2026" in finding.cause
+    assert finding.title.endswith("certificate has expired")
     assert finding.remedy[0].startswith("Renew the certificate of pay.example")
     assert said(finding, Aspect.OPEN) == ""
 
 
-def test_without_the_words_all_causes_are_open_and_none_is_fixed(found):
+def test_without_the_words_no_cause_is_guessed_and_none_is_fixed(found):
     finding = found(failed("gateway", "SSL: certificate verify failed"))
     assert "expired" not in finding.title
-    assert all(words in said(finding, Aspect.OPEN) for words in ("has expired", "issuer", "different name"))
+    assert said(finding, Aspect.OPEN) == ""
     assert "Renew" not in " ".join(finding.remedy)
 
 

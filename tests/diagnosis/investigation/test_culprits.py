@@ -2,8 +2,9 @@
 
 import pytest
 
+from ha_report.incident.results.finding import Basis
 from reports.findings.labelled_parts import labelled_parts
-from tests.diagnosis.investigation.two_nodes import ADDRESSES, LINK, SOCKETS, examiner, mounts, paths
+from tests.diagnosis.investigation.two_nodes import SOCKETS, examiner, mounts, paths
 from tests.diagnosis.investigation.two_units import EXITED, failed_start, first_of, line, opener
 
 NO_FILE = "cannot open /data/books/a: No such file or directory"
@@ -27,12 +28,6 @@ def sudo(command):
 def test_the_port_is_taken_from_the_command_line(tmp_path, words, is_named):
     opened = opener(tmp_path)(exits(words), own="ExecStart=/opt/books/ledgerd -p 7420", sockets_txt=SOCKETS)
     assert ("port 7420 is already in use by relay" in first_of(opened).title) is is_named
-
-
-def test_without_a_port_a_listener_that_the_peer_lacks_is_only_a_difference(tmp_path):
-    finding = examiner(tmp_path)("bind: Address already in use", sockets=(SSHD, SOCKETS))
-    assert "relay listens on port 7420 on node02, but not on node01" in finding.cause
-    assert "relay" not in finding.title
 
 
 @pytest.mark.parametrize(
@@ -73,18 +68,20 @@ def test_with_an_unknown_cause_the_first_step_is_about_what_changed(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("words", "headline"),
+    ("words", "symptom"),
     [
-        ("listen tcp :443: bind: permission denied", "permission to open port 443"),
-        ("unknown user till", "the account till does not exist"),
-        ("open(/srv/a.db) failed: No such file or directory", "/srv/a.db does not exist"),
-        ("cannot resolve hostname db7", "db7 cannot be resolved"),
-        ("inotify_add_watch: No space left on device", "it has reached a limit"),
-        ("locale.Error: unsupported locale setting", "logged: "),  # a unit has no parameter "locale"
+        ("listen tcp :443: bind: permission denied", "agent-port-denied"),
+        ("unknown user till", "agent-no-account"),
+        ("open(/srv/a.db) failed: No such file or directory", "agent-no-file"),
+        ("cannot resolve hostname db7", "agent-name-not-resolved"),
+        ("inotify_add_watch: No space left on device", "agent-limit-reached"),
+        ("unsupported locale setting", "service-job-failed"),  # a unit has no parameter "locale"
     ],
 )
-def test_a_message_is_sorted_into_its_class(tmp_path, words, headline):
-    assert headline in first_of(opener(tmp_path)(exits(words))).title
+def test_a_message_is_sorted_into_its_class_and_keeps_its_words(tmp_path, words, symptom):
+    finding = first_of(opener(tmp_path)(exits(words)))
+    assert (finding.symptom, finding.basis) == (symptom, Basis.QUOTED)
+    assert finding.title.endswith(f"ledgerd logged: {words}")
 
 
 @pytest.mark.parametrize(
@@ -99,16 +96,7 @@ def test_a_summary_yields_to_the_reason_before_it(tmp_path, reason, summary):
     assert reason in first_of(opener(tmp_path)(line(28, f"ledgerd[7]: {reason}") + exits(summary))).title
 
 
-@pytest.mark.parametrize("has_address", [False, True])
-def test_a_name_that_does_not_resolve_can_be_an_interface_without_an_address(tmp_path, has_address):
-    bare = "3: till0: <BROADCAST,UP,LOWER_UP> mtu 1500 state UP\n    link/ether 02:00:00:00:00:01\n"
-    configured = f"{bare}    inet 10.4.0.1/24 scope global till0\n"
-    addresses = ADDRESSES.format(1) + configured, ADDRESSES.format(2) + (configured if has_address else bare)
-    finding = examiner(tmp_path)('could not resolve hostname "till0"', ip_addr=addresses, ip_route=(LINK, LINK))
-    assert ("the interface till0 has no address" in finding.title) is not has_address
-
-
-def test_a_file_that_a_job_cut_off_is_the_cause_even_after_an_attempt_at_a_repair(tmp_path):
+def test_a_file_that_a_job_cut_off_is_compared_even_after_an_attempt_at_a_repair(tmp_path):
     status = (
         "# ha-report: paths\n-rw-r--r--\tuid=0(root)\tgid=0(root)\t1795399590\t1795399590\t{}\t/etc/books/rates.db\n"
     )
@@ -122,8 +110,8 @@ def test_a_file_that_a_job_cut_off_is_the_cause_even_after_an_attempt_at_a_repai
     opened = opener(tmp_path)(log, paths_txt=status.format("4096\taaaaaa-1111111111111111"))
     (tmp_path / "node01/paths.txt").write_text(status.format("6000\taaaaaa-2222222222222222"))
     finding = first_of(opened)
-    assert "which has 4096 bytes (node01: 6000)" in finding.title
-    assert "In that run, publish.service logged: write error" in finding.cause
+    assert "parse error in /etc/books/rates.db" in finding.title
+    assert "rates.db differs between node02 and node01" in finding.cause
 
 
 def test_an_error_about_a_file_is_not_blamed_on_the_line_that_names_it(tmp_path):
@@ -135,7 +123,6 @@ def test_an_error_about_a_file_is_not_blamed_on_the_line_that_names_it(tmp_path)
         opener(tmp_path)(log, service_config_txt=settings, paths_txt=paths("/etc/books/a.key -rw-r----- books"))
     )
     assert "KeyFile" not in finding.cause
-    assert "after usermod ran" in finding.title
 
 
 def test_nodes_whose_commands_differ_share_one_step(tmp_path):

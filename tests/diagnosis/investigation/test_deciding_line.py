@@ -3,8 +3,8 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.investigation.faults import parameters
-from ha_report.diagnosis.investigation.trigger_in_headline import LONGEST_HEADLINE
+from ha_report.diagnosis.investigation.probes import parameters
+from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
 from ha_report.incident.changes.model import Change
 from parsers.system.service_files import configurations
 from tests.diagnosis.investigation.two_units import EXITED, STOPPING, failed_start, first_of, line, opener, result
@@ -40,14 +40,16 @@ def culprits(heading, *lines):
     ("said", "headline"),
     [
         (["INFO the ledger is of another year"], "the ledger is of another year"),
-        (["KeyError: 'BOOKS_URL'"], "BOOKS_URL is not set"),
-        (["cannot open /etc/books/rates:", "Permission denied"], "permission to use /etc/books/rates"),
+        (["KeyError: 'BOOKS_URL'"], "KeyError: 'BOOKS_URL'"),
+        (["cannot open /etc/books/rates:", "Permission denied"], "cannot open /etc/books/rates: Permission denied"),
         (["stats: Connection refused, continuing", "FATAL ledger is corrupt"], "ledger is corrupt"),
         (["invalid year in ledger", "cannot remove /run/books.pid: No such file or directory"], "invalid year"),
-        (['password authentication failed for user "till"', 'User "till" has an expired password'], "has expired"),
+        (
+            ['password authentication failed for user "till"', 'User "till" has an expired password'],
+            "has an expired password",
+        ),
         (["illegal keyword at line 2 of /etc/books.d/a.conf.bak"], "the leftover copy /etc/books.d/a.conf.bak"),
-        (["syntax error in /etc/books/a.conf line 3"], "it rejects line 3 of /etc/books/a.conf"),
-        ([f"FATAL {'while opening the books: ' * 7}ledger is corrupt"], "ledger is corrupt"),
+        (["syntax error in /etc/books/a.conf line 3"], "syntax error in /etc/books/a.conf line 3"),
         (
             ["Traceback (most recent call last):", '  File "/opt/old.py", line 1', "ImportError: no"],
             "/opt/old.py: ImportError",
@@ -92,11 +94,12 @@ def test_the_look_up_names_the_culprit(opened, said, files, headline):
     assert said in next(part for part in finding.parts if part.words).proof[0].text
 
 
-def test_the_job_that_ran_when_the_file_changed_is_the_trigger(opened):
+def test_the_job_that_ran_when_the_file_changed_is_told_but_not_blamed(opened):
     finding = first_of(
         opened(job("renew") + job("mailer", 20) + exits(MISMATCH), paths_txt=edited("/etc/books/tls.crt"))
     )
-    assert "after renew.service changed tls.crt: its certificate does not match its key" in finding.title
+    assert "renew.service started" in finding.cause
+    assert "renew" not in finding.title
 
 
 def test_of_two_jobs_at_that_time_neither_is_named(opened):
@@ -104,9 +107,9 @@ def test_of_two_jobs_at_that_time_neither_is_named(opened):
     assert "after tls.crt was changed" in finding.title
 
 
-def test_a_tool_that_names_the_thing_leads_to_its_job(opened):
+def test_a_tool_that_names_the_thing_is_the_trigger(opened):
     log = job("sweep", 10, "userdel[5]: delete user 'till'") + exits("cannot get uid for user 'till'")
-    assert "after sweep.service started: the account till does not exist" in first_of(opened(log)).title
+    assert "after userdel ran: " in first_of(opened(log)).title
 
 
 @pytest.mark.parametrize(("words", "is_trigger"), [("rm /opt/rates", True), ("/opt/rates", False), ("rm /opt", False)])
@@ -114,12 +117,6 @@ def test_a_script_counts_if_it_changes_the_thing(opened, words, is_trigger):
     log = line(10, "CRON[5]: (root) CMD (/usr/local/bin/tidy)") + exits("open /opt/rates/a: No such file or directory")
     title = first_of(opened(log, culprits_txt=culprits("job tidy", words))).title
     assert ("after the cron job tidy ran" in title) == is_trigger
-
-
-def test_a_job_that_changed_the_data_of_a_stopped_service_is_undone_first(opened):
-    changed = culprits("changed", f"{SECOND_10 - 5}\t/var/lib/books")
-    finding = first_of(opened(job("tidy", 5) + exits("FATAL snapshot doesn't exist"), culprits_txt=changed))
-    assert "tidy.service" in finding.remedy[0]
 
 
 @pytest.mark.parametrize(("second", "is_trigger"), [(10, True), (40, False)])
@@ -145,11 +142,6 @@ def test_whoever_changed_the_faulty_file_is_named(opened):
     typed = line(10, "sudo[5]:  ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/vi /etc/books/a.conf")
     log = typed + exits("syntax error in /etc/books/a.conf line 3")
     assert "after ann changed a.conf" in first_of(opened(log, paths_txt=edited("/etc/books/a.conf"))).title
-
-
-def test_a_server_that_was_stopped_is_the_trigger_of_a_refused_connection(opened):
-    log = line(5, "systemd[1]: Stopping rates.service - Rates...") + exits("127.0.0.1:81: Connection refused")
-    assert "after rates.service was stopped" in first_of(opened(log)).title
 
 
 def test_a_suspended_process_explains_a_timeout(opened):

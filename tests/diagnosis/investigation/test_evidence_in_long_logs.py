@@ -13,7 +13,7 @@ NGINX = "primitive app ocf:heartbeat:nginx params logfile=/opt/app/app.log port=
 ERROR_LOG = "==> /var/log/nginx/error.log"
 TOO_SMALL = '2026/05/04 09:59:58 [emerg] zone "cache" is too small'
 EXPIRED = "2026-05-04 09:59:58 FATAL licence has expired"
-UNKNOWN = "the cause is not known"
+UNKNOWN = ""
 
 
 def findings(folder, files):
@@ -80,8 +80,3 @@ def test_a_log_of_any_length_shows_that_a_stop_waits_for_an_unmanaged_resource(t
     stopping = "May  4 07:00:00 red systemd[1]: Stopping Pacemaker High Availability Cluster Manager..."
     found = findings(tmp_path, {"status.txt": status, "messages": [stopping, *NOISE[:others]]})
     assert [finding.severity for finding in found if finding.resource == "web"] == ["error"]
-
-
-def test_an_unrelated_error_is_mentioned_where_nothing_else_is_known(tmp_path):
-    lines = [*NOISE, "May  4 09:59:58 red ledgerd[72]: licence has expired", FAILED]
-    assert "may also be relevant: licence has expired" in findings(tmp_path, {"red/messages": lines})[0].cause

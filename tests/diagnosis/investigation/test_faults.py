@@ -115,14 +115,14 @@ def test_a_difference_that_no_message_names_is_told_but_is_no_cause(examine):
     _, files, title, _ = FAULTS["missing file"]
     finding = examine("start aborted", "key=/etc/tally/seal.key", **files)
     assert title not in finding.title
-    assert "node01 has /etc/tally/seal.key" in finding.cause
+    assert "/etc/tally/seal.key" in examine.differs
     assert "seal.key" not in " ".join(finding.remedy)
 
 
 def test_a_difference_is_told_but_is_no_cause_if_the_error_is_of_another_kind(examine):
     finding = examine("write to /opt/tally/db/x: No space left on device", **FAULTS["owner of a parent"][1])
     assert "belongs to" not in finding.title
-    assert "/opt/tally is root:root 700 on node02, and clerk:clerk 700 on node01." in finding.cause
+    assert "/opt/tally" in examine.differs
 
 
 def test_facts_say_nothing_of_a_failure_after_which_the_resource_ran_there(examine):
@@ -160,7 +160,7 @@ def test_a_file_of_other_content_leaves_the_title_to_the_message(examine):
     files = [paths(f"/etc/tally/main.cf -rw-r--r-- root 1-{checksum}") for checksum in ("aa", "bb")]
     finding = examine("/etc/tally/main.cf:4: unknown word colr", paths=files)
     assert "colr" in finding.title
-    assert first_command(finding) == ("ssh node01 cat /etc/tally/main.cf | diff - /etc/tally/main.cf", "node02")
+    assert first_command(finding) == ("sed -n 4p /etc/tally/main.cf", "node02")
 
 
 @pytest.mark.parametrize(("said", "is_taken"), [("port 7420 is spoken for", True), ("no answer on port 7420", False)])
@@ -246,10 +246,3 @@ def test_an_error_without_a_path_leads_to_the_folder_of_the_service_that_differs
 def test_a_missing_path_is_not_the_cause_of_an_error_that_says_something_else(examine, said):
     finding = examine(said, "book=/srv/tally/day.db", paths=(paths("/srv/tally/day.db"),) * 2)
     assert "day.db is missing" not in finding.title
-
-
-@pytest.mark.parametrize(("process", "is_copy"), [("tallyd", True), ("relay", False)])
-def test_what_is_in_use_is_put_down_to_a_second_copy_only_if_one_listens(examine, process, is_copy):
-    finding = examine("unix socket is in use", sockets=("", SOCKETS.replace("relay", process)))
-    assert (f"another {process} is already running there" in finding.title) is is_copy
-    assert any("(pid 77)" in step for step in finding.remedy) is is_copy

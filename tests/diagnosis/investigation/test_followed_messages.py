@@ -124,13 +124,6 @@ def restarted(reason, *lines):
     return [result("11:00:00", "stop", "ok"), *lines, result("11:00:02", "start", f"error ({reason})")]
 
 
-def test_new_siblings_of_a_rejected_file_are_told_and_old_ones_are_not(tmp_path):
-    files = configured(shop=("port 80", -90), new=("port 80", 30), old=("a 1", -90))
-    cause = on_one_node(tmp_path, restarted("duplicate port in /etc/shop/shop.conf:1"), **files).cause
-    assert "/etc/shop/new.conf, in the same directory, was written at 10:30:00" in cause
-    assert "old.conf" not in cause
-
-
 def test_an_edit_that_no_message_names_is_checked_first_but_is_no_cause(tmp_path):
     finding = on_one_node(tmp_path, restarted("giving up"), **configured(shop=("a 1", 30), more=("b 1", -90)))
     assert "shop.conf" not in finding.title
@@ -143,14 +136,6 @@ def test_an_edit_that_no_message_names_is_checked_first_but_is_no_cause(tmp_path
 def test_what_an_agent_notes_before_a_vague_error_counts_unless_it_is_routine(tmp_path, said, is_reason):
     lines = ("11:00:01", f"shop(shop)[7]: INFO: {said}"), ("11:00:01", "shop(shop)[7]: ERROR: shop returned error")
     assert (said in on_one_node(tmp_path, restarted("shop returned error", *lines)).title) is is_reason
-
-
-@pytest.mark.parametrize(("time", "is_told"), [("10:59:58", True), ("10:58:00", False)])
-def test_a_job_just_before_a_single_death_is_told_as_a_coincidence(tmp_path, time, is_told):
-    job = time, "CRON[5]: (root) CMD (/usr/local/bin/tidy)"
-    finding = on_one_node(tmp_path, [job, result("11:00:00", "monitor", "not running")])
-    assert ("/usr/local/bin/tidy ran on red just before. That may be a coincidence" in finding.cause) is is_told
-    assert "tidy" not in finding.title
 
 
 @pytest.mark.parametrize(("reserved", "is_cause"), [(0, True), (512, False)])
@@ -212,19 +197,3 @@ def test_an_order_is_advised_only_if_the_present_owner_of_an_address_lacks_it(tm
     )
     assert said in finding.title + finding.cause
     assert any("Have vip start before shop" in step for step in finding.remedy) is not is_grouped
-
-
-@pytest.mark.parametrize(
-    ("name", "before", "command"),
-    [("pool", None, "param shop delete pool"), ("password", "first", "set password VALUE")],
-)
-def test_a_changed_parameter_is_taken_back_without_showing_a_secret(tmp_path, name, before, command):
-    for epoch, value in ((1, before), (3000, "second")):
-        pair = f'<nvpair id="d" name="{name}" value="{value}"/>' if value else ""
-        inner = f'type="shop"><instance_attributes id="c">{pair}</instance_attributes></primitive>'
-        text = cib_with_address(epoch, "192.0.2.50", is_grouped=False).replace('type="shop"/>', inner)
-        (tmp_path / f"pe-input-{epoch}.xml").write_text(text.replace("1772445001", "1772445700"))
-    finding = on_one_node(tmp_path, restarted("giving up"))
-    assert f"its parameter {name} was changed" in finding.title
-    assert command in finding.remedy[1]
-    assert "first" not in finding.title + " ".join(finding.remedy[:2])

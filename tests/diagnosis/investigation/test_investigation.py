@@ -3,6 +3,7 @@
 import pytest
 
 from ha_report.incident.lines.message_form import clause_of
+from ha_report.incident.results.finding import Basis
 from tests.support.incidents import diagnosed
 
 REASON = "FATAL: seal of ledger.7 is from epoch 3, wanted 5"
@@ -41,7 +42,7 @@ def test_the_first_grave_line_of_an_unknown_program_is_quoted_as_a_lead(result, 
     said = ("WARNING: the cache must be larger", "0 keys expired", REASON, "FATAL: cannot serve: the ledger is closed")
     finding = first_finding(tmp_path, start(result, *((1, f"tallyd[7]: {text}") for text in said)))
     assert finding.title.endswith("tallyd logged: seal of ledger.7 is from epoch 3, wanted 5")
-    assert "not a proven cause" in finding.cause
+    assert finding.basis is Basis.QUOTED
     assert finding.confidence != "certain"
     assert any(REASON in line.text for line in finding.evidence)
 

@@ -43,15 +43,3 @@ def test_only_the_one_job_before_every_exit_is_blamed(tmp_path, on_node01, on_no
     with opened as incident:
         title = next(finding.title for finding in findings_of(incident) if "node02" in finding.title)
     assert [job for job in on_node02 if job in title] == blamed
-
-
-@pytest.mark.parametrize(("on_node01", "is_blamed"), [("tidy", True), ("upload", False)])
-def test_one_exit_on_each_node_is_enough_if_the_same_job_had_just_begun(tmp_path, on_node01, is_blamed):
-    def exit_during(job, node, minute):
-        texts = f"systemd[1]: Starting {job}.service - Job...", EXITED.format("10/n/a")
-        logged = "".join(line(20, text, node, minute) for text in texts)
-        return result(1, "start", "ok", node, minute - 1) + logged + result(28, "monitor", "not running", node, minute)
-
-    opened = opener(tmp_path)(exit_during("tidy", "node02", 19), on_first=exit_during(on_node01, "node01", 7))
-    with opened as incident:
-        assert ("after tidy.service started" in findings_of(incident)[0].title) is is_blamed

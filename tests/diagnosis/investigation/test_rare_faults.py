@@ -41,7 +41,7 @@ FACTS = {
         "cannot write /opt/tally/db: Read-only file system",
         {"disks": (mounts("rw"), mounts("ro"))},
         "/opt is mounted read-only on node02",
-        "Find out why. After a disk error",
+        "After a disk error",
     ),
     "no mode on any node": (
         "/opt/bin/tally: Permission denied",
@@ -67,9 +67,6 @@ FACTS = {
         {"sockets": ("", SOCKETS.replace("0.0.0.0:7420", "192.0.2.2:7420"))},
         "nothing listens on 127.0.0.1:7420, as relay listens on 192.0.2.2 only",
         "Make relay listen on 127.0.0.1 in its configuration on node02",
-    ),
-    "server on the other node": (
-        REFUSED, {"sockets": (SOCKETS, OTHER_PORT)}, "relay does not listen on port 7420", "Start relay on node02",
     ),
 }  # fmt: skip
 

@@ -32,7 +32,7 @@ def exits(words):
 
 CASES = {
     "Create the directory /var/log/tally on node02": (NO_FILE.format("/var/log/tally/a.log"), {"paths": (paths(), paths("/var/log/tally"))}),
-    "add the directory to /etc/tmpfiles.d": (NO_FILE.format("/run/tally/a.pid"), {"paths": (paths("/run/tally drwxr-xr-x clerk"), paths("/run/tally"))}),
+    "or in /etc/tmpfiles.d": (NO_FILE.format("/run/tally/a.pid"), {"paths": (paths("/run/tally drwxr-xr-x clerk"), paths("/run/tally"))}),
     "Restore or create /var/lib/tally on node02": (NO_FILE.format("/var/lib/tally/a"), {"paths": (paths("/var/lib/tally drwxr-xr-x clerk"), paths("/var/lib/tally"))}),
     "The whole system shares /var/lib": ("/var/lib/a: Permission denied", {"paths": (paths("/var/lib drwxr-xr-x root"), paths("/var/lib drwx------ root")), "accounts": (ACCOUNT, ACCOUNT)}),
     "Create the account clerk on node02 and node01": ("cannot become clerk", {"accounts": (NO_ACCOUNT, NO_ACCOUNT)}),
@@ -41,7 +41,7 @@ CASES = {
     'Add "pool_size 9" to': ("pool_size is required", {"service_config": settings("a 1\npool_size 9", "a 1")}),
     "Check line 1 of": ("pool_size is invalid", {"service_config": settings("pool_size 9", "pool_size 9")}),
     "Move /etc/tally/a.bak out of": ("illegal keyword at line 2 of /etc/tally/a.bak", {}),
-    "the file system / is full. Correct that": ("E41 cannot go on", {"needs": (NEEDS, NEEDS), "disks": (mounts("rw"), FULL)}),
+    "Free up space in / on node02": ("E41 cannot go on", {"needs": (NEEDS, NEEDS), "disks": (mounts("rw"), FULL)}),
 }  # fmt: skip
 
 
@@ -66,11 +66,6 @@ def test_files_that_wait_for_a_failed_task_are_not_to_be_deleted(tmp_path):
     assert "is full, after its upload failed" in finding.title
     assert "Do not delete files in /data/queue" in finding.remedy[0]
     assert "Enlarge the file system" in finding.remedy[1]
-
-
-def test_a_server_that_was_stopped_is_to_be_started(tmp_path):
-    log = line(5, "systemd[1]: Stopping rates.service - Rates...") + exits("127.0.0.1:81: Connection refused")
-    assert "If books needs rates.service, start" in first_of(opener(tmp_path)(log)).remedy[0]
 
 
 def test_a_file_system_that_the_kernel_made_read_only_is_the_cause(tmp_path):

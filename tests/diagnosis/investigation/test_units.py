@@ -3,7 +3,7 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.investigation.faults.can_start import start_faults
+from ha_report.diagnosis.investigation.probes.can_start import start_faults
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.model.core import OcfRc
 from ha_report.times import utc

@@ -3,7 +3,7 @@
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.nodes.node_differences import differences_of
 from tests.diagnosis.advice.safe_commands import harms_of
-from tests.support.incidents import incident_of
+from tests.support.incidents import clues, incident_of
 
 CONFIGURATION = (
     "node 1: node01\nnode 2: node02\nprimitive books ocf:shop:tally params {}\nproperty stonith-enabled=true\n"
@@ -57,6 +57,7 @@ def examiner(tmp_path):
                 (tmp_path / node / name).write_text(texts[number])
         with incident_of(tmp_path) as incident:
             findings = findings_of(incident)
+            examined.differs = clues(incident, findings[0], "differs")
             examined.differences = differences_of(incident, findings)
         assert list(harms_of(findings[0])) == []
         return findings[0]

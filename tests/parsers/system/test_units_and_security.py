@@ -4,7 +4,7 @@ from datetime import timezone
 
 import pytest
 
-from ha_report.diagnosis.investigation.faults.service_config import line_number_text
+from ha_report.diagnosis.investigation.probes.service_config import line_number_text
 from ha_report.incident.nodes.node_differences import differences_of
 from ha_report.incident.nodes.node_system import denials_near
 from parsers.bundle_layouts import LAYOUTS, kind_of_section

@@ -4,7 +4,7 @@ import pytest
 
 from ha_report import demo
 from ha_report.diagnosis.engine import findings_of
-from ha_report.diagnosis.findings.from_explanation import with_clue
+from ha_report.diagnosis.findings.title import with_clue
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Claim, Part, Topic
 from ha_report.reading import read_incident

@@ -20,9 +20,9 @@ from ha_report.diagnosis.investigation.address_attempts import (
     may_be_findif,
     start_without_nic,
 )
-from ha_report.diagnosis.investigation.faults.can_start import start_faults
-from ha_report.diagnosis.investigation.faults.inquiry import Fault
-from ha_report.diagnosis.investigation.faults.interfaces import (
+from ha_report.diagnosis.investigation.probes.can_start import start_faults
+from ha_report.diagnosis.investigation.probes.inquiry import Fault
+from ha_report.diagnosis.investigation.probes.interfaces import (
     connected_route_command,
     rename_or_unset_nic_steps,
     step_to_add_interface,
@@ -144,7 +144,7 @@ def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
     parts, sources = _evidence(incident, attempts, "ip")
     return Finding(
         confidence=CERTAIN if any(_no_route_confidence(attempt) == CERTAIN for attempt in attempts) else LIKELY,
-        title=failure_title(failures, problem),
+        title=problem,
         cause=Phrase.joined(_no_route_cause(attempts)),
         parts=parts,
         evidence=quotes(incident, sources),

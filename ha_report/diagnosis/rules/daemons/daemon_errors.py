@@ -7,8 +7,8 @@ Sources: src/sbd-md.c of sbd, for the output of `sbd dump` and the message on la
 from collections.abc import Iterator
 
 from ha_report.diagnosis.findings.fact_sentences import end_parts
-from ha_report.diagnosis.findings.from_explanation import investigate_draft
-from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import online_clause
 from ha_report.diagnosis.investigation.daemon_problems import DaemonProblem, daemon_problems
 from ha_report.diagnosis.investigation.deciding_line import concurrent_error

@@ -10,9 +10,9 @@ from ha_report.diagnosis.advice import confirm_off, fence_devices_now, system, t
 from ha_report.diagnosis.advice import fence_devices as of_devices
 from ha_report.diagnosis.advice.nodes import start_cluster, stop_cluster
 from ha_report.diagnosis.findings.fact_sentences import awaiting_fencing_part, fact_parts, headline
-from ha_report.diagnosis.findings.from_explanation import investigate_draft
-from ha_report.diagnosis.findings.from_failures import cleanup_steps, findings_on, related_failures
-from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.investigation.symptom_search import symptom_for
 from ha_report.diagnosis.rules.fencing.fencing_by_others import CMAN_RELAY_AGENT, cman_relay_steps
 from ha_report.files.safe_regex import lazy_compile
@@ -37,10 +37,10 @@ from ha_report.incident.nodes.fence_devices import (
     results_after,
 )
 from ha_report.incident.nodes.fencing import fencing_succeeded, fencings
-from ha_report.incident.operations.failure_wording import failure_title, return_code_text
+from ha_report.incident.operations.failure_wording import return_code_text
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
-from ha_report.incident.results.finding import Aspect, Claim, Finding, Part
+from ha_report.incident.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
@@ -70,7 +70,10 @@ def broken_device_findings(incident: Incident, covered: Collection[int]) -> Iter
     for related in related_failures(
         incident, lambda failure: failure.is_fence_device and id(failure) not in covered, whole=True
     ):
-        yield from findings_on(incident, related, partial(_broken_device_finding, incident))
+        if related[0].timed_out and (stop := corosync_stop_before(incident, related[0])):
+            yield finding_from(incident, related, _lost_fencer_finding(incident, related, stop))
+        else:
+            yield from findings_on(incident, related, partial(_broken_device_finding, incident))
 
 
 def _steps_to_restart_cluster(incident: Incident, node: str, failure: Failure) -> Iterator[str]:
@@ -103,8 +106,6 @@ def _lost_fencer_finding(incident: Incident, failures: list[Failure], stop: Fact
 
 
 def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Finding:
-    if failures[0].timed_out and (stop := corosync_stop_before(incident, failures[0])):
-        return _lost_fencer_finding(incident, failures, stop)
     first, trouble = failures[0], from_failures.trouble_of_failure(incident, failures[0])
     result = (
         Phrase("it did not answer in time")
@@ -116,7 +117,8 @@ def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Findi
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
     return Finding(
         confidence=CAUSE_UNKNOWN if words else LIKELY,
-        title=Phrase("The fence device {title}", title=failure_title(failures, words or result)),
+        title=words or result,
+        claim=Claim(basis=Basis.QUOTED if words else Basis.NONE),
         cause=_SBD_DISK_UNRESPONSIVE if slow_disk else "",
         parts=(Part(Aspect.MEANING, risk),) if _may_be_broken(incident, failures) else (),
         evidence=quotes(incident, trouble.reports[:3]),

@@ -8,9 +8,8 @@ from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import clear_bans
 from ha_report.diagnosis.claims.subjects import has_only_notices
-from ha_report.diagnosis.findings.from_explanation import apply_explanation, hypothesis_of
-from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
-from ha_report.diagnosis.investigation.explain import explain
+from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.investigation.pasted_lines import is_at_the_end
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule_definition import rule
@@ -25,7 +24,6 @@ from ha_report.incident.history.later_recovery import (
     is_node_accounted_for,
 )
 from ha_report.incident.incident import Incident
-from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.pasted_text import pasted_text
 from ha_report.incident.model.core import Event, Source
 from ha_report.incident.nodes.ended_units import is_about_other_unit
@@ -141,14 +139,8 @@ def _finding(incident: Incident, symptom: Symptom, events: list[Event]) -> Findi
         evidence=quotes(incident, events[:_MAX_QUOTED]),
     )
     trouble = from_failures.trouble_of_reports(incident, TroubleKind.MESSAGE, events[:_MAX_QUOTED], names)
-    explanation = explain(
-        incident, trouble, hypothesis_of(draft), FoundSymptom(symptom, {}, agent_known=False, message=event.text)
-    )
-    if symptom.restates and event.reason and clarity(event.text) >= Clarity.REASON:
-        explanation = explanation._replace(
-            headline=explanation.cause.message and explanation.cause.message._replace(speaker="")
-        )
-    finding = apply_explanation(incident, draft, explanation, FindingFrame())
+    match = FoundSymptom(symptom, {}, agent_known=False, message=event.text)
+    finding = investigate_draft(incident, draft, trouble, FindingFrame(), match)
     return _with_leftover_constraints(incident, finding) if symptom.event == "cannot-run" else finding
 
 

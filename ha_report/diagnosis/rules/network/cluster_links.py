@@ -12,7 +12,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, id
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.node_hypotheses import token_timeout_parts
+from ha_report.diagnosis.investigation.node_causes import token_timeout_parts
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import (
     END_OF_TIME,

@@ -12,7 +12,7 @@ from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, id
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.node_hypotheses import WHY_FROZEN, token_timeout_parts
+from ha_report.diagnosis.investigation.node_causes import WHY_FROZEN, token_timeout_parts
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.network.cluster_links import ethmonitor_findings, link_findings, planned_move_parts

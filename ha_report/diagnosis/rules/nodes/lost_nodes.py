@@ -10,9 +10,9 @@ from functools import partial
 from ha_report.diagnosis.advice import journal, lost_node_steps, watch
 from ha_report.diagnosis.advice.absent_nodes import previous_boot_steps, rejoin, unexplained_reset_steps
 from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
-from ha_report.diagnosis.findings.from_explanation import investigate_draft
+from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_findings

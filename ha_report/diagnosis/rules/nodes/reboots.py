@@ -6,8 +6,8 @@ from functools import partial
 from ha_report.diagnosis.advice import system, watch
 from ha_report.diagnosis.advice.absent_nodes import rejoin, unexplained_reset_steps
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, with_reason
-from ha_report.diagnosis.findings.from_explanation import investigate_draft
-from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.state_clauses import outside_clause
 from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from functools import partial
 
 from ha_report.diagnosis.findings.fact_sentences import headline
-from ha_report.diagnosis.findings.from_explanation import investigate_draft
-from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.model import Fact
 from ha_report.incident.history.absences import Onset

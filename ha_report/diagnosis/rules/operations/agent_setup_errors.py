@@ -34,7 +34,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.nodes.node_network import ip_of
-from ha_report.incident.operations.failure_wording import failure_title, reported_reason, return_code_text
+from ha_report.incident.operations.failure_wording import reported_reason, return_code_text
 from ha_report.incident.operations.folded_failures import agent_message, is_harmless_probe_failure, lines_of_agent
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Finding, Part
@@ -112,9 +112,7 @@ def _not_executable_finding(incident: Incident, failures: list[Failure]) -> Find
     path = _agent_path(first.agent)
     return Finding(
         confidence=CERTAIN,
-        title=failure_title(
-            failures, Phrase("the agent {agent} cannot be executed", agent=first.agent or Phrase("of this resource"))
-        ),
+        title=Phrase("the agent {agent} cannot be executed", agent=first.agent or Phrase("of this resource")),
         cause=Phrase(
             "The agent's file exists on {nodes}, but cannot be executed. Its permissions are wrong, its file"
             " system is mounted noexec, or the interpreter in its first line is missing. The resource may still"
@@ -188,7 +186,7 @@ def _not_installed_finding(incident: Incident, failures: list[Failure]) -> Findi
         cause = Phrase.joined([])
     return Finding(
         confidence=CERTAIN if (absent or no_agent) and not has_other_reason else LIKELY,
-        title=failure_title(failures, absent or clause),
+        title=absent or clause,
         cause=cause,
         parts=(*outcome, *(not_installed_parts(incident, first) if is_unspecified else ())),
         evidence=quotes(incident, tuple(event for event in lines if _MISSING_PROGRAM.search(agent_message(event)))[:2]),
@@ -340,7 +338,7 @@ def _misconfigured_finding(incident: Incident, failures: list[Failure]) -> Findi
         confidence = LIKELY
     return Finding(
         confidence=confidence,
-        title=failure_title(failures, fault),
+        title=fault,
         cause=""
         if reason and not parameter
         else Phrase("{agent|The agent} rejects its parameters.", agent=first.agent),

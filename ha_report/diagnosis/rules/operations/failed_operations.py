@@ -26,6 +26,7 @@ from ha_report.diagnosis.rules.operations.silent_agents import (
     simultaneous_failure_parts,
 )
 from ha_report.incident.cluster_config.ip_addresses import is_link_down
+from ha_report.incident.history.remaining_effects import is_cleaned_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.operations.failure_wording import (
@@ -216,6 +217,7 @@ def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: 
     meaning = None if reason or state else silent_result_meaning(first)
     clause = reason or state or (meaning and meaning.title)
     is_unexplained = clause is None and is_last_resort
+    basis = Basis.STATED if clause else Basis.NONE
     cause: str
     if meaning:
         cause = meaning.cause
@@ -227,10 +229,10 @@ def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: 
         confidence=POSSIBLE
         if is_unexplained or (is_last_resort and not first.agent_type)
         else _confidence(first, reason),
-        title=failure_title(failures, clause or _result_clause(first)),
+        title=clause or _result_clause(first),
         cause=cause,
         parts=(*(simultaneous_failure_parts(incident, first) if is_unexplained else ()),),
-        claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, basis=Basis.QUOTED if reason else None),
+        claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, basis=Basis.QUOTED if reason else basis),
         remedy=(
             *(() if is_last_resort else still_running_warning(incident, failures)),
             *(silent_result_steps(incident, first, meaning) if meaning else _next_steps(incident, first)),
@@ -284,5 +286,5 @@ def _next_steps(incident: Incident, failure: Failure) -> Iterator[str]:
         yield Phrase(
             "The agent rejects its configuration, so another stop would also fail. Correct the parameter first."
         )
-    elif failure.operation == "stop":
+    elif failure.operation == "stop" and not is_cleaned_up(incident, failure):
         yield Phrase("After the clean-up, the cluster retries the stop.")

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from itertools import takewhile
 
 from ha_report.diagnosis.advice import cluster_daemons, system
-from ha_report.diagnosis.findings.from_explanation import investigate_draft
-from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.from_cause import investigate_draft
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import quotes

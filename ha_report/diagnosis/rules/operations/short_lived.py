@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.advice import diagnostic_steps, watch
 from ha_report.diagnosis.findings.fact_sentences import ids_of
-from ha_report.diagnosis.findings.from_explanation import investigate_draft
+from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, merge_evidence
-from ha_report.diagnosis.findings.remedy_from_explanation import FindingFrame
+from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule

@@ -31,7 +31,7 @@ from ha_report.incident.operations.failure_wording import (
 from ha_report.incident.operations.folded_failures import agent_answered, failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import logged_for_run, logged_with_result
-from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.results.finding import Aspect, Basis, Claim, Finding, Part
 from ha_report.incident.time_tolerances import FAILURES_TOGETHER
 from ha_report.incident.wording.phrases import abbreviated_list_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
@@ -163,9 +163,8 @@ def _silent_agent_finding(incident: Incident, failures: list[Failure]) -> Findin
     first, runs = failures[0], [run for failure in failures if (run := _run_end_event(incident, failure))]
     return Finding(
         confidence=LIKELY,
-        title=failure_title(
-            failures, Phrase("its agent returned {answer} without a message", answer=return_code_text(first))
-        ),
+        title=Phrase("its agent returned {answer} without a message", answer=return_code_text(first)),
+        claim=Claim(basis=Basis.NONE),
         cause=Phrase(
             "The executor's log shows the run{process}, but no message or output from the agent.",
             process=Phrase(" (process {pid})", pid=runs[0].value) if runs[0].value else "",

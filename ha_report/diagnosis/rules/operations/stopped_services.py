@@ -11,10 +11,9 @@ from functools import partial
 from ha_report.diagnosis.advice import diagnostic_steps, journal, networking
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.repair_by_hand import steps_for_data
-from ha_report.diagnosis.findings.from_explanation import quotation_part
+from ha_report.diagnosis.findings.from_cause import quotation_part
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.address_attempts import attempt_of, start_without_nic
-from ha_report.diagnosis.investigation.deciding_line import leads_of
 from ha_report.diagnosis.investigation.service_endings import shutdown_request_line
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
@@ -36,7 +35,7 @@ from ha_report.incident.operations.failure_wording import on_nodes_phrase
 from ha_report.incident.operations.folded_failures import failures_at
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import results_before
-from ha_report.incident.results.finding import Finding
+from ha_report.incident.results.finding import Basis, Claim, Finding
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import Trouble
 from ha_report.incident.wording.phrases import listed
@@ -200,13 +199,9 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         confidence = CAUSE_UNKNOWN
     else:
         confidence = CERTAIN
-    log_note: str
+    log_note = ""
     if lines:
         log_note = Phrase("At that time the log says: {line}.", line=without_header(lines[0]))
-    elif request or command or leads_of(incident, trouble):
-        log_note = ""
-    else:
-        log_note = Phrase("The service's own log should show why it stopped.")
     if command:
         steps = _manual_stop_steps(incident, failures)
     elif was_stopped:
@@ -215,12 +210,8 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         steps = _find_cause_steps(incident, failures)
     return Finding(
         confidence=confidence,
-        title=Phrase(
-            "{resource} failed its monitor{where}: it was no longer running",
-            resource=first.resource,
-            where=on_nodes_phrase(failures),
-        )
-        + (Phrase(", {how}", how=termination) if termination else ""),
+        claim=Claim(basis=Basis.NONE if termination is None or is_cause_unknown else None),
+        title=Phrase("it was no longer running") + (Phrase(", {how}", how=termination) if termination else ""),
         cause=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it."),

@@ -21,8 +21,6 @@ from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.incident.operations.failed_and_healthy_periods import timeout_ms_in
 from ha_report.incident.operations.failure_wording import (
-    failure_nodes_phrase,
-    failure_predicate_values,
     reported_reason,
 )
 from ha_report.incident.operations.folded_failures import sources_of
@@ -79,14 +77,7 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     timeout_steps = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), advised_s)
     return Finding(
         confidence=CAUSE_UNKNOWN,
-        title=Phrase(
-            "{resource} {attempted}{where}: the {operation} timed out{after}",
-            resource=first.resource,
-            **failure_predicate_values(first),
-            where=failure_nodes_phrase(failures),
-            operation=first.operation,
-            after=after_limit,
-        ),
+        title=Phrase("the {operation} timed out{after}", operation=first.operation, after=after_limit),
         cause=Phrase.joined(
             [_last_messages_sentence(agent_lines) if agent_lines or not has_clue else "", progress_note]
         ),

@@ -1,0 +1,225 @@
+"""Turns the decision on a trouble into a finding's labelled parts, evidence and remedy."""
+
+from collections.abc import Iterator, Sequence
+from pathlib import PurePosixPath
+
+from ha_report.diagnosis.advice import watch
+from ha_report.diagnosis.findings.remedy import FindingFrame, remedy_for, service_config_files
+from ha_report.diagnosis.findings.title import quotation_clause, with_quotation
+from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.investigation.decide import decide
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
+from ha_report.diagnosis.rule_definition import basis_of
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.citations import cite
+from ha_report.incident.lines.message_clarity import Clarity
+from ha_report.incident.lines.message_form import is_mentioned, without_varying_numbers
+from ha_report.incident.model.core import Evidence, Source
+from ha_report.incident.nodes.unit_setup import unit_name
+from ha_report.incident.results.finding import Aspect, Basis, Depth, Finding, Part, Tested
+from ha_report.incident.troubles.from_failures import UNKNOWN_FENCE_AGENT
+from ha_report.incident.troubles.model import Trouble, TroubleKind
+from ha_report.incident.wording.phrases import listed
+from ha_report.knowledge.confidence import CERTAIN, POSSIBLE, shown_confidence
+from ha_report.translation import Phrase
+
+_MAX_OTHER_FAULTS = 3  # sentences
+_MAX_NODES = 3  # nodes whose lines are quoted
+
+
+def rule_cause(draft: Finding) -> Cause:
+    """Return a rule's own conclusion, to compete with the other causes."""
+    return Cause(
+        kind=CauseKind.RULE,
+        basis=basis_of(draft.claim, draft.confidence) if draft.title else Basis.NONE,
+        confidence=draft.confidence,
+        clause=draft.title,
+        details=draft.cause,
+        sources=tuple(Source(line.file, line.line) for line in draft.evidence),
+        fix=draft.remedy,
+        verify=draft.verify,
+    )
+
+
+def investigate_draft(
+    incident: Incident, draft: Finding, trouble: Trouble, frame: FindingFrame, symptom_match: FoundSymptom | None = None
+) -> Finding:
+    """Investigate a trouble and complete the rule's draft. `symptom_match` is the symptom that triggered the rule."""
+    decision = decide(incident, trouble, rule_cause(draft), symptom_match)
+    return completed(incident, draft, decision, frame)._replace(title=_title(draft, decision, frame))
+
+
+def _title(draft: Finding, decision: Decision, frame: FindingFrame) -> str:
+    cause, row, trouble = decision.cause, decision.row, decision.trouble
+    if cause.rests_on_rule:
+        return with_quotation(draft.title, cause.quotation)
+    if cause.quotation and not cause.clause:
+        return frame.title_for(quotation_clause(cause.quotation))
+    if cause.kind is CauseKind.PROBE and row and row.clause and trouble.agent is None and trouble.failure is None:
+        return Phrase("{title}: {why}", title=row.clause, why=cause.clause)  # a daemon's row says what is down
+    return with_quotation(frame.title_for(cause.clause), cause.quotation)
+
+
+def completed(
+    incident: Incident, draft: Finding, decision: Decision, frame: FindingFrame, peers: Sequence[Decision] = ()
+) -> Finding:
+    """Complete a rule's draft, except for its title.  `peers` are the decisions on the same trouble on other nodes.
+
+    A cause that is not the rule's own replaces the draft's explanation and open questions.
+    """
+    cause = decision.cause
+    quotations = [*_quotations(incident, decision, peers)]
+    evidence = [*draft.evidence, *(line for part in quotations for line in part.proof)]
+    tested = (
+        Tested(other.kind.value, shown_confidence(other.confidence), words, is_chosen=other is cause)
+        for other in decision.considered
+        if (words := other.quotation.words if other.quotation else other.clause)
+    )
+    claim = draft.claim._replace(basis=cause.basis, tested=tuple(tested))
+    parts, verify = draft.parts, draft.verify
+    if not cause.rests_on_rule:
+        messages = (peer.row.message.source for peer in peers if peer.row and peer.row.message)
+        evidence += quotes(incident, (*cause.sources, *messages))
+        claim = claim._replace(depth=Depth.CAUSE)
+        parts = tuple(part for part in parts if cause.longer_timeout_may_help or part.aspect is not Aspect.OPEN)
+        verify = _verify_steps(incident, draft, decision)
+    if cause.kind in (CauseKind.PROBE, CauseKind.MACHINE):
+        claim = claim._replace(faulty=cause.culprit)
+    symptom = decision.row.symptom if decision.row and cause.kind is not CauseKind.MACHINE else None
+    if symptom and not symptom.event:
+        draft = draft._replace(
+            symptom=symptom.id, references=(f"{symptom.id}: {symptom.versions}", *symptom.references)
+        )
+    return draft._replace(
+        confidence=cause.confidence,
+        cause=cause.details,
+        parts=(*quotations, *parts, *_supporting_parts(decision), *_uncollected_files_note(incident, decision)),
+        evidence=tuple(evidence),
+        remedy=remedy_for(incident, decision, frame, draft, peers),
+        verify=verify,
+        claim=claim,
+    )
+
+
+def _quotations(incident: Incident, decision: Decision, peers: Sequence[Decision]) -> Iterator[Part]:
+    """Yield quotations of the programs' messages, the decisive one first, without repeats."""
+    trouble, cause, row = decision.trouble, decision.cause, decision.row
+    if cause.kind is CauseKind.MACHINE:
+        return
+    sentences: dict[ProgramMessage, str] = {}
+    if row and row.message and row.symptom and not (row.restates or row.symptom.event):
+        sentences[row.message] = Phrase("The message: {words}.", words=row.message.words)
+    elif decision.reason and (row is None or cause.kind is CauseKind.PROBE):
+        sentences[decision.reason] = Phrase("The agent's message: {said}.", said=decision.reason.words)
+    decisive = cause.quotation if cause is row else cause.message
+    own = [*sentences, *decision.leads]
+    if decision.reason in sentences and own[0].clarity is Clarity.NOTHING:  # put lines with a reason first
+        own.sort(key=lambda line: line.clarity is not Clarity.REASON)
+    if decisive and decisive.source:
+        own.insert(0, decisive)
+    known_words: list[str] = []
+    for line_trouble, line in (*((trouble, line) for line in own), *_messages_from_other_nodes(decision, peers)):
+        if known_words and is_mentioned(line.words, *known_words):
+            continue
+        known_words.append(line.words)
+        yield quotation_part(incident, line_trouble, line, sentences.get(line))
+        if line.hint and line_trouble is trouble:
+            yield quotation_part(
+                incident, trouble, line._replace(words=line.hint), Phrase("Its hint: {words}.", words=line.hint)
+            )
+
+
+def _supporting_parts(decision: Decision) -> Iterator[Part]:
+    """Yield the facts that support the cause, other broken objects, and a row's candidates that are ruled out or open."""
+    cause = decision.cause
+    yield from cause.parts
+    others = decision.other_faults
+    if cause.basis is Basis.CONFIRMED:
+        others = [other for other in others if other.confidence == CERTAIN]
+    yield from [part for other in others for part in other.parts][:_MAX_OTHER_FAULTS]
+    if cause is not decision.row:
+        return
+    candidates = [other for other in decision.considered if other.kind is CauseKind.CANDIDATE]
+    still_open = [candidate.clause for candidate in candidates if candidate.confidence == POSSIBLE]
+    if still_open and cause.basis is not Basis.QUOTED:
+        causes = Phrase.joined(still_open, "; ")
+        sentence = Phrase.counted(
+            "Possible cause: {causes}.", "Possible causes: {causes}.", len(still_open), causes=causes
+        )
+        yield Part(Aspect.OPEN, sentence)
+    yield from (fact for candidate in candidates for fact in candidate.parts)
+
+
+def _messages_from_other_nodes(
+    decision: Decision, peers: Sequence[Decision]
+) -> Iterator[tuple[Trouble, ProgramMessage]]:
+    """Yield the best error message of each other node, if it differs from this node's messages."""
+    seen_messages = {without_varying_numbers(line.words) for line in decision.leads}
+    for other in peers[:_MAX_NODES]:
+        for lead in other.leads[:1] if other.trouble.node != decision.trouble.node else ():
+            is_service_error = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
+            if (is_service_error or not seen_messages) and without_varying_numbers(lead.words) not in seen_messages:
+                yield other.trouble, lead
+
+
+def quotation_part(incident: Incident, trouble: Trouble, line: ProgramMessage, sentence: str | None = None) -> Part:
+    """Return the part that quotes a line of a trouble."""
+    words, proof = cite(incident, line.words, [line.source] if line.source else trouble.sources)
+    if words != line.words:
+        line, sentence = line._replace(words=words), None
+    return Part(Aspect.SAID, sentence or _quotation_sentence(trouble, line), proof, _speaker(trouble, line), line.words)
+
+
+def _speaker(trouble: Trouble, line: ProgramMessage) -> str | None:
+    if line.words in ("inactive", "activating", "deactivating") and unit_name(trouble.agent):
+        return "systemd"  # the executor gives the state of a unit as its reason
+    if line.origin is MessageOrigin.AGENT and (trouble.agent or "").startswith("systemd:"):
+        return "Pacemaker"  # a unit has no agent: its exit reasons come from the executor
+    return _agent_name(trouble) if line.origin is MessageOrigin.AGENT else PurePosixPath(line.speaker).name or None
+
+
+def also_relevant(speaker: str | None, words: str, proof: tuple[Evidence, ...]) -> Part:
+    """Return a part that quotes an error with no proven link to the finding."""
+    if speaker:
+        sentence = Phrase("This message from {writer} may also be relevant: {words}.", writer=speaker, words=words)
+    else:
+        sentence = Phrase("This message may also be relevant: {words}.", words=words)
+    return Part(Aspect.OPEN, sentence, proof)
+
+
+def _quotation_sentence(trouble: Trouble, line: ProgramMessage) -> str:
+    if line.origin is MessageOrigin.PASTE:
+        return Phrase("The most relevant line around that time: {words}.", words=line.words)
+    if line.origin is MessageOrigin.AGENT:
+        return Phrase("The agent also wrote: {lines}.", lines=line.words)
+    if not line.speaker:  # output of a configuration test or of systemctl status
+        return Phrase("On {node|the node}, the service reports: {words}.", node=trouble.node, words=line.words)
+    node = trouble.node or Phrase("the node")
+    return Phrase("At that time on {node}, {quotation}.", node=node, quotation=quotation_clause(line))
+
+
+def _agent_name(trouble: Trouble) -> str | None:
+    return None if trouble.agent == UNKNOWN_FENCE_AGENT else trouble.agent_type
+
+
+def _uncollected_files_note(incident: Incident, decision: Decision) -> Iterator[Part]:
+    """Yield a note about protected files that were not collected and might reveal the cause."""
+    trouble = decision.trouble
+    if decision.fact or decision.cause.basis.names_cause or not trouble.lasts or not trouble.node:
+        return
+    files = service_config_files(incident, trouble, only_protected=True)
+    if files:
+        sentence = Phrase(
+            "The bundle lacks the text of {paths}, which only some accounts may read. collect --service-config all gathers it.",
+            paths=listed(file.path for file in files),
+        )
+        yield Part(Aspect.OPEN, sentence, quotes(incident, (file.source for file in files)))
+
+
+def _verify_steps(incident: Incident, draft: Finding, decision: Decision) -> tuple[str, ...]:
+    """Return the steps that verify the fix."""
+    if decision.trouble.kind is TroubleKind.MESSAGE:
+        return draft.verify
+    final_checks = (watch(incident),) if decision.trouble.failure else draft.verify
+    return tuple(dict.fromkeys((*decision.cause.verify, *final_checks)))

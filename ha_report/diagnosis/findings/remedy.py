@@ -1,0 +1,160 @@
+"""Builds the steps of a finding from the decision on its trouble."""
+
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+from ha_report.diagnosis.advice import Command, agent_log, diagnostic_steps, is_command
+from ha_report.diagnosis.advice.logs_and_checks import has_log
+from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
+from ha_report.diagnosis.investigation.error_classes import classify_message, subjects_of
+from ha_report.incident.cluster_config.lookups import parameters_of
+from ha_report.incident.cluster_config.service_names import matches_program_name
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_clarity import Clarity
+from ha_report.incident.lines.whole_messages import advice_in
+from ha_report.incident.model.node_system import ConfigFile
+from ha_report.incident.nodes.node_paths import is_below, is_log_path, is_program_path
+from ha_report.incident.nodes.service_config_differences import config_files
+from ha_report.incident.results.finding import Basis, Finding
+from ha_report.incident.troubles.model import Trouble
+from ha_report.incident.wording.phrases import listed
+from ha_report.translation import Phrase
+
+_MAX_FILES = 3
+
+
+class FindingFrame(NamedTuple):
+    """The title format and the steps that a rule contributes when the investigation finds the cause."""
+
+    title_for: Callable[[str], str] = lambda clause: clause  # builds the title from a cause's clause
+    before: tuple[str, ...] = ()  # the steps before the fix
+    after: tuple[str, ...] = ()
+
+
+def remedy_for(
+    incident: Incident, decision: Decision, frame: FindingFrame, draft: Finding, peers: Sequence[Decision]
+) -> tuple[str, ...]:
+    """Return the remedy.  The fix for a confirmed fault replaces the steps that look for one."""
+    trouble, cause = decision.trouble, decision.cause
+    advice = _program_advice_steps(decision)
+    if cause.fix and cause.symptom is None and not cause.rests_on_rule:
+        fix = _justified(cause.fix, cause.basis)
+        return *frame.before, *(() if any(map(changes_node, fix)) else advice), *fix, *frame.after
+    steps = _usual_steps(incident, decision, frame, draft)
+    first_steps = advice
+    if decision.fact:
+        first_steps += _justified(decision.fact.fix, Basis.NONE) or _fact_steps(decision.fact)
+    reason = cause.quotation or decision.reason
+    if not first_steps and reason and steps == (*frame.before, *frame.after):
+        first_steps = _correction_steps(incident, trouble, reason, peers)
+    # The steps after a failed stop protect the data, and stay first.
+    insert_at = len(frame.before) if steps[: len(frame.before)] == frame.before else 0
+    insert_at = insert_at or sum(trouble.operation == "stop" and not step.endswith(":") for step in steps[:1])
+    return *steps[:insert_at], *first_steps, *steps[insert_at:]
+
+
+def _usual_steps(incident: Incident, decision: Decision, frame: FindingFrame, draft: Finding) -> tuple[str, ...]:
+    """Return the steps of the row or the rule, without the search for a reason that the files already have."""
+    trouble, cause = decision.trouble, decision.cause
+    row = None if cause.kind in (CauseKind.RULE, CauseKind.MACHINE) else decision.row
+    steps = draft.remedy
+    if row:
+        last_steps = draft.remedy if row.longer_timeout_may_help else frame.after
+        steps = *frame.before, *_justified(row.fix, cause.basis), *last_steps
+    if not trouble.resource:
+        return steps
+    message = cause.quotation if cause.restates else cause.message
+    is_gathered = message and message.source and message.source.file in incident.gathered
+    is_from_service = message and message.origin is MessageOrigin.SERVICE
+    if is_gathered or is_from_service or has_log(incident, trouble.node, trouble.time_us):
+        steps = _without_log_search(agent_log(incident, trouble.resource), steps)
+    reason = cause.quotation or decision.reason
+    if reason is None or reason.origin > MessageOrigin.AGENT or reason.clarity is not Clarity.REASON:
+        return steps
+    if row is None:
+        searches = set(diagnostic_steps(incident, trouble.resource, trouble.node, trouble.time_us))
+        return tuple(step for step in steps if step not in searches)
+    if row.restates and reason.origin is MessageOrigin.SERVICE and not row.longer_timeout_may_help:
+        return *frame.before, *frame.after
+    return steps
+
+
+def changes_node(step: str) -> bool:
+    """Say whether a step is a command that changes a machine, rather than the cluster's own state."""
+    if not isinstance(step, Command) or step.tool != "system" or step.resumes:
+        return False
+    return step.effect not in ("reads", "side effects")
+
+
+def _justified(steps: tuple[str, ...], basis: Basis) -> tuple[str, ...]:
+    """Return the steps that a basis justifies.  Without a cause, they end before the first one that changes anything on a node."""
+    if basis.names_cause or not any(map(changes_node, steps)):
+        return steps
+    end = next(index for index, step in enumerate(steps) if changes_node(step))
+    while end and is_command(steps[end]):  # back to the sentence that introduces it
+        end -= 1
+    return steps[:end]
+
+
+def _fact_steps(fact: Cause) -> tuple[str, ...]:
+    """Return the step for a broken object that no message points to."""
+    if not fact.clause:
+        return ()
+    nodes = listed(filter(None, (fact.node, *fact.also_on)))
+    return (Phrase("On {node}, {fault}. Correct that, as it can prevent a start.", node=nodes, fault=fact.clause),)
+
+
+def _program_advice_steps(decision: Decision) -> tuple[str, ...]:
+    """Return a step that quotes the program's own advice, unless a known symptom provides a remedy."""
+    row, trouble = decision.row, decision.trouble
+    if trouble.failure is None or (row and row.basis.names_cause):
+        return ()
+    for line in filter(None, (decision.cause.quotation, *decision.leads, decision.reason)):
+        if line.origin <= MessageOrigin.AGENT and (words := advice_in(line.hint) or advice_in(line.words)):
+            node = trouble.node or Phrase("the node")
+            return (
+                Phrase(
+                    'On {node}, the program itself advises: "{words}". Check that this applies before you follow it.',
+                    node=node,
+                    words=words,
+                ),
+            )
+    return ()
+
+
+def _correction_steps(
+    incident: Incident, trouble: Trouble, reason: ProgramMessage, peers: Sequence[Decision]
+) -> tuple[str, ...]:
+    """Return the step that says where to look for what a message reports, if the files show that."""
+    node = listed(peer.trouble.node for peer in peers if peer.trouble.node) or trouble.node or Phrase("the node")
+    subjects = subjects_of(classify_message(reason.words))
+    if paths := [
+        path for path in subjects if path.startswith("/") and not (is_log_path(path) or is_program_path(path))
+    ]:
+        return (Phrase("On {node}, correct what the message reports about {paths}.", node=node, paths=listed(paths)),)
+    if paths := [file.path for file in service_config_files(incident, trouble)]:
+        return (
+            Phrase("On {node}, check whether a setting in {paths} causes this error.", node=node, paths=listed(paths)),
+        )
+    return ()
+
+
+def service_config_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
+    """Return the first few configuration files that are named after the service or referenced by its parameters."""
+    files = config_files(incident, trouble.node or "").values()
+    paths = [value for value in (parameters_of(incident, trouble.resource or "") or {}).values() if value[:1] == "/"]
+    matching = (
+        file
+        for file in files
+        if is_below(file.path, *paths)
+        or any(matches_program_name(part, trouble.speakers) for part in file.path.split("/"))
+    )
+    return [file for file in matching if file.is_protected or not only_protected][:_MAX_FILES]
+
+
+def _without_log_search(search: Command, steps: tuple[str, ...]) -> tuple[str, ...]:
+    """Remove a log search command and its introductory sentence, unless that sentence introduces other commands too."""
+    index = steps.index(search) if search in steps else 0
+    if not index or any(isinstance(step, Command) for step in (steps[index - 1], *steps[index + 1 : index + 2])):
+        return steps
+    return *steps[: index - 1], *steps[index + 1 :]

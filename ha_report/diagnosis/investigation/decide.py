@@ -1,0 +1,98 @@
+"""Chooses the cause of a trouble."""
+
+from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision, ProgramMessage
+from ha_report.diagnosis.investigation.node_causes import node_causes
+from ha_report.diagnosis.investigation.preceding_events import failure_before, preceding_job_cause
+from ha_report.diagnosis.investigation.probed_causes import probed_causes
+from ha_report.diagnosis.investigation.quotations import testimony_of
+from ha_report.diagnosis.investigation.row_causes import row_cause
+from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
+from ha_report.diagnosis.investigation.symptom_search import symptom_for
+from ha_report.incident.incident import Incident
+from ha_report.incident.results.finding import Basis
+from ha_report.incident.troubles.model import Trouble
+from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY, POSSIBLE
+from ha_report.translation import Phrase
+
+# The first of these that a trouble has is its cause.  What is not listed, such as a broken object that no message
+# agrees with, never is.
+PRECEDENCE = (
+    (CauseKind.MACHINE, Basis.CONFIRMED),
+    (CauseKind.SITE_ROW, Basis.STATED),
+    (CauseKind.PROBE, Basis.CONFIRMED),
+    (CauseKind.ROW, Basis.CONFIRMED),
+    (CauseKind.ROW, Basis.STATED),
+    (CauseKind.RULE, Basis.CONFIRMED),
+    (CauseKind.MESSAGE, Basis.QUOTED),
+    (CauseKind.ROW, Basis.QUOTED),
+    (CauseKind.EARLIER, Basis.STATED),
+    (CauseKind.EARLIER, Basis.QUOTED),
+    (CauseKind.JOB, Basis.NONE),
+    (CauseKind.ENDING, Basis.NONE),
+    (CauseKind.ROW, Basis.NONE),
+    (CauseKind.RULE, Basis.STATED),
+    (CauseKind.RULE, Basis.QUOTED),
+    (CauseKind.RULE, Basis.NONE),
+)
+
+
+def decide(
+    incident: Incident, trouble: Trouble, result: Cause, match: FoundSymptom | None = None, nodes: str | None = None
+) -> Decision:
+    """Return the cause of a trouble.
+
+    `result` is the rule's own conclusion, `match` the row that triggered the rule, and `nodes` all nodes with the trouble.
+    """
+    match = match or symptom_for(incident, trouble)
+    row, candidates = row_cause(incident, trouble, match, result, nodes) if match else (None, [])
+    said = testimony_of(incident, trouble, row or result)
+    if row and said.headline and row.kind is CauseKind.ROW and row.confidence != CERTAIN:
+        row = row._replace(basis=Basis.NONE)  # the service gives another reason
+    probed = probed_causes(incident, trouble, said.to_explain)
+    ending = next((cause for cause in probed if cause.kind is CauseKind.ENDING), row or result)
+    offers = (
+        result,
+        row,
+        *candidates,
+        *node_causes(incident, trouble, has_symptom=row is not None),
+        *probed,
+        _quotation(ending, said.headline),
+        _earlier_cause(incident, trouble, result),
+        preceding_job_cause(incident, trouble),
+    )
+    considered = tuple(filter(None, offers))
+    return Decision(trouble, min(considered, key=precedence_of), considered, row, said.reason, said.quoted)
+
+
+def precedence_of(cause: Cause) -> int:
+    """Return the position of a cause in `PRECEDENCE`."""
+    entry = cause.kind, cause.basis
+    return PRECEDENCE.index(entry) if entry in PRECEDENCE else len(PRECEDENCE)
+
+
+def _quotation(ending: Cause, message: ProgramMessage | None) -> Cause | None:
+    """Return the cause that adds a program's words to how the trouble ended."""
+    return ending._replace(kind=CauseKind.MESSAGE, basis=Basis.QUOTED, message=message) if message else None
+
+
+def _earlier_cause(incident: Incident, trouble: Trouble, result: Cause) -> Cause | None:
+    """Return the cause of the failure that led to this one: a service that is in trouble often cannot stop, either."""
+    earlier = failure_before(incident, trouble)
+    if earlier is None or result.confidence == CERTAIN:
+        return None
+    cause = decide(incident, earlier, Cause(CauseKind.RULE, Basis.NONE, POSSIBLE, "")).cause
+    if cause.rests_on_rule or cause.restates or cause.confidence == POSSIBLE:
+        return None
+    basis, clause = Basis.QUOTED, Phrase("it had just failed its monitor")
+    if cause.basis.names_cause:
+        basis, clause = Basis.STATED, Phrase("it had just failed its monitor, as {why}", why=cause.clause)
+    elif cause.message is None:
+        return None
+    return cause._replace(
+        kind=CauseKind.EARLIER,
+        basis=basis,
+        confidence=CAUSE_UNKNOWN if result.confidence == CAUSE_UNKNOWN else LIKELY,
+        clause=clause,
+        symptom=None,
+        longer_timeout_may_help=False,
+    )

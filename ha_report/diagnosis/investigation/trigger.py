@@ -1,0 +1,274 @@
+"""Finds what triggered a failure: the command, package, unit or job that changed the object named in the error.
+
+Only activity between the last success and the first failure counts. If two activities fit equally well, neither is
+named.
+"""
+
+import posixpath
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from ha_report.diagnosis.investigation.activities import (
+    Activity,
+    activities_before,
+    is_file_change,
+    was_running,
+)
+from ha_report.diagnosis.investigation.cause import CauseKind, Decision
+from ha_report.diagnosis.investigation.error_classes import (
+    classify_message,
+    error_class_symptom,
+    subjects_of,
+)
+from ha_report.diagnosis.investigation.preceding_events import onset_of
+from ha_report.diagnosis.investigation.probes.paths import missing_link_target
+from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end, was_ended_from_outside
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.changes.model import PACKAGE
+from ha_report.incident.history.run_intervals import run_intervals_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.lines.message_form import is_complaint
+from ha_report.incident.lines.named_things import Error, Message
+from ha_report.incident.model.core import OcfRc, Source, has_name
+from ha_report.incident.nodes.node_lookups import listener_on
+from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
+from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
+from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.time_tolerances import TRIGGER_TO_EXIT
+from ha_report.incident.troubles.model import Trouble
+from ha_report.times import SECOND
+
+_STOP_WORDS = lazy_compile(r"(?i)\b(?:p?kill|stop|restart|terminat|sig[a-z]{3,4}\b|shutdown|quit)")
+_SYSTEM_DIRECTORY = lazy_compile(r"(?:/(?:etc|usr|var|run|opt|srv|lib|s?bin|local|share|log|spool|tmp|dev|null))*/?")
+_WRITES = lazy_compile(
+    r"(?i)\b(?:rm|mv|cp|ln|sed|tee|dd|gzip|xz|ch(?:mod|own|grp|attr)|setfacl|u?mount|rsync|flock|fallocate|ip6?tables|nft|ip)\b"
+    r"|\b(?:delet|remov|prun|purg|chang|wr[io]t|install|updat|renam|mov|rotat|compress|truncat|lock|block|ban|invoked)"
+)
+_HARMLESS_RUNS = 2  # a job that ran more often than this is not blamed for its timing alone
+_MAX_SEARCHES = 40  # only the latest failures, as the search reads the system log
+
+
+class Trigger(NamedTuple):
+    """An activity, and the text that connects it with a failure if the time alone does not."""
+
+    activity: Activity
+    words: str = ""
+    source: Source | None = None
+    parent: Activity | None = None  # the job or package that was under way at that time
+    touched_object: bool = True  # False if it is only typical of the error
+
+
+class _Search(NamedTuple):
+    incident: Incident
+    trouble: Trouble
+    node: str
+    activities: list[Activity]
+    message: Message  # the deciding line
+    subjects: list[str]  # the faulty paths, ports or names
+
+
+def trigger_of(incident: Incident, decision: Decision) -> Trigger | None:
+    """Return what touched the object of a failed operation's cause, or stopped its service."""
+    trouble, cause = decision.trouble, decision.cause
+    if (
+        trouble.node is None
+        or cause.kind is CauseKind.JOB
+        or trouble.failure not in failures(incident)[-_MAX_SEARCHES:]
+    ):
+        return None
+    activities = _activities_since_last_success(incident, trouble)
+    if not activities:
+        return None
+    line = cause.message or (decision.row and decision.row.message) or decision.reason
+    message = classify_message(line.words if line else "")
+    culprit = (decision.fact or cause).culprit or ""
+    subjects = [culprit] if culprit.startswith("/") else [*filter(None, [culprit]), *subjects_of(message)]
+    if link := missing_link_target(incident, trouble.node, culprit):
+        subjects.append(link[0])
+    search = _Search(incident, trouble, trouble.node, activities, message, subjects)
+    finders = [_find_port_holders, _find_mentions_of_subject, _find_edits_of_subject, _find_by_error_class]
+    if was_ended_from_outside(incident, trouble) and not culprit.startswith("/"):
+        finders = [_find_stop_commands, _find_job_at_stop]
+    elif trouble.rc == OcfRc.NOT_RUNNING and not message.errors:
+        finders.append(_find_stop_commands)
+    for find in finders:
+        triggers = {trigger.activity.name: trigger for trigger in find(search)}
+        if len(triggers) == 1:
+            return _with_parent(search, triggers.popitem()[1])
+    return None
+
+
+def _activities_since_last_success(incident: Incident, trouble: Trouble) -> list[Activity]:
+    resource, node = trouble.resource or "", trouble.node
+    runs = run_intervals_of(incident, resource)
+    if not runs or node is None or trouble.time_us is None:
+        return []
+    onset_us = onset_of(incident, resource, trouble.time_us)
+    since_us = last_good_start(incident, resource, node, onset_us) or (
+        runs[0].begin_us if runs[0].first.is_exact else 0
+    )
+    activities = activities_before(incident, node, trouble.time_us)
+    return [activity for activity in activities if since_us - since_us % SECOND <= activity.begin_us <= onset_us]
+
+
+def _candidates_from_texts(search: _Search) -> Iterator[Trigger]:
+    """Yield the commands and log lines of the activities. Errors are skipped, since they suggest another victim."""
+    for activity in search.activities:
+        if not is_file_change(activity):
+            yield from (
+                Trigger(activity, *text)
+                for text in activity.texts
+                if text is activity.texts[0] or not is_complaint(text[0])
+            )
+
+
+def _names_service(search: _Search, text: str) -> bool:
+    return not search.trouble.speakers.isdisjoint((*re.findall(r"[a-z]+", text.lower()), *text.split()))
+
+
+def _find_stop_commands(search: _Search) -> Iterator[Trigger]:
+    end, period = service_end(search.incident, search.trouble), search.trouble.period
+    for trigger in _candidates_from_texts(search) if period else ():
+        is_near = (
+            was_running(trigger.activity, end.time_us)
+            if end
+            else period and trigger.activity.begin_us >= period.begin_us
+        )
+        if is_near and _STOP_WORDS.search(trigger.words) and _names_service(search, trigger.words):
+            yield trigger
+
+
+def _find_job_at_stop(search: _Search) -> Iterator[Trigger]:
+    """Yield the job that had begun last, and not yet ended, when the service was asked to stop."""
+    end = service_end(search.incident, search.trouble)
+    if end is None or end.by is not EndedBy.REQUEST or end.source is None:
+        return
+    recent = (job for job in search.activities if job.change is None and end.time_us - job.begin_us <= TRIGGER_TO_EXIT)
+    running = (job for job in recent if was_running(job, end.time_us) and _is_rare(search, job) and not job.is_stop)
+    begun = [job for job in running if job.texts[0][1].file != end.source.file or job.texts[0][1] < end.source]
+    yield from map(Trigger, begun[-1:])
+
+
+def _is_rare(search: _Search, activity: Activity) -> bool:
+    """Say whether a command or job ran rarely enough to be suspected."""
+    return (
+        not is_file_change(activity)
+        and sum(other.name == activity.name for other in search.activities) <= _HARMLESS_RUNS
+    )
+
+
+def _find_port_holders(search: _Search) -> Iterator[Trigger]:
+    ports = (
+        int(subject) for subject in search.subjects if subject.isdecimal() and Error.IN_USE in search.message.errors
+    )
+    for holder in filter(None, (listener_on(search.incident, search.node, port) for port in ports)):
+        for activity in search.activities:
+            lines = " ".join(search.incident.quotes.evidence(source).text for _, source in activity.texts[:2])
+            is_named = has_name(lines, str(holder.port)) and (holder.process or "") in lines
+            if not activity.is_stop and (f"[{holder.pid}]: " in lines or is_named):
+                yield Trigger(activity)
+
+
+def _is_about(text: str, subject: str) -> bool:
+    """Say whether a text names an object. For a path, a parent or child counts too, unless it is a system directory."""
+    if not subject.startswith("/"):
+        return has_name(text, subject)
+    paths = Message(text).paths
+    others = (
+        path for path in paths if not _SYSTEM_DIRECTORY.fullmatch(path) and not _SYSTEM_DIRECTORY.fullmatch(subject)
+    )
+    return subject in paths or any(is_below(subject, path) or is_below(path, subject) for path in others)
+
+
+def _find_mentions_of_subject(search: _Search) -> Iterator[Trigger]:
+    """Yield the activities that mention the faulty object and may have written to it."""
+    for subject in (
+        subject for subject in search.subjects if subject.removesuffix(".service") not in search.trouble.speakers
+    ):
+        edited_us = _changed_before_failure_us(search, subject)
+        for trigger in _candidates_from_texts(search):
+            if _is_about(trigger.words, subject) and (
+                was_running(trigger.activity, edited_us) if edited_us else _may_write(search, trigger)
+            ):
+                yield trigger
+
+
+def _changed_before_failure_us(search: _Search, subject: str) -> int | None:
+    """Return when an object was changed, unless a later repair attempt overwrote that time."""
+    changed_us = _changed_us(search, subject)
+    return changed_us if changed_us and changed_us <= (search.trouble.time_us or 0) else None
+
+
+def _changed_us(search: _Search, subject: str) -> int | None:
+    """Return when a file or its mode was last changed, if that can be the fault."""
+    status = status_of(search.incident, search.node, subject)
+    if status is None or search.message.errors & {Error.NO_SPACE, Error.LOCKED, Error.READ_ONLY}:
+        return None
+    if not status.exists:  # its directory was written when it went away
+        folder = status_of(search.incident, search.node, posixpath.dirname(subject))
+        is_service_directory = folder is not None and not _SYSTEM_DIRECTORY.fullmatch(folder.path)
+        return folder.modified_us if folder and is_service_directory else None
+    return status.changed_us if status.kind == "file" or status.changed_us != status.modified_us else None
+
+
+def _find_edits_of_subject(search: _Search) -> Iterator[Trigger]:
+    for activity in filter(is_file_change, search.activities):
+        if (
+            activity.change
+            and activity.change.subject in search.subjects
+            and (activity.change.user or has_fixed_content(activity.change.subject))
+        ):
+            yield Trigger(activity)
+
+
+def _find_by_error_class(search: _Search) -> Iterator[Trigger]:
+    """Yield the activities that are typical of the class of the error, by its row's `changed_by`."""
+    symptom = error_class_symptom(search.message.words)
+    if symptom is None or not symptom.changed_by:
+        return
+    folders = {posixpath.dirname(subject) for subject in search.subjects if Error.KEY in search.message.errors}
+    for activity in search.activities:
+        for text, source in activity.texts:
+            is_near = not folders or any(folder in text for folder in folders) or _names_service(search, text)
+            if is_near and re.search(symptom.changed_by, text):
+                names_object = any(_is_about(text, subject) for subject in search.subjects)
+                yield Trigger(activity, text, source, touched_object=names_object)
+
+
+def _may_write(search: _Search, trigger: Trigger) -> bool:
+    """Say whether a text indicates a change. For a full disk or a held lock, any use counts."""
+    is_caused_by_use = bool(search.message.errors & {Error.NO_SPACE, Error.LOCKED})
+    is_package = trigger.activity.change is not None and trigger.activity.change.kind == PACKAGE
+    return is_caused_by_use or is_package or _WRITES.search(trigger.words) is not None
+
+
+def _sole_activity_at(search: _Search, time_us: int, excluded: Activity | None = None) -> Activity | None:
+    """Return the one command, package or finished job that was under way at a time."""
+    running = (
+        activity
+        for activity in search.activities
+        if was_running(activity, time_us) and (activity.end_us or not activity.is_job)
+    )
+    candidates = {
+        activity.name: activity
+        for activity in running
+        if _is_rare(search, activity) and activity.name != (excluded and excluded.name)
+    }
+    return candidates.popitem()[1] if len(candidates) == 1 else None
+
+
+def _with_parent(search: _Search, trigger: Trigger) -> Trigger:
+    """Add the enclosing activity: the job or package that was running when a file changed, a tool ran or a unit started."""
+    activity = trigger.activity
+    if activity.change and (activity.change.user or not is_file_change(activity)):
+        return trigger
+    parent = _sole_activity_at(search, activity.begin_us, activity)
+    if (
+        parent is None
+        and activity.change
+        and (installed_us := _changed_before_failure_us(search, activity.change.subject))
+    ):
+        parent = _sole_activity_at(search, installed_us, activity)  # a package's files keep the mtime of its build
+    is_package = parent is not None and parent.change is not None and parent.change.kind == PACKAGE
+    return trigger._replace(parent=parent) if is_package or not activity.is_job else trigger
