@@ -2,9 +2,13 @@
 
 from datetime import timedelta
 
+import pytest
+
 from benchmarks.growing import CONTROLLER, Cluster
 from ha_report.diagnosis.engine import findings_of
 from ha_report.incident.changes.earlier_settings import parameters_at
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.model import FactKind
 from ha_report.times import microseconds
 from tests.support.incidents import diagnosed, incident_of
 
@@ -30,11 +34,13 @@ class Edited(Cluster):
     """A cluster whose resource has a timeout and a parameter."""
 
     epoch, timeout, state = 5, "30s", "/run/old"
+    threshold = 5
 
     def cib(self):
         parameter = (
             f'<instance_attributes id="p"><nvpair id="s" name="state" value="{self.state}"/></instance_attributes>'
         )
+        parameter += f'<meta_attributes id="m"><nvpair id="t" name="migration-threshold" value="{self.threshold}"/></meta_attributes>'
         text = super().cib().replace(' epoch="5"', f' epoch="{self.epoch}"')
         text = text.replace("<operations>", f"{parameter}<operations>")
         return text.replace('interval="10s"', f'interval="10s" timeout="{self.timeout}"')
@@ -60,6 +66,31 @@ def test_a_timeout_and_a_parameter_are_those_before_the_repair(tmp_path):
         assert "timeout=60" not in " ".join(finding.remedy), "that would undo the repair"
         assert parameters_at(incident, "r_0", microseconds(finding.time)) == {"state": "/run/old"}
         assert parameters_at(incident, "r_0", microseconds(cluster.now)) == {"state": "/run/new"}
+
+
+@pytest.mark.parametrize(("then", "now"), [(1, 5), (5, 1)])
+def test_a_failure_bans_by_the_threshold_of_its_time(tmp_path, then, now):
+    cluster = Edited(tmp_path)
+    cluster.threshold = then
+    cluster.schedule(1)
+    cluster.fail(1)
+    cluster.schedule(1)
+    cluster.epoch, cluster.threshold = 6, now
+    cluster.schedule(1)
+    cluster.write()
+    with incident_of(tmp_path) as incident:
+        assert bool(facts_of(incident, FactKind.BANNED)) == (then == 1)
+
+
+def test_a_fence_device_that_starts_again_at_once_had_no_wrong_password(tmp_path):
+    cluster = Cluster(tmp_path)
+    error = "ERROR: error executing ipmitool: Error: Unable to establish LAN session"
+    cluster.log("node01", "external/ipmi(fence_a)[41]", error, 1500)
+    results(cluster, ("monitor", "error"), ("stop", "ok"), ("start", "ok"), resource="fence_a")
+    (tmp_path / "messages").write_text("".join(cluster.logs["node01"]))
+    cause = diagnosed(tmp_path)[0].cause
+    assert "temporary" in cause
+    assert "password" not in cause
 
 
 def test_a_start_that_has_worked_since_needs_no_step(tmp_path):

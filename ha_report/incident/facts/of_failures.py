@@ -4,7 +4,7 @@ from bisect import bisect_left
 from collections.abc import Iterator
 
 from ha_report.incident.changes.earlier_settings import resource_at
-from ha_report.incident.cluster_config.lookups import migration_threshold_of, primitives_in
+from ha_report.incident.cluster_config.lookups import migration_threshold_of, primitives_in, resource_of
 from ha_report.incident.event_lookups import END_OF_TIME, between, distinct_events, events_of
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids
 from ha_report.incident.grouping import grouped, in_runs
@@ -255,7 +255,7 @@ def _node_with_fatal_error(incident: Incident, resource: str) -> str | None:
 def _ban_periods(incident: Incident, resource: str, node: str, counts: list[FailCount]) -> list[SwitchedOnPeriod]:
     events = _fail_count_events(incident).get((resource, node), [])
     threshold = _migration_threshold(incident, resource, counts)
-    observations = list(_bans_from_fail_counts(events, threshold))
+    observations = list(_bans_from_fail_counts(incident, resource, events, threshold))
     if not observations or threshold is None:  # fail counts are preferred: the scheduler can repeat a stale ban
         observations += _bans_from_scheduler(events)
     observations += (
@@ -321,12 +321,23 @@ def _reaches_threshold(count: FailCount, threshold: int | None) -> bool:
     return threshold != 0 and _parse_count(count.value) >= (threshold or INFINITY)
 
 
-def _bans_from_fail_counts(events: list[Event], threshold: int | None) -> Iterator[SwitchObservation]:
+def _threshold_at(incident: Incident, resource: str, time_us: int | None, latest: int | None) -> int | None:
+    """Return the migration-threshold at a time; None if it was set later, and its earlier value is not known."""
+    then, now = resource_at(incident, resource, time_us), resource_of(incident, resource)
+    if then is None or now is None or then.meta.get("migration-threshold") == now.meta.get("migration-threshold"):
+        return latest
+    return _parse_count(then.meta["migration-threshold"]) if "migration-threshold" in then.meta else None
+
+
+def _bans_from_fail_counts(
+    incident: Incident, resource: str, events: list[Event], latest: int | None
+) -> Iterator[SwitchObservation]:
     """Yield when the fail counts of all operations together reached the threshold."""
     counts: dict[tuple[str | None, int | None], int] = {}
     for event in events:
         if event.kind == "fail-count" and event.value != "value++":
             counts[event.operation, event.interval_ms] = _parse_count(event.value or "")
+            threshold = _threshold_at(incident, resource, event.time_us, latest)
             if threshold != 0 and _parse_count(event.value or "") and sum(counts.values()) >= (threshold or INFINITY):
                 yield _ban_observation(event, "failures")
         elif event.kind == "resource-cleaned":
