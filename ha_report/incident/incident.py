@@ -169,6 +169,12 @@ class Incident:
         """Leave the cache out of copies, as a copy may be changed."""
         return {name: value for name, value in vars(self).items() if name != "cache"}
 
+    @property
+    def gathered_since_us(self) -> int | None:
+        """The first time in the files.  A file that is given beside a bundle does not extend the bundle's period."""
+        times = (file.first_time_us for file in self.inputs if file.path in self.gathered and file.first_time_us)
+        return min(times, default=self.window_us[0])
+
     @cached_property
     def cache(self) -> dict[object, object]:
         """The results of the functions that are `per_incident`."""

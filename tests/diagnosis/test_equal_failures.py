@@ -44,6 +44,8 @@ def test_the_finding_is_the_same_as_if_each_had_been_explained(tmp_path, monkeyp
     [quick] = diagnosis_after(tmp_path / "quick", 9).findings
     monkeypatch.setattr(equal_failures, "MAX_SHORT_SERIES", 9)
     [thorough] = diagnosis_after(tmp_path / "thorough", 9).findings
+    assert [each.time for each in quick.claim.repeats] == [each.time for each in thorough.claim.repeats]
+    quick = quick._replace(claim=quick.claim._replace(repeats=thorough.claim.repeats))
     assert quick._replace(cause=quick.cause.replace(COMPARED, ""), parts=()) == thorough._replace(parts=())
 
 

@@ -56,7 +56,7 @@ def changes_of(incident: Incident) -> tuple[Change, ...]:
 
 def _input_begin_us(incident: Incident) -> int:
     """Return the earliest time that the input covers; older modification times of files are not reported."""
-    times = (incident.window_us[0], *(interval.begin_us for interval in all_run_intervals(incident)[:1]))
+    times = (incident.gathered_since_us, *(interval.begin_us for interval in all_run_intervals(incident)[:1]))
     return min((time_us for time_us in times if time_us is not None), default=1 << 62)
 
 

@@ -103,7 +103,7 @@ def _boot_reports(incident: Incident, node: str, journal_boots: list[ListedBoot]
         between(written_by(incident, node, ("machine-stopping",)), 0, END_OF_TIME - 1) if not boot_events else ()
     ):
         boot_events += between(journal_starts, stop.time_us or 0, END_OF_TIME - 1)[:1]
-    begin_us, end_us = incident.window_us
+    begin_us, end_us = incident.gathered_since_us, incident.window_us[1]
     for before, row in zip([None, *journal_boots], journal_boots, strict=False):
         if (before or kernel_starts) and (begin_us or END_OF_TIME) <= row.first_us <= (end_us or 0) + SAME_BOOT:
             yield Boot(node, row.first_us, row.source, None, last_us=before.last_us if before else None)
