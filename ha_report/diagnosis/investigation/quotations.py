@@ -113,7 +113,8 @@ def _gives_other_reason(trouble: Trouble, symptom: Symptom, lead: ProgramMessage
     if symptom.programs:
         has_ended = symptom.down != FAULT and symptom.confidence == CAUSE_UNKNOWN
         return has_ended and lead.origin is MessageOrigin.SERVICE
-    return trouble.operation == "start" and not trouble.timed_out and is_service_reason(lead)
+    has_reason = is_service_reason(lead) and clarity(lead.words) >= Clarity.REASON
+    return trouble.operation == "start" and not trouble.timed_out and has_reason and symptom.confidence != CERTAIN
 
 
 def _other_agent_errors(incident: Incident, trouble: Trouble, reason: ProgramMessage) -> tuple[ProgramMessage, ...]:
