@@ -91,6 +91,10 @@ def _justified(steps: tuple[str, ...], basis: Basis) -> tuple[str, ...]:
     if basis.names_cause or not any(map(changes_node, steps)):
         return steps
     end = next(index for index, step in enumerate(steps) if changes_node(step))
+    stops = (
+        index for index, step in enumerate(steps[:end]) if isinstance(step, Command) and step.effect == "interrupts"
+    )
+    end = next(stops, end)  # a stop only prepares that change, and nothing would start the resource again
     while end and is_command(steps[end]):  # back to the sentence that introduces it
         end -= 1
     return steps[:end]

@@ -6,7 +6,7 @@ import pytest
 
 from ha_report.diagnosis.advice import move_monitor, set_timeout
 from ha_report.diagnosis.advice.preconditions import PRECONDITIONS
-from ha_report.diagnosis.advice.symptom_steps import command_of
+from ha_report.diagnosis.advice.symptom_steps import command_of, expand_steps
 from ha_report.incident.cluster_config.lookups import resource_of
 from ha_report.knowledge.base import built_in_symptoms, commands
 from ha_report.knowledge.model import CommandStep, Shell
@@ -92,10 +92,8 @@ STATES = {
         OUTDATED(),
     ],
     "create-md": [BLANK("Master oak", "Stopped"), BLANK("Master elm"), BLANK("Stopped", drbd=GOOD_COPY.format("elm"))],
-    "fsck /dev/sdb1": [DAMAGED("Stopped"), DAMAGED("Started oak"), DAMAGED("Started elm")],
     "podman rm": [CONTAINER("Started oak"), CONTAINER("Started elm")],
     "vgchange": [UNTAGGED("Started oak"), UNTAGGED("Started elm")],
-    " create": [ONE_DISK("Stopped"), ONE_DISK("Started oak"), TWO_DISKS("Stopped")],
 }
 
 
@@ -104,6 +102,25 @@ def test_a_repair_is_absent_when_its_state_has_ended_or_the_roles_are_swapped(tm
     right, *wrong = (printed(write(tmp_path / str(number), files)) for number, files in enumerate(STATES[command]))
     assert command in right
     assert [number for number, text in enumerate(wrong, 1) if command in text] == []
+
+
+# The messages of these two symptoms leave the cause open, so a report has their repairs only if it finds one.
+OPEN_CAUSES = {
+    "filesystem-fsck-failed": ("fsck /dev/sdb1", [DAMAGED("Stopped"), DAMAGED("Started oak"), DAMAGED("Started elm")]),
+    "sbd-disk-unreadable": (" create", [ONE_DISK("Stopped"), ONE_DISK("Started oak"), TWO_DISKS("Stopped")]),
+}
+
+
+@pytest.mark.parametrize("symptom", OPEN_CAUSES)
+def test_a_repair_of_a_disk_needs_its_state_and_a_cause(tmp_path, symptom):
+    command, states = OPEN_CAUSES[symptom]
+    remedy = next(row.remedy for row in built_in_symptoms() if row.id == symptom)
+    for number, files in enumerate(states):
+        folder = write(tmp_path / str(number), files)
+        with incident_of(folder) as incident:
+            names = {"resource": "app", "node": "elm", **resource_of(incident, "app").parameters}
+            assert any(command in step for step in expand_steps(incident, remedy, names)) == (number == 0)
+        assert not re.search(f"{command}|resource stop", printed(folder))
 
 
 def test_every_drastic_command_of_a_symptom_has_a_precondition():
