@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pkgutil
 from collections.abc import Iterable
+from dataclasses import replace
 from importlib import import_module
 from typing import NamedTuple
 
@@ -20,9 +21,10 @@ from ha_report.diagnosis.claims.recurrences import recurrences
 from ha_report.diagnosis.claims.resolved import as_notice_if_harmless, with_recovery_time, without_needless_repair
 from ha_report.diagnosis.impact.past_troubles import adjust_if_over, with_restoring_steps
 from ha_report.diagnosis.rule_definition import Rule
+from ha_report.disruptions.model import Disruption
 from ha_report.disruptions.their_findings import is_asked_for
 from ha_report.incident.history.last_state import has_outage
-from ha_report.incident.incident import ALL_TIMES, Incident
+from ha_report.incident.incident import ALL_TIMES, Incident, Window
 from ha_report.incident.results.finding import Depth, Finding, Topic
 
 
@@ -51,14 +53,14 @@ def rules() -> tuple[Rule, ...]:
     return _RULES
 
 
-def findings_of(incident: Incident) -> list[Finding]:
+def findings_of(incident: Incident, chosen: Disruption | None = None) -> list[Finding]:
     """Return the findings of all rules, the most important first."""
-    return diagnosis_of(incident).findings
+    return diagnosis_of(incident, chosen).findings
 
 
-def diagnosis_of(incident: Incident) -> Diagnosis:
-    """Return the findings with all claims, edges and ranks."""
-    incident = incident.whole or incident
+def diagnosis_of(incident: Incident, chosen: Disruption | None = None) -> Diagnosis:
+    """Return the findings with all claims, edges and ranks; with `chosen`, only for the time of that incident."""
+    incident = _whole_for(incident, chosen)
     rules_by_id = {rule.id: rule for rule in rules()}
     claims: list[Finding] = []
     edges: list[Edge] = []
@@ -102,6 +104,12 @@ def diagnosis_of(incident: Incident) -> Diagnosis:
     findings = finish_findings(incident, claims, edges, list(ranks), rules_by_id)
     findings = with_repeats(incident, dict(zip(ranks, findings, strict=True)), claims, edges)
     return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
+
+
+def _whole_for(incident: Incident, chosen: Disruption | None) -> Incident:
+    """Return the incident with all its events.  A chosen period is judged by itself, also amid many equal failures."""
+    whole = incident.whole or incident
+    return replace(whole, asked=Window(*chosen.span)) if chosen and chosen.begin.time_us else whole
 
 
 def _in_window(incident: Incident, claims: dict[int, Finding]) -> dict[int, Finding]:

@@ -83,6 +83,14 @@ def test_only_the_same_cause_again_is_flapping(tmp_path, errors, count):
         assert bool(flapping_services(incident)) == (count == 1)
 
 
+def test_a_chosen_incident_amid_many_equal_ones_is_investigated(tmp_path):
+    crashes = [(NIGHT + timedelta(hours=3 * number), ERRORS[0]) for number in range(9)]
+    with read(bundle_of(tmp_path, crashes)) as (incident, _):
+        finding = findings_of(incident, disruptions_of(incident)[4])[0]
+    assert ERRORS[0] in finding.title
+    assert finding.time.replace(microsecond=0) == crashes[4][0]
+
+
 @pytest.mark.long
 def test_a_window_that_cuts_through_a_recorded_incident_does_not_change_it(tmp_path):
     folder = unpack(STORED / "10003", Form.WHOLE, tmp_path)

@@ -27,8 +27,9 @@ from ha_report.diagnosis.investigation.drbd_devices import failures_caused_by_di
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.operations.silent_agents import not_installed_parts
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.changes.earlier_settings import parameters_at
 from ha_report.incident.cluster_config.ip_addresses import is_address, is_link_down
-from ha_report.incident.cluster_config.lookups import agent_of, parameters_of, resource_of
+from ha_report.incident.cluster_config.lookups import agent_of, resource_of
 from ha_report.incident.cluster_config.service_names import SERVICE_CLASSES
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
@@ -282,7 +283,7 @@ def _is_misconfigured(incident: Incident, failure: Failure) -> bool:
 
 def _wrong_parameter(incident: Incident, failure: Failure) -> tuple[str, str | None] | None:
     """Return the wrong parameter and its value, by the agent's message or the configuration."""
-    parameters = parameters_of(incident, failure.resource)
+    parameters = parameters_at(incident, failure.resource, failure.time_us)
     for event in lines_of_agent(incident, failure):
         for pattern, name in _PARAMETER_ERRORS:
             match = pattern.search(agent_message(event)) or pattern.search(event.text)

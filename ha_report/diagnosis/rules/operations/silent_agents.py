@@ -16,8 +16,8 @@ from ha_report.diagnosis.advice.logs_and_checks import has_kernel_log
 from ha_report.diagnosis.findings.from_failures import cleanup_steps, finding_from, findings_on, related_failures
 from ha_report.diagnosis.investigation.symptom_search import symptom_of_failure
 from ha_report.diagnosis.rule_definition import rule
+from ha_report.incident.changes.earlier_settings import parameters_at
 from ha_report.incident.cluster_config.ip_addresses import is_address
-from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import file_rank, quotes
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
@@ -233,7 +233,7 @@ def silent_result_meaning(failure: Failure) -> SilentResultMeaning | None:
 
 def silent_result_steps(incident: Incident, failure: Failure, meaning: SilentResultMeaning) -> tuple[str, ...]:
     """Return the steps to look closer, with the parameters of the resource in the command."""
-    parameters = parameters_of(incident, failure.resource) or {}
+    parameters = parameters_at(incident, failure.resource, failure.time_us) or {}
     return meaning.instruction, meaning.command.fill_or_none(parameters) or meaning.command
 
 

@@ -18,6 +18,7 @@ from ha_report.diagnosis.investigation.service_endings import shutdown_request_l
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
+from ha_report.incident.changes.earlier_settings import parameters_at
 from ha_report.incident.changes.model import COMMAND, Change
 from ha_report.incident.cluster_config.ip_addresses import (
     duplicate_addresses,
@@ -25,7 +26,6 @@ from ha_report.incident.cluster_config.ip_addresses import (
     monitor_found_stopped,
     preceding_address_stop,
 )
-from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.system_log import system_lines, without_header
@@ -117,7 +117,7 @@ def _last_good_result(incident: Incident, failure: Failure) -> Event | None:
 
 def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     first = failures[0]
-    address = (parameters_of(incident, first.resource) or {}).get("ip")
+    address = (parameters_at(incident, first.resource, first.time_us) or {}).get("ip")
     last, lines = _last_good_result(incident, first), system_lines(incident, first.node, first.time_us, _NETWORK)[:3]
     is_address_shared = any(
         resource.id == first.resource for resources in duplicate_addresses(incident).values() for resource in resources
