@@ -111,7 +111,7 @@ def _fact_steps(fact: Cause) -> tuple[str, ...]:
 def _program_advice_steps(decision: Decision) -> tuple[str, ...]:
     """Return a step that quotes the program's own advice, unless a known symptom provides a remedy."""
     row, trouble = decision.row, decision.trouble
-    if trouble.failure is None or (row and row.basis.names_cause):
+    if trouble.failure is None or (row and not row.restates):
         return ()
     for line in filter(None, (decision.cause.quotation, *decision.leads, decision.reason)):
         if line.origin <= MessageOrigin.AGENT and (words := advice_in(line.hint) or advice_in(line.words)):

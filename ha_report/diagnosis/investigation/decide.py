@@ -4,7 +4,7 @@ from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision, 
 from ha_report.diagnosis.investigation.node_causes import node_causes
 from ha_report.diagnosis.investigation.preceding_events import failure_before, preceding_job_cause
 from ha_report.diagnosis.investigation.probed_causes import probed_causes
-from ha_report.diagnosis.investigation.quotations import testimony_of
+from ha_report.diagnosis.investigation.quotations import is_service_reason, testimony_of
 from ha_report.diagnosis.investigation.row_causes import row_cause
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.investigation.symptom_search import symptom_for
@@ -23,11 +23,11 @@ PRECEDENCE = (
     (CauseKind.ROW, Basis.CONFIRMED),
     (CauseKind.ROW, Basis.STATED),
     (CauseKind.RULE, Basis.CONFIRMED),
+    (CauseKind.JOB, Basis.NONE),  # offered only if the service gives no reason
     (CauseKind.MESSAGE, Basis.QUOTED),
     (CauseKind.ROW, Basis.QUOTED),
     (CauseKind.EARLIER, Basis.STATED),
     (CauseKind.EARLIER, Basis.QUOTED),
-    (CauseKind.JOB, Basis.NONE),
     (CauseKind.ENDING, Basis.NONE),
     (CauseKind.ROW, Basis.NONE),
     (CauseKind.RULE, Basis.STATED),
@@ -50,6 +50,7 @@ def decide(
         row = row._replace(basis=Basis.NONE)  # the service gives another reason
     probed = probed_causes(incident, trouble, said.to_explain)
     ending = next((cause for cause in probed if cause.kind is CauseKind.ENDING), row or result)
+    has_reason = any(map(is_service_reason, said.quoted)) or (row is not None and not row.restates)
     offers = (
         result,
         row,
@@ -58,7 +59,7 @@ def decide(
         *probed,
         _quotation(ending, said.headline),
         _earlier_cause(incident, trouble, result),
-        preceding_job_cause(incident, trouble),
+        None if has_reason else preceding_job_cause(incident, trouble),
     )
     considered = tuple(filter(None, offers))
     return Decision(trouble, min(considered, key=precedence_of), considered, row, said.reason, said.quoted)

@@ -45,7 +45,7 @@ def _failure_times_us(failure: Failure) -> list[int]:
 def preceding_job_cause(incident: Incident, trouble: Trouble) -> Cause | None:
     """Return the job that ran right before each of several failures of a monitor."""
     failure = trouble.failure
-    if failure is None or not is_recurring_monitor(failure) or len(failure.operations) == 1:
+    if failure is None or not is_recurring_monitor(failure):
         return None
     jobs_per_failure = [{job.name: job.line for job in jobs} for jobs in jobs_before(incident, failure)]
     common = _suspected_jobs(incident, failure)

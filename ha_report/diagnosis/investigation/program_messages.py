@@ -40,6 +40,7 @@ from ha_report.incident.model.core import Event, Evidence, Source, base_name
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.incident.operations.folded_failures import agent_message, failures, is_result_logged, result_lines
+from ha_report.incident.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.time_tolerances import PROGRAM_CLOCKS_S
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
@@ -98,7 +99,8 @@ def _logged_messages(incident: Incident, trouble: Trouble) -> list[ProgramMessag
         passage = [
             line
             for line in _own_log_messages(incident, trouble, trouble.node, trouble.period)
-            if line.time_us < trouble.period.begin_us or (line.source and line.source.file not in incident.gathered)
+            if line.time_us < trouble.period.begin_us
+            or (line.source and not line.source.file.endswith(SERVICE_LOGS_FILE))
         ]
     others = [line for line in others if line.origin is not MessageOrigin.SERVICE or line.speaker == "systemd"]
     return [*passage, *output, *others]

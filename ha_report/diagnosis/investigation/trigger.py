@@ -135,7 +135,12 @@ def _find_stop_commands(search: _Search) -> Iterator[Trigger]:
             if end
             else period and trigger.activity.begin_us >= period.begin_us
         )
-        if is_near and _STOP_WORDS.search(trigger.words) and _names_service(search, trigger.words):
+        if (
+            is_near
+            and not trigger.activity.is_stop
+            and _STOP_WORDS.search(trigger.words)
+            and _names_service(search, trigger.words)
+        ):
             yield trigger
 
 

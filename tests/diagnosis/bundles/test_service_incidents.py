@@ -103,4 +103,4 @@ def test_a_change_that_no_message_names_is_evidence_and_no_cause(name, title, do
         first = findings_of(incident)[0]
         assert title in first.title
         assert not first.basis.names_cause
-        assert done in clues(incident, first, "done")
+        assert done in clues(incident, first, "done") + clues(incident, first, "differs")

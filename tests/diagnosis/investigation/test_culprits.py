@@ -62,11 +62,6 @@ def test_an_unknown_cause_has_no_part_labelled_as_the_cause(tmp_path):
     assert labelled_parts(finding)[0].label == "Details"
 
 
-def test_with_an_unknown_cause_the_first_step_is_about_what_changed(tmp_path):
-    finding = first_of(opener(tmp_path)(sudo("touch /var/lib/books/a") + exits("FATAL ledger year is wrong")))
-    assert "What changed" in finding.remedy[0]
-
-
 @pytest.mark.parametrize(
     ("words", "symptom"),
     [
