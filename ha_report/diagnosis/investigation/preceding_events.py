@@ -47,10 +47,17 @@ def preceding_job_cause(incident: Incident, trouble: Trouble) -> Cause | None:
     failure = trouble.failure
     if failure is None or not is_recurring_monitor(failure):
         return None
-    jobs_per_failure = [{job.name: job.line for job in jobs} for jobs in jobs_before(incident, failure)]
+    recent = failures_at(incident, failure.resource, failure.node)[-_MAX_COMPARED_FAILURES:]
+    monitors = list(dict.fromkeys((failure, *filter(is_recurring_monitor, recent))))
+    if len(monitors) == len(failure.operations) == 1:
+        return None
     common = _suspected_jobs(incident, failure)
+    common = [name for name in common if all(name in _jobs_before_each_run(incident, other) for other in monitors)]
     if not common:
         return None
+    jobs_per_failure = [
+        {job.name: job.line for job in jobs} for other in monitors for jobs in jobs_before(incident, other)
+    ]
     proof = tuple({jobs[common[0]].text: jobs[common[0]] for jobs in jobs_per_failure}.values())
     words = {"job": shortened(common[0]), "node": trouble.node, "resource": trouble.resource, "count": len(proof)}
     if len(proof) == 1 or len(common) > 1:

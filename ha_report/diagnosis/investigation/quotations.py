@@ -94,8 +94,10 @@ def _adds_to_title(
         return False
     gives_reason = lead.origin <= MessageOrigin.AGENT and lead.clarity is Clarity.REASON
     is_final = gives_reason and trouble.timed_out and has_given_up(incident, trouble)
-    if known.basis.names_cause and known.message and known.message.origin is MessageOrigin.SERVICE:
-        return False  # the service has stated the cause, and its other errors follow from that
+    said = known.message
+    is_own_error = said is not None and said.origin is MessageOrigin.SERVICE and said.speaker != "systemd"
+    if trouble.failure and is_own_error and not known.restates:
+        return False  # the service's other errors follow from the one that the row knows
     if known.symptom:
         return known.restates or is_final or _gives_other_reason(trouble, known.symptom, lead)
     if trouble.timed_out or trouble.failure is None:

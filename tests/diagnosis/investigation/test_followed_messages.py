@@ -124,10 +124,10 @@ def restarted(reason, *lines):
     return [result("11:00:00", "stop", "ok"), *lines, result("11:00:02", "start", f"error ({reason})")]
 
 
-def test_an_edit_that_no_message_names_is_checked_first_but_is_no_cause(tmp_path):
+def test_an_edit_that_no_message_names_is_no_cause(tmp_path):
     finding = on_one_node(tmp_path, restarted("giving up"), **configured(shop=("a 1", 30), more=("b 1", -90)))
     assert "shop.conf" not in finding.title
-    assert "shop.conf" in finding.remedy[0]
+    assert not finding.basis.names_cause
 
 
 @pytest.mark.parametrize(
@@ -150,11 +150,12 @@ def test_a_demand_for_huge_pages_is_the_cause_only_if_none_are_reserved(tmp_path
 
 @pytest.mark.parametrize(("command", "is_cause"), [("enable --now tidy.timer", True), ("stop shop", False)])
 def test_a_job_before_each_stop_is_the_cause_unless_somebody_stopped_the_service(tmp_path, command, is_cause):
-    lines = [("10:59:50", f"sudo[4]:      ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl {command}")]
+    lines = []
     jobs = "# ha-report: jobs\n"
     for hour, minute in (("10:59", "11:00"), ("11:01", "11:02")):
         jobs += f"2026-03-02T{hour}:57+0000 red systemd[1]: Starting tidy.service - Tidy up...\n"
         lines += [
+            (f"{hour}:58", f"sudo[4]:      ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl {command}"),
             (f"{hour}:58", "systemd[1]: Stopping shop.service - Cluster Controlled shop..."),
             result(f"{minute}:00", "monitor", "not running"),
             result(f"{minute}:01", "stop", "ok"),
@@ -162,7 +163,7 @@ def test_a_job_before_each_stop_is_the_cause_unless_somebody_stopped_the_service
         ]
     finding = on_one_node(tmp_path, lines, jobs=jobs)
     assert ("just after the scheduled job tidy.service ran" in finding.title) is is_cause
-    assert f"systemctl {command}" in finding.cause
+    assert ("after ann ran systemctl" in finding.title) is not is_cause
 
 
 def cib_with_address(epoch, address, *, is_grouped):

@@ -18,7 +18,6 @@ from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.lock_holders import held_locks
 from ha_report.incident.nodes.service_needs import needs_of
 from ha_report.incident.reader.merged_logs import log_reader
-from ha_report.incident.time_tolerances import ONE_TRANSITION
 from ha_report.incident.wording.phrases import format_time
 from ha_report.knowledge.confidence import CERTAIN, LIKELY
 from ha_report.translation import Phrase
@@ -68,7 +67,7 @@ def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
     for change in changes[first:last]:
         if change.node != inquiry.node or not change.command or not _KILL.match(change.command):
             continue
-        if source := _line_with_own_pid(inquiry, filter(str.isdecimal, change.command.split()), change.time_us):
+        if source := _line_with_own_pid(inquiry, filter(str.isdecimal, change.command.split()), trouble.period.end_us):
             words = {"user": change.user, "command": change.command, "resource": inquiry.resource}
             title = Phrase('{user} signalled its process with "{command}"', **words)
             sentence = Phrase("{change} at {time}.", change=change.sentence, time=format_time(change.time_us))
@@ -78,17 +77,15 @@ def signal_command_faults(inquiry: Inquiry) -> Iterator[Fault]:
             yield Fault(CERTAIN, change.command, title, (inquiry.fact(sentence, *change.sources[:1], source),), (step,))
 
 
-def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], killed_us: int) -> Source | None:
+def _line_with_own_pid(inquiry: Inquiry, pids: Iterable[str], failed_us: int) -> Source | None:
     """Return a line that the service wrote under one of some process IDs, or in which systemd names one as the unit's."""
     incident, voice = inquiry.incident, voice_of(inquiry.incident, inquiry.trouble)
     if not (numbers := "|".join(pids)):
         return None
     pattern = re.compile(rf"\[(?:{numbers})\]: |(?:process|PID:?) (?:{numbers})\b")
-    lines = (
-        line for _, line in lines_up_to(incident, inquiry.node, killed_us + ONE_TRANSITION) if pattern.search(line.text)
-    )
+    lines = (line for _, line in lines_up_to(incident, inquiry.node, failed_us) if pattern.search(line.text))
+    reader = log_reader(incident)
     for line in lines:
-        message = log_reader(incident).message_of([line], killed_us)
-        if voice.wrote(message):
+        if line.file in reader.logs and voice.wrote(reader.message_of([line], failed_us)):
             return Source(line.file, line.line)
     return None

@@ -58,11 +58,22 @@ def storage_faults(inquiry: Inquiry, storage_events: list[Event]) -> Iterator[Fa
     for resource in _file_systems(inquiry) if node_events else ():
         stack = _device_stack(inquiry.incident, inquiry.node, resource.parameters.get("device", ""))
         file_system_error = next((event for event in errors if _file_system_of(event) in stack), None)
+        if file_system_error is None and len(stack) == 1:
+            file_system_error = _error_of_unnamed_volume(inquiry, resource, errors)
         disk_error = next((event for event in errors if _disk_of(event, stack)), None)
         if file_system_error or disk_error:
             yield _disk_error_fault(inquiry, resource, stack, disk_error, file_system_error)
         if trouble.timed_out:
             yield from _hung_io_faults(inquiry, resource, stack, node_events)
+
+
+def _error_of_unnamed_volume(inquiry: Inquiry, resource: ConfiguredResource, errors: list[Event]) -> Event | None:
+    """Return the error of the only mapped volume that failed, if no file has its name and the service got I/O errors there."""
+    failed = [event for event in errors if str(_file_system_of(event)).startswith("dm-")]
+    paths = (path for message in inquiry.messages if _IO_ERROR.search(message.words) for path in message.paths)
+    is_mapped = "/" in resource.parameters.get("device", "").removeprefix("/dev/")
+    is_affected = any(provider_of(inquiry.incident, path, None) == resource for path in paths)
+    return failed[0] if is_mapped and is_affected and len(set(map(_file_system_of, failed))) == 1 else None
 
 
 def _hung_io_faults(
