@@ -2,7 +2,7 @@
 
 import pytest
 
-from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
+from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from tests.support.incidents import diagnosed
 
 pytestmark = [pytest.mark.long, pytest.mark.field]

@@ -38,7 +38,7 @@ DIAGNOSIS = (
     ("advice", "findings.fact_sentences", "findings.state_clauses", "claims.subjects"),
     ("rule_definition",),
     ("investigation",),
-    ("findings.remedy", "findings.title", "findings.trigger_wording"),
+    ("findings.remedy", "findings.title"),
     ("why.remedies", "findings.from_cause", "findings.equal_failures", "checks"),
     ("reason_chain",),
     ("impact", "claims.explained_outages", "claims.resolved", "why.placement_answers"),

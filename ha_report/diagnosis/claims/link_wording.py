@@ -9,15 +9,16 @@ from ha_report.diagnosis.claims.graph import Edge, Relation, inherit_depth
 from ha_report.diagnosis.findings.from_cause import also_relevant
 from ha_report.diagnosis.impact.from_facts import with_explained_facts, with_impact
 from ha_report.diagnosis.investigation.deciding_line import leads_of
-from ha_report.diagnosis.investigation.misspelt_nodes import with_misspelt_node
 from ha_report.diagnosis.investigation.network_cards import pasted_card_fault
 from ha_report.diagnosis.investigation.related_changes import with_changes
 from ha_report.diagnosis.rule_definition import Rule, with_shown_confidence
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.cluster_config.lookups import configurations, known_nodes, parents_of
+from ha_report.incident.cluster_config.typos import similar_names
 from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import fact_with_id, facts_of
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.last_state import is_down_now
+from ha_report.incident.history.last_state import has_node_list, is_down_now
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity
 from ha_report.incident.lines.message_form import is_mentioned
@@ -225,3 +226,27 @@ def _with_lost_quorum(incident: Incident, finding: Finding) -> Finding | None:
     if finding.claim.topic not in _NETWORK_TOPICS or not is_blocked_by_lost_quorum(incident):
         return None
     return with_explained_facts(finding, (fact for fact in facts_of(incident, FactKind.NO_QUORUM) if fact.lasts))
+
+
+def with_misspelt_node(incident: Incident, finding: Finding) -> Finding:
+    """Add a constraint with a misspelt node to a finding about held-back resources, with its correction as the first step."""
+    if finding.claim.topic != Topic.HELD_BACK or not has_node_list(incident):
+        return finding
+    names = {name for name in (finding.resource, *finding.claim.resources) if name}
+    names |= {parent.id for name in names for parent in parents_of(incident, name)}
+    configuration = next(configurations(incident), None)
+    for constraint in configuration.constraints if configuration else ():
+        is_preference = constraint.kind == "location" and not (constraint.score or "-").startswith("-")
+        if not is_preference or constraint.node is None or names.isdisjoint(constraint.resources):
+            continue
+        if len(similar := similar_names(constraint.node, known_nodes(incident))) == 1:
+            words = {"constraint": constraint.id or constraint.text, "name": constraint.node, "node": similar[0]}
+            sentence = Phrase(
+                "The constraint {constraint} names {name}, which is not a node of this cluster: most likely a typo for"
+                " {node}.",
+                **words,
+            )
+            part = Part(Aspect.CAUSE, sentence, quotes(incident, [constraint.source]))
+            step = Phrase("In the constraint {constraint}, replace {name} with {node}.", **words)
+            return finding._replace(parts=(part, *finding.parts), remedy=(step, *finding.remedy))
+    return finding

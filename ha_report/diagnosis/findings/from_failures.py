@@ -12,12 +12,11 @@ from ha_report.diagnosis.findings.equal_failures import cause_key, series_ends_b
 from ha_report.diagnosis.findings.from_cause import completed, rule_cause
 from ha_report.diagnosis.findings.remedy import FindingFrame
 from ha_report.diagnosis.findings.title import fullest_title
-from ha_report.diagnosis.findings.trigger_wording import trigger_clause, trigger_parts, with_trigger_step
 from ha_report.diagnosis.impact.from_facts import with_explained_facts
 from ha_report.diagnosis.impact.spare_nodes import failover_limit_parts, workaround_steps
 from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision
 from ha_report.diagnosis.investigation.decide import decide, precedence_of
-from ha_report.diagnosis.investigation.trigger import trigger_of
+from ha_report.diagnosis.investigation.trigger import trigger_clause, trigger_of, trigger_parts, with_trigger_step
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.model import FactKind

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ha_report.diagnosis.advice import Command, agent_log, diagnostic_steps, is_command
 from ha_report.diagnosis.advice.logs_and_checks import has_log
 from ha_report.diagnosis.investigation.cause import Cause, CauseKind, Decision, MessageOrigin, ProgramMessage
-from ha_report.diagnosis.investigation.error_classes import classify_message, subjects_of
+from ha_report.diagnosis.investigation.symptom_match import classify_message, subjects_of
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.incident import Incident

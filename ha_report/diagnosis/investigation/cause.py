@@ -3,7 +3,7 @@
 from enum import Enum, IntEnum
 from typing import NamedTuple
 
-from ha_report.diagnosis.investigation.error_classes import error_class_symptom
+from ha_report.diagnosis.investigation.symptom_match import error_class_symptom
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import LogLevel, clarity_at_level, is_complaint, is_generic_error
 from ha_report.incident.model.core import Source

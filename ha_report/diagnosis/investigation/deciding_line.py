@@ -4,9 +4,9 @@ The earliest is preferred, since later errors are usually consequences. A lead p
 """
 
 from ha_report.diagnosis.investigation.cause import MessageOrigin, ProgramMessage
-from ha_report.diagnosis.investigation.error_classes import error_class_symptom
 from ha_report.diagnosis.investigation.program_messages import messages_in, messages_of, system_messages
 from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end, was_ended_from_outside
+from ha_report.diagnosis.investigation.symptom_match import error_class_symptom
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity

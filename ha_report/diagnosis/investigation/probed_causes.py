@@ -11,7 +11,6 @@ from itertools import chain
 from ha_report.diagnosis.advice import Command, is_command
 from ha_report.diagnosis.investigation.cause import Cause, CauseKind, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.investigation.deciding_line import leads_of
-from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.diagnosis.investigation.probes.addresses import address_faults
 from ha_report.diagnosis.investigation.probes.can_start import start_faults
@@ -35,6 +34,7 @@ from ha_report.diagnosis.investigation.probes.service_config import setting_faul
 from ha_report.diagnosis.investigation.probes.software import software_faults
 from ha_report.diagnosis.investigation.program_messages import messages_of
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
+from ha_report.diagnosis.investigation.symptom_match import classify_message
 from ha_report.incident.changes.earlier_settings import parameters_at
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.event_lookups import events_of

@@ -28,7 +28,6 @@ from ha_report.incident.lines.message_form import (
     clause_of,
     is_complaint,
     is_generic_error,
-    is_mentioned,
     level_of,
     without_varying_numbers,
 )
@@ -39,12 +38,11 @@ from ha_report.incident.lines.whole_messages import is_stack_frame, whole_messag
 from ha_report.incident.model.core import Event, Evidence, Source, base_name
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
-from ha_report.incident.operations.folded_failures import agent_message, failures, is_result_logged, result_lines
+from ha_report.incident.operations.folded_failures import agent_message, failures, failures_at, is_result_logged
 from ha_report.incident.reader.line_times import SERVICE_LOGS_FILE
 from ha_report.incident.reader.message import LogMessage
 from ha_report.incident.time_tolerances import PROGRAM_CLOCKS_S
 from ha_report.incident.troubles.model import TimeRange, Trouble, TroubleKind
-from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.model import CLUSTER_DAEMONS
 from ha_report.times import SECOND
 
@@ -140,28 +138,6 @@ def _start_output(incident: Incident, trouble: Trouble, node: str | None, period
     return [
         line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type or "") for line in _agent_messages(own)
     ]
-
-
-def locate_message(incident: Incident, trouble: Trouble, message: str) -> ProgramMessage:
-    """Locate a message among a trouble's lines, and return it with its source and program."""
-    words = bare_message(clause_of(message))
-    for event in trouble.reports:
-        if is_mentioned(words, event.text):
-            words = (
-                bare_message(clause_of(agent_message(event)))
-                if trouble.agent and message == join_escaped_lines(event.text)
-                else words
-            )
-            origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE
-            return ProgramMessage(Source(event.file, event.line), words, LogLevel.NONE, origin, event.program or "")
-    for line in messages_of(incident, trouble):
-        if is_mentioned(words, line.text, line.words):
-            return line if line.origin is MessageOrigin.SERVICE and trouble.failure else line._replace(words=words)
-    results = result_lines(incident, trouble.failure) if trouble.failure else ()
-    source = next((Source(line.file, line.line) for line in results if is_mentioned(words, line.text)), None)
-    if trouble.kind is TroubleKind.MESSAGE:
-        source = next((line.source for line in pasted_lines(incident) if is_mentioned(words, line.line.text)), None)
-    return ProgramMessage(source, words, LogLevel.NONE, MessageOrigin.AGENT)
 
 
 def messages_in(incident: Incident, trouble: Trouble, node: str | None, period: TimeRange) -> list[ProgramMessage]:
@@ -368,7 +344,11 @@ def _may_concern(incident: Incident, trouble: Trouble, line: PastedLine) -> bool
     if (
         line.node not in (None, trouble.node)
         and trouble.node
-        and (not is_from_resource or line.node in known_nodes(incident))
+        and (
+            not is_from_resource
+            or line.node in known_nodes(incident)
+            or failures_at(incident, str(line.writer), line.node)
+        )
     ):
         return False
     if trouble.kind is TroubleKind.MESSAGE:

@@ -5,17 +5,19 @@ from typing import NamedTuple
 
 from ha_report.diagnosis.investigation.cause import Cause, MessageOrigin, ProgramMessage
 from ha_report.diagnosis.investigation.deciding_line import has_given_up, leads_of
-from ha_report.diagnosis.investigation.error_classes import classify_message, error_class_symptom
-from ha_report.diagnosis.investigation.program_messages import locate_message, messages_of
-from ha_report.diagnosis.investigation.symptom_match import symptom_in_messages
+from ha_report.diagnosis.investigation.pasted_lines import pasted_lines
+from ha_report.diagnosis.investigation.program_messages import messages_of
+from ha_report.diagnosis.investigation.symptom_match import classify_message, error_class_symptom, symptom_in_messages
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import parameters_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
-from ha_report.incident.lines.message_form import LogLevel, is_mentioned
-from ha_report.incident.model.core import has_name
+from ha_report.incident.lines.message_form import LogLevel, bare_message, clause_of, is_mentioned
+from ha_report.incident.model.core import Source, has_name
 from ha_report.incident.operations.failure_wording import reported_reason
+from ha_report.incident.operations.folded_failures import agent_message, result_lines
 from ha_report.incident.troubles.model import Trouble, TroubleKind
+from ha_report.incident.wording.phrases import join_escaped_lines
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, POSSIBLE
 from ha_report.knowledge.model import FAULT, Symptom
 
@@ -171,3 +173,25 @@ def _concerns_trouble(incident: Incident, trouble: Trouble, line: ProgramMessage
     values = (parameters_of(incident, trouble.resource or "") or {}).values()
     names = (trouble.resource or "", *trouble.speakers, *(value for value in values if "/" in value or "." in value))
     return any(has_name(line.words, name) or line.speaker in name.split("/") for name in names)
+
+
+def locate_message(incident: Incident, trouble: Trouble, message: str) -> ProgramMessage:
+    """Locate a message among a trouble's lines, and return it with its source and program."""
+    words = bare_message(clause_of(message))
+    for event in trouble.reports:
+        if is_mentioned(words, event.text):
+            words = (
+                bare_message(clause_of(agent_message(event)))
+                if trouble.agent and message == join_escaped_lines(event.text)
+                else words
+            )
+            origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE
+            return ProgramMessage(Source(event.file, event.line), words, LogLevel.NONE, origin, event.program or "")
+    for line in messages_of(incident, trouble):
+        if is_mentioned(words, line.text, line.words):
+            return line if line.origin is MessageOrigin.SERVICE and trouble.failure else line._replace(words=words)
+    results = result_lines(incident, trouble.failure) if trouble.failure else ()
+    source = next((Source(line.file, line.line) for line in results if is_mentioned(words, line.text)), None)
+    if trouble.kind is TroubleKind.MESSAGE:
+        source = next((line.source for line in pasted_lines(incident) if is_mentioned(words, line.line.text)), None)
+    return ProgramMessage(source, words, LogLevel.NONE, MessageOrigin.AGENT)

@@ -8,16 +8,17 @@ from ha_report.diagnosis.advice.command_type import concrete_values, fill_templa
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.advice.symptom_steps import expand_steps
 from ha_report.diagnosis.investigation.cause import Cause, CauseKind
-from ha_report.diagnosis.investigation.error_classes import placeholder_values_in
 from ha_report.diagnosis.investigation.probes.inquiry import Inquiry, TestResult
 from ha_report.diagnosis.investigation.probes.row_tests import TESTS
-from ha_report.diagnosis.investigation.program_messages import locate_message, messages_of
+from ha_report.diagnosis.investigation.program_messages import messages_of
+from ha_report.diagnosis.investigation.quotations import locate_message
 from ha_report.diagnosis.investigation.service_endings import EndedBy, service_end
 from ha_report.diagnosis.investigation.symptom_match import (
     MAX_SEARCHED_LENGTH,
     FoundSymptom,
     fill_sentence,
     is_generic_match,
+    placeholder_values_in,
     values_in,
 )
 from ha_report.incident.changes.earlier_settings import parameters_at
@@ -27,7 +28,7 @@ from ha_report.incident.history.last_state import cluster_nodes, resource_locati
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.message_form import clause_of
-from ha_report.incident.lines.named_things import Message
+from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.lines.system_log import system_lines, without_header
 from ha_report.incident.model.configuration import OpenFile
 from ha_report.incident.model.core import Evidence, has_name
@@ -50,6 +51,8 @@ _DEFAULTS = {"pgdata": "/var/lib/pgsql/data"}  # agents' defaults, used only if 
 _CLAUSE_GROUPS = ("reason", "why", "error", "words")  # regex groups that hold a clause rather than a name
 _READ_LOG = (Phrase("Read what its agent logged:"), Advice("agent_log", ("{resource}",)))
 _LONGEST_CLAUSE = 95  # characters; beyond that, "A, because B" is reduced to "B"
+# Unlike an errno, which may be left over from another call, their messages have one meaning.
+_SELF_EVIDENT_CLASSES = (Error.LOGIN.value, Error.KEY.value)
 
 
 def row_cause(
@@ -126,7 +129,10 @@ def _with_basis(inquiry: Inquiry, match: FoundSymptom, row: Cause) -> Cause:
     """Keep a row from claiming more than its message states."""
     symptom = match.symptom
     if row.basis is not Basis.CONFIRMED and _fits_any_program(match):
-        return row._replace(basis=Basis.QUOTED, clause="", details="", restates=False)
+        details = ""
+        if symptom.error_class in _SELF_EVIDENT_CLASSES:
+            details = Phrase.joined([Phrase("By that message, {fault}.", fault=row.clause), row.details])
+        return row._replace(basis=Basis.QUOTED, clause="", details=details, restates=False)
     if row.restates:
         return _as_ending(inquiry, row)
     if symptom.is_site_specific and not symptom.error_class:  # with a class, it asks for that class's probe

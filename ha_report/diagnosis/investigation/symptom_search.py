@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from ha_report.diagnosis.investigation.cause import MessageOrigin, ProgramMessage
 from ha_report.diagnosis.investigation.deciding_line import deciding_line, irrelevant_messages, only_finds_service_down
-from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.investigation.program_messages import messages_of
 from ha_report.diagnosis.investigation.service_endings import was_ended_from_outside
 from ha_report.diagnosis.investigation.symptom_match import (
     FoundSymptom,
+    classify_message,
     names_other_unit,
     searchable_text,
     symptom_in_messages,
@@ -34,6 +34,7 @@ _LONG_MATCH = 30  # characters
 _ANY_AGENT = "ocf:any:any"  # matches only the symptoms for all agents
 _STEM = lazy_compile(r"[A-Z]{3,}(?=[A-Z][a-z]|[-_\d])|[a-z]{3,}(?=server)|[A-Za-z]+\d*")
 _LESS_RELIABLE_KINDS = ("agent-warning", "agent-output")  # than the errors of an agent, in this order
+_FIRST_LINES = 10  # of an agent; a waiting one repeats itself
 
 
 def symptom_of_failure(incident: Incident, failure: Failure) -> FoundSymptom | None:
@@ -55,9 +56,9 @@ def symptom_for(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
             filter(None, (_service_symptom(incident, trouble), symptom_match)), symptom_match
         )
     elif (
-        _is_client_error(symptom_match)
+        _is_client_error(trouble, symptom_match)
         and (service_symptom := _service_symptom(incident, trouble))
-        and _is_more_specific(service_symptom, symptom_match)
+        and _is_more_specific(trouble, service_symptom)
     ):
         symptom_match = service_symptom
     if symptom_match.symptom.restates if symptom_match else _is_agent_silent(incident, trouble):
@@ -143,17 +144,20 @@ def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | Non
     )
 
 
-def _is_client_error(symptom_match: FoundSymptom) -> bool:
+def _is_client_error(trouble: Trouble, symptom_match: FoundSymptom) -> bool:
     """Say whether the agent only reports, as a client, that its service did not respond or rejected the login."""
     is_down = symptom_match.confidence != CERTAIN and only_finds_service_down(symptom_match.message)
-    return not symptom_match.symptom.is_site_specific and (
-        is_down or Error.LOGIN in classify_message(symptom_match.message).errors
-    )
+    return not symptom_match.symptom.is_site_specific and (is_down or _was_login_rejected(trouble))
 
 
-def _is_more_specific(service_symptom: FoundSymptom, agent_symptom: FoundSymptom) -> bool:
+def _was_login_rejected(trouble: Trouble) -> bool:
+    texts = (*trouble.reasons, *(event.text for event in trouble.reports[:_FIRST_LINES]))
+    return any(Error.LOGIN in classify_message(text).errors for text in texts)
+
+
+def _is_more_specific(trouble: Trouble, service_symptom: FoundSymptom) -> bool:
     """Say whether the service names a cause that its agent's message does not."""
-    if Error.LOGIN in classify_message(agent_symptom.message).errors:
+    if _was_login_rejected(trouble):
         variants = (candidate for candidate in service_symptom.symptom.candidates if candidate.words)
         return service_symptom.symptom.error_class == Error.LOGIN.value and any(
             candidate.pattern.search(service_symptom.message) for candidate in variants

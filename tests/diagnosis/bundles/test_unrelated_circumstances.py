@@ -5,7 +5,7 @@ import re
 import pytest
 
 from ha_report.diagnosis.advice import Command
-from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
+from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from tests.support.all_cases import FIELD, each_case
 from tests.support.incidents import diagnosed, unpack_archives
 

@@ -3,8 +3,8 @@
 import pytest
 
 from ha_report.diagnosis.engine import findings_of
+from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.investigation.probes import parameters
-from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
 from ha_report.incident.changes.model import Change
 from parsers.system.service_files import configurations
 from tests.diagnosis.investigation.two_units import EXITED, STOPPING, failed_start, first_of, line, opener, result

@@ -3,7 +3,6 @@
 import posixpath
 from collections.abc import Iterator
 
-from ha_report.diagnosis.investigation.error_classes import CONTENT_ERRORS
 from ha_report.diagnosis.investigation.probes.access import (
     foreign_owner_fault,
     other_rights_fault,
@@ -14,6 +13,7 @@ from ha_report.diagnosis.investigation.probes.file_systems import noexec_mount_f
 from ha_report.diagnosis.investigation.probes.inquiry import Fault, Inquiry, per_inquiry
 from ha_report.diagnosis.investigation.probes.paths import missing_input_fault, probe_content
 from ha_report.diagnosis.investigation.probes.service_config import SHARED_FOLDERS, service_lines
+from ha_report.diagnosis.investigation.symptom_match import CONTENT_ERRORS
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.lines.message_clarity import Clarity, clarity
 from ha_report.incident.lines.named_things import Error, Message

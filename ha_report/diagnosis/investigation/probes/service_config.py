@@ -4,8 +4,8 @@ import posixpath
 from collections.abc import Iterator, Sequence
 
 from ha_report.diagnosis.advice import repairs
-from ha_report.diagnosis.investigation.error_classes import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
 from ha_report.diagnosis.investigation.probes.inquiry import Fault, Inquiry, per_inquiry
+from ha_report.diagnosis.investigation.symptom_match import CONTENT_ERRORS, NETWORK_ERRORS, subjects_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.cluster_config.lookups import configurations

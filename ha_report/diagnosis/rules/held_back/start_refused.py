@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from ha_report.diagnosis.advice import watch
 from ha_report.diagnosis.findings.fact_sentences import with_reason
 from ha_report.diagnosis.findings.state_clauses import not_started_clause
+from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.incident.cluster_config.lookups import TRUE, properties_of, property_source
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.downtime import downtime
@@ -15,8 +16,6 @@ from ha_report.incident.results.finding import Claim, Finding
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CERTAIN, Confidence
 from ha_report.times import utc
-
-LONGEST_HEADLINE = 140
 
 
 def down_since_us(incident: Incident, names: Sequence[str]) -> int | None:

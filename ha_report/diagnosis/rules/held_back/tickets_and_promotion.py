@@ -14,9 +14,9 @@ from ha_report.diagnosis.findings.state_clauses import (
     stopped_clause,
     unpromoted_clause,
 )
+from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.reason_chain.for_all_nodes import root_clauses
 from ha_report.diagnosis.reason_chain.obstacles import Obstacles, promotion_obstacles
-from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.constraint_graph import (
     DRBD_CONSTRAINT_PREFIX,

@@ -7,12 +7,12 @@ from typing import NamedTuple
 from ha_report.diagnosis.claims.subjects import has_only_notices
 from ha_report.diagnosis.findings.from_cause import also_relevant, investigate_draft
 from ha_report.diagnosis.findings.remedy import FindingFrame
+from ha_report.diagnosis.findings.title import LONGEST_HEADLINE
 from ha_report.diagnosis.investigation.daemon_problems import explains, symptom_of
 from ha_report.diagnosis.investigation.pasted_lines import PastedLine, unresolved_lines
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.investigation.symptom_search import symptom_without_context
 from ha_report.diagnosis.rule_definition import rule
-from ha_report.diagnosis.rules.held_back.start_refused import LONGEST_HEADLINE
 from ha_report.diagnosis.rules.messages.standalone_messages import finding_for_message
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, cluster_events, quotes

@@ -10,9 +10,8 @@ from ha_report.diagnosis.advice import LINKS, QUORUM, networking, watch_attribut
 from ha_report.diagnosis.advice.absent_nodes import second_link_advice, stall_steps
 from ha_report.diagnosis.findings.fact_sentences import fact_parts, headline, ids_of, state_headline
 from ha_report.diagnosis.findings.from_failures import merge_evidence
-from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
 from ha_report.diagnosis.investigation.network_cards import card_fault
-from ha_report.diagnosis.investigation.node_causes import WHY_FROZEN, token_timeout_parts
+from ha_report.diagnosis.investigation.node_causes import WHY_FROZEN, suspect_of_loss, token_timeout_parts
 from ha_report.diagnosis.reason_chain.obstacles import banning_attributes
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.network.cluster_links import ethmonitor_findings, link_findings, planned_move_parts

@@ -13,7 +13,7 @@ from ha_report.diagnosis.findings.fact_sentences import headline, ids_of
 from ha_report.diagnosis.findings.from_cause import investigate_draft
 from ha_report.diagnosis.findings.from_failures import merge_evidence
 from ha_report.diagnosis.findings.remedy import FindingFrame
-from ha_report.diagnosis.investigation.actions_before_node_loss import suspect_of_loss
+from ha_report.diagnosis.investigation.node_causes import suspect_of_loss
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.diagnosis.rules.nodes.isolated_nodes import isolated_node_findings
 from ha_report.diagnosis.rules.nodes.offline_nodes import offline_node_findings

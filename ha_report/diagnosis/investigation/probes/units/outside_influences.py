@@ -5,7 +5,6 @@ Sources: src/core/job.c and unit.c of systemd 219 to 256; systemd.unit(5); lib/s
 
 import re
 
-from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.probes.inquiry import UNIT_RUN_FAULT, Fault, best_faults
 from ha_report.diagnosis.investigation.probes.path_faults import path_faults
 from ha_report.diagnosis.investigation.probes.units.unit_inquiry import (
@@ -15,6 +14,7 @@ from ha_report.diagnosis.investigation.probes.units.unit_inquiry import (
     is_restrictive,
     journal_of,
 )
+from ha_report.diagnosis.investigation.symptom_match import classify_message
 from ha_report.incident.lines.message_form import clause_of, is_complaint
 from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_system import system_of

@@ -9,15 +9,20 @@ import posixpath
 from collections.abc import Iterator
 
 from ha_report.diagnosis.advice import repairs, system, units
-from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.probes.access import probe_access
 from ha_report.diagnosis.investigation.probes.file_systems import noexec_mount_fault
 from ha_report.diagnosis.investigation.probes.inquiry import UNIT_RUN_FAULT, Fault
 from ha_report.diagnosis.investigation.probes.paths import probe_content, probe_path
 from ha_report.diagnosis.investigation.probes.software import masked_unit_fault, probe_account, steps_to_create_group
-from ha_report.diagnosis.investigation.probes.units.exec_steps import EXEC_SETTINGS, FIRST_STATUS, SETTINGS_BY_STEP
 from ha_report.diagnosis.investigation.probes.units.sandbox import hidden_path_fault
-from ha_report.diagnosis.investigation.probes.units.unit_inquiry import JournalLine, UnitInquiry
+from ha_report.diagnosis.investigation.probes.units.unit_inquiry import (
+    EXEC_SETTINGS,
+    FIRST_STATUS,
+    SETTINGS_BY_STEP,
+    JournalLine,
+    UnitInquiry,
+)
+from ha_report.diagnosis.investigation.symptom_match import classify_message
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import UnitSetting

@@ -8,9 +8,9 @@ import re
 from collections.abc import Iterator, Mapping
 
 from ha_report.diagnosis.advice import units
-from ha_report.diagnosis.investigation.error_classes import error_class_regex
 from ha_report.diagnosis.investigation.probes.inquiry import UNIT_RUN_FAULT, Fault
 from ha_report.diagnosis.investigation.probes.units.unit_inquiry import UnitInquiry, is_restrictive
+from ha_report.diagnosis.investigation.symptom_match import error_class_regex
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.node_system import UnitSetting
 from ha_report.incident.nodes.node_lookups import first_missing_ancestor, mount_of

@@ -5,9 +5,8 @@ from collections.abc import Iterator
 
 from ha_report.diagnosis.investigation.probes.inquiry import UNIT_RUN_FAULT, Fault, Inquiry
 from ha_report.diagnosis.investigation.probes.units import outside_influences, prerequisites, results
-from ha_report.diagnosis.investigation.probes.units.exec_steps import EXEC_SETTINGS
 from ha_report.diagnosis.investigation.probes.units.sandbox import sandbox_faults
-from ha_report.diagnosis.investigation.probes.units.unit_inquiry import UnitInquiry, journal_of
+from ha_report.diagnosis.investigation.probes.units.unit_inquiry import EXEC_SETTINGS, UnitInquiry, journal_of
 from ha_report.incident.nodes.unit_setup import PACEMAKER_DROP_IN, unit_name, unit_on
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.confidence import LIKELY

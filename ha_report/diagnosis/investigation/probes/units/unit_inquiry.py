@@ -1,4 +1,7 @@
-"""Defines `UnitInquiry`: a unit's journal and settings, their differences from a peer, and steps to change them."""
+"""Defines `UnitInquiry`: a unit's journal and settings, their differences from a peer, and steps to change them.
+
+Sources for the steps and their exit statuses: src/shared/exit-status.h of systemd; "Process Exit Codes" in systemd.exec(5).
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -8,8 +11,8 @@ from ha_report.diagnosis.advice import system, units
 from ha_report.diagnosis.advice.logs_and_checks import SYSTEM_LOGS, has_log
 from ha_report.diagnosis.investigation.cause import MessageOrigin
 from ha_report.diagnosis.investigation.deciding_line import leads_of
-from ha_report.diagnosis.investigation.error_classes import classify_message
 from ha_report.diagnosis.investigation.probes.inquiry import UNIT_RUN_FAULT, UNIT_SETTING_FAULT, Fault, Inquiry
+from ha_report.diagnosis.investigation.symptom_match import classify_message
 from ha_report.incident.history.run_intervals import run_intervals_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Message
@@ -33,6 +36,33 @@ _UNRESTRICTED_VALUES = (
     (r"\w+Paths|SystemCallFilter|RestrictAddressFamilies|IPAddressDeny|TemporaryFileSystem", ""),
 )
 _CUMULATIVE_PREFIXES = ("Condition", "Assert", "Requi", "BindsTo", "PartOf", "Conflicts", "StartLimit", "Exec")
+EXEC_SETTINGS = ("ExecStart", "ExecStartPre", "ExecStartPost", "ExecCondition")
+_NAMESPACE_SETTINGS = (
+    "ReadWritePaths ReadOnlyPaths InaccessiblePaths ReadWriteDirectories ReadOnlyDirectories InaccessibleDirectories"
+    " BindPaths BindReadOnlyPaths ExecPaths NoExecPaths TemporaryFileSystem RootDirectory RootImage PrivateTmp"
+    " PrivateDevices ProtectSystem ProtectHome ProtectProc"
+)
+# The steps in the order of their exit statuses, from 200 on, each with the settings that it applies.
+SETTINGS_BY_STEP = {
+    "CHDIR": "WorkingDirectory", "NICE": "Nice", "FDS": "OpenFile Sockets", "EXEC": " ".join(EXEC_SETTINGS), "MEMORY": "",
+    "LIMITS": "LimitNOFILE LimitNPROC LimitMEMLOCK LimitRTPRIO LimitNICE LimitCORE LimitAS LimitSTACK",
+    "OOM_ADJUST": "OOMScoreAdjust", "SIGNAL_MASK": "", "STDIN": "StandardInput", "STDOUT": "StandardOutput",
+    "CHROOT": "RootDirectory RootImage", "IOPRIO": "IOSchedulingClass IOSchedulingPriority",
+    "TIMERSLACK": "TimerSlackNSec", "SECUREBITS": "SecureBits",
+    "SETSCHEDULER": "CPUSchedulingPolicy CPUSchedulingPriority", "CPUAFFINITY": "CPUAffinity",
+    "GROUP": "Group SupplementaryGroups User", "USER": "User DynamicUser PrivateUsers",
+    "CAPABILITIES": "AmbientCapabilities CapabilityBoundingSet", "CGROUP": "Slice Delegate", "SETSID": "", "CONFIRM": "",
+    "STDERR": "StandardError", "223": "", "PAM": "PAMName", "NETWORK": "NetworkNamespacePath PrivateNetwork",
+    "NAMESPACE": _NAMESPACE_SETTINGS, "NO_NEW_PRIVILEGES": "NoNewPrivileges",
+    "SECCOMP": "SystemCallFilter SystemCallArchitectures MemoryDenyWriteExecute", "SELINUX_CONTEXT": "SELinuxContext",
+    "PERSONALITY": "Personality", "APPARMOR": "AppArmorProfile", "ADDRESS_FAMILIES": "RestrictAddressFamilies",
+    "RUNTIME_DIRECTORY": "RuntimeDirectory", "234": "", "CHOWN": "SocketUser SocketGroup",
+    "SMACK_PROCESS_LABEL": "SmackProcessLabel", "KEYRING": "KeyringMode", "STATE_DIRECTORY": "StateDirectory",
+    "CACHE_DIRECTORY": "CacheDirectory", "LOGS_DIRECTORY": "LogsDirectory",
+    "CONFIGURATION_DIRECTORY": "ConfigurationDirectory", "NUMA_POLICY": "NUMAPolicy NUMAMask",
+    "CREDENTIALS": "LoadCredential LoadCredentialEncrypted", "BPF": "RestrictFileSystems", "KSM": "MemoryKSM",
+}  # fmt: skip
+FIRST_STATUS = 200
 
 
 class JournalLine(NamedTuple):
