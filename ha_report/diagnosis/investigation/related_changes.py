@@ -1,4 +1,4 @@
-"""Finds the changes that are relevant to a finding on a node, a daemon or a state."""
+"""Finds the changes that are relevant to a finding; of a failed resource, only those to its configuration in the cluster."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
+from ha_report.diagnosis.investigation.preceding_events import onset_of
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import (
@@ -28,7 +29,6 @@ from ha_report.incident.event_lookups import END_OF_TIME, quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
-from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.time_tolerances import CHANGE_REJECTED, RECENT_CHANGE, RECENT_COMMAND
 from ha_report.incident.wording.phrases import format_date_time, format_time, listed
@@ -76,12 +76,10 @@ class FindingSubject(NamedTuple):
 
 
 def with_changes(incident: Incident, finding: Finding) -> Finding:
-    """Add the most relevant changes to a finding on a node, a daemon or a state."""
+    """Add the most relevant changes to a finding; of a failed resource, only those to its configuration in the cluster."""
     claim = finding.claim
     if claim.is_about_future or claim.depth is Depth.ADVICE or claim.topic in (Topic.MISSING_DATA, Topic.OLD_RECORD):
         return finding
-    if claim.topic is Topic.FAULT and finding.resource and failures_of_resource(incident, base_name(finding.resource)):
-        return finding  # its evidence lists what was done
     if claim.topic is Topic.HELD_BACK and any(part.aspect is Aspect.CHANGED for part in finding.parts):
         return finding  # its chain of reasons already includes the changes
     if claim.topic is Topic.HELD_BACK and claim.includes_quorum:
@@ -89,7 +87,12 @@ def with_changes(incident: Incident, finding: Finding) -> Finding:
     if finding.time is None and claim.topic is not Topic.HELD_BACK:
         return finding
     time_us = microseconds(finding.time) if finding.time else END_OF_TIME
+    has_failed = claim.topic is Topic.FAULT and finding.resource is not None
+    if has_failed and finding.resource:
+        time_us = onset_of(incident, base_name(finding.resource), time_us)
     relevant = _relevant_changes(incident, finding, time_us) if changes_of(incident) else []
+    if has_failed:  # its evidence has what was done on the node
+        relevant = [group for group in relevant if group[-1].resources and group[-1].kind not in NODE_KINDS]
     return finding._replace(parts=(*finding.parts, *(_change_part(incident, group, time_us) for group in relevant)))
 
 

@@ -104,12 +104,13 @@ def trigger_of(incident: Incident, decision: Decision) -> Trigger | None:
 def _activities_since_last_success(incident: Incident, trouble: Trouble) -> list[Activity]:
     resource, node = trouble.resource or "", trouble.node
     runs = run_intervals_of(incident, resource)
-    if not runs or node is None or trouble.time_us is None:
+    if node is None or trouble.time_us is None or trouble.period is None:
         return []
     onset_us = onset_of(incident, resource, trouble.time_us)
-    since_us = last_good_start(incident, resource, node, onset_us) or (
-        runs[0].begin_us if runs[0].first.is_exact else 0
-    )
+    since_us = trouble.period.begin_us
+    if runs:
+        first_us = runs[0].begin_us if runs[0].first.is_exact else 0
+        since_us = last_good_start(incident, resource, node, onset_us) or first_us
     activities = activities_before(incident, node, trouble.time_us)
     return [activity for activity in activities if since_us - since_us % SECOND <= activity.begin_us <= onset_us]
 

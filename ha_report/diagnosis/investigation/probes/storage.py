@@ -57,9 +57,10 @@ def storage_faults(inquiry: Inquiry, storage_events: list[Event]) -> Iterator[Fa
     errors = [event for event in node_events if event.kind == "disk-error"]
     for resource in _file_systems(inquiry) if node_events else ():
         stack = _device_stack(inquiry.incident, inquiry.node, resource.parameters.get("device", ""))
-        file_system_error = next((event for event in errors if _file_system_of(event) in stack), None)
-        if file_system_error is None and len(stack) == 1:
-            file_system_error = _error_of_unnamed_volume(inquiry, resource, errors)
+        if len(stack) == 1 and (volume := _unnamed_volume(inquiry, resource, errors)):
+            stack[volume] = None
+        ends = (event for event in errors if event.value != _file_system_of(event))  # the others are of its device
+        file_system_error = next((event for event in ends if _file_system_of(event) in stack), None)
         disk_error = next((event for event in errors if _disk_of(event, stack)), None)
         if file_system_error or disk_error:
             yield _disk_error_fault(inquiry, resource, stack, disk_error, file_system_error)
@@ -67,13 +68,13 @@ def storage_faults(inquiry: Inquiry, storage_events: list[Event]) -> Iterator[Fa
             yield from _hung_io_faults(inquiry, resource, stack, node_events)
 
 
-def _error_of_unnamed_volume(inquiry: Inquiry, resource: ConfiguredResource, errors: list[Event]) -> Event | None:
-    """Return the error of the only mapped volume that failed, if no file has its name and the service got I/O errors there."""
-    failed = [event for event in errors if str(_file_system_of(event)).startswith("dm-")]
+def _unnamed_volume(inquiry: Inquiry, resource: ConfiguredResource, errors: list[Event]) -> str | None:
+    """Return the only mapped volume that failed, if no file has its name and the service got I/O errors there."""
+    failed = {name for name in map(_file_system_of, errors) if name and name.startswith("dm-")}
     paths = (path for message in inquiry.messages if _IO_ERROR.search(message.words) for path in message.paths)
     is_mapped = "/" in resource.parameters.get("device", "").removeprefix("/dev/")
     is_affected = any(provider_of(inquiry.incident, path, None) == resource for path in paths)
-    return failed[0] if is_mapped and is_affected and len(set(map(_file_system_of, failed))) == 1 else None
+    return failed.pop() if is_mapped and is_affected and len(failed) == 1 else None
 
 
 def _hung_io_faults(
