@@ -11,6 +11,7 @@ from ha_report.translation import Phrase, with_words, words_in
 from reports.summary.summary_data import Summary, Verdict
 
 LONGEST_TITLE = 140  # characters: two lines of a terminal, or of the page on a laptop
+LONGEST_LEAD = 440  # characters of a title that leads an output: what failed, a fact, and a whole quotation
 SHORTEST_QUOTATION = 30  # characters that a title keeps of a message
 _BUG_NUMBER = lazy_compile(r"^K-\d+:? ")
 MIN_ROOM_FOR_QUOTATION = 70  # characters; with less, the quotation is dropped from the title
@@ -126,6 +127,11 @@ def short_title(title: str, most: int = LONGEST_TITLE) -> str:
     if len(longest) <= room:
         return title
     return with_words(title, lambda word: shorten(word, room, placeholder=" …") if word == longest else word)
+
+
+def lead_title(title: str) -> str:
+    """Return the title that stands above its own explanation.  It keeps the end of a quotation, which has the reason."""
+    return short_title(title, LONGEST_LEAD)
 
 
 def certainty_label(finding: Finding) -> str:

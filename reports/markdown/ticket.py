@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from reports.content.report_data import Report
-from reports.findings.labelled_parts import short_title
+from reports.findings.labelled_parts import lead_title
 from reports.markdown import details, evidence
 from reports.markdown.escaping import MarkdownSection, byte_size, code_block
 from reports.markdown.finding import (
@@ -106,7 +106,7 @@ def headline_blocks(report: Report, say: Language) -> Iterator[list[str]]:
     """Yield what is down now, in one line, and the headline."""
     texts = [(part.label, prose(part.full_text, say)) for part in report.state_lines]
     answer = [" · ".join(f"**{text}**" if label else text for label, text in texts), ""] if texts else []
-    sentence = [f"# {prose(short_title(report.verdict.sentence), say)}", ""]
+    sentence = [f"# {prose(lead_title(report.verdict.sentence), say)}", ""]
     yield from (answer, sentence)
 
 

@@ -11,7 +11,7 @@ from ha_report.translation import Phrase
 from reports.content.excerpts import key_steps
 from reports.content.report_data import Report, StoryStep
 from reports.findings.evidence_parts import MOST_CLUES, with_clues
-from reports.findings.labelled_parts import parts_not_in_state_lines, short_title
+from reports.findings.labelled_parts import lead_title, parts_not_in_state_lines, short_title
 from reports.findings.remedy_steps import RemedyStep, numbered_steps
 from reports.summary.unread_files import unread_file_notes
 from reports.terminal.finding import (
@@ -112,7 +112,7 @@ def _explanation_lines(report: Report, terminal: Terminal, selection: _Selection
     """Yield the chosen parts of the explanation, and the deciding line unless one of them cites it."""
     groups = [group for group in parts_not_in_state_lines(report.verdict, report) if group.aspect in selection.aspects]
     groups = with_clues(groups, report.verdict.finding, selection.clue_count)
-    title = short_title(report.verdict.sentence)
+    title = lead_title(report.verdict.sentence)
     yield from labelled_lines(groups, terminal, "  ", title=title)
     proof = report.proof(report.verdict.evidence)
     if not proof.first or any(part.words for group in groups for part in group.parts):

@@ -8,7 +8,7 @@ from ha_report.incident.model.core import Evidence
 from ha_report.incident.results.finding import Aspect, Basis, Finding
 from ha_report.translation import Phrase
 from reports.findings.evidence_parts import with_clues
-from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts, short_title
+from reports.findings.labelled_parts import LabelledParts, certainty_label, labelled_parts, lead_title
 from reports.findings.remedy_steps import RemedyStep, StepCommand, group_under_headings, numbered_steps
 from reports.summary.summary_data import Summary, Verdict
 from reports.terminal.style import Terminal, display_width, padded
@@ -42,7 +42,7 @@ def confidence_of(headline: Verdict, terminal: Terminal) -> str:
 
 def headline_lines(headline: Verdict, terminal: Terminal) -> list[str]:
     """Return the headline, and how sure its cause is."""
-    title, confidence = terminal.say.text(short_title(headline.sentence)), confidence_of(headline, terminal)
+    title, confidence = terminal.say.text(lead_title(headline.sentence)), confidence_of(headline, terminal)
     return terminal.wrapped(f"{title} ({confidence})" if confidence else title, style=headline.severity)
 
 

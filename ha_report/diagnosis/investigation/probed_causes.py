@@ -80,7 +80,8 @@ def probed_causes(incident: Incident, trouble: Trouble, said: tuple[ProgramMessa
     if trouble.failure is None or trouble.kind is not TroubleKind.OPERATION or trouble.operation == "stop":
         faults = [fault for fault in faults if fault.confidence == CERTAIN]
     faults = [fault for fault in faults if fault.confidence != POSSIBLE or _can_prevent_start(inquiry, fault)]
-    others = [dict(_same_fault_on_other_nodes(inquiry, fault)) if fault is faults[0] else {} for fault in faults]
+    first = min(faults, key=lambda fault: not fault.title, default=None)
+    others = [dict(_same_fault_on_other_nodes(inquiry, fault)) if fault is first else {} for fault in faults]
     return tuple(_cause_of(inquiry.node, said, *pair) for pair in zip(faults, others, strict=True))
 
 

@@ -157,8 +157,6 @@ def _change_part(incident: Incident, group: Sequence[Change], time_us: int) -> P
         when = Phrase("between {begin} and {end}", begin=formatter(begin_us), end=formatter(change.time_us))
     nodes = None if change.kind in (BOOT, KERNEL) else listed(sorted(filter(None, last)))
     proof = quotes(incident, (source for change in last.values() for source in change.sources))
-    if change.kind == FILE and change.command:  # sed -i, for one, replaces a link with a file
-        when = Phrase("{when}, with {program}", when=when, program=change.command.partition(" ")[0])
     return Part(Aspect.CHANGED, Phrase("{change}.", change=describe_change(change, nodes, when)), proof)
 
 

@@ -1,7 +1,9 @@
 """What each basis needs, and what it allows in the title and among the commands."""
 
 import pytest
+from click.testing import CliRunner
 
+from ha_report.commands.show import show
 from ha_report.diagnosis.findings.remedy import changes_node
 from ha_report.incident.results.finding import Basis
 from tests.diagnosis.investigation.two_nodes import examiner, paths
@@ -71,3 +73,24 @@ def test_a_kill_command_is_the_cause_only_if_it_names_a_process_of_the_service(t
     finding = first_of(opener(tmp_path)(log + result(30, "monitor", "Timed Out")))
     assert finding.basis is basis
     assert ("kill -STOP" in finding.title) is basis.names_cause
+
+
+def test_the_terminal_shows_the_end_of_a_long_quotation_in_its_headline(tmp_path):
+    opener(tmp_path)(
+        failed_start(f"ledgerd[7]: {'while opening the books: ' * 6}ledger is corrupt", EXITED.format("1/FAILURE"))
+    )
+    shown = " ".join(CliRunner().invoke(show, [str(tmp_path)]).output.split())
+    assert "ledger is corrupt (in the program's words)" in shown
+
+
+@pytest.mark.parametrize(("written", "is_named"), [(1795399510, True), (1, False)])
+def test_without_a_peer_an_empty_file_counts_only_if_it_has_just_changed(tmp_path, written, is_named):
+    emptied = EMPTY.replace("\t1\t1\t", f"\t{written}\t{written}\t")
+    assert ("is empty" in examined(tmp_path, "E41 cannot go on", (paths("/opt/a"), emptied)).title) is is_named
+
+
+def test_a_stop_that_hangs_takes_the_confirmed_cause_of_the_monitor_before_it(tmp_path):
+    log = result(40, "start", "ok", minute=3) + line(8, "ledgerd[7]: cannot read /opt/a/b: No such file or directory")
+    log += result(10, "monitor", "not running") + result(50, "stop", "Timed Out after 40s")
+    finding = first_of(opener(tmp_path)(log, paths_txt=paths("/opt/a")))
+    assert "it had just failed its monitor, as the directory /opt/a is missing" in finding.title
