@@ -159,7 +159,7 @@ def _is_planned(incident: Incident, group: Sequence[TroublePiece]) -> bool:
 def _disruption(
     incident: Incident, group: Sequence[TroublePiece], number: int | None, request: Fact | None
 ) -> Disruption:
-    troubles = sorted((piece.trouble for piece in group if piece.trouble), key=order_of)
+    troubles = sorted((piece.trouble for piece in group if piece.trouble), key=_cause_first)
     outages = tuple(piece.outage for piece in group if piece.outage)
     facts = {fact.id: fact for piece in group for fact in piece.shared}
     for outage in outages:
@@ -176,6 +176,11 @@ def _disruption(
         facts=tuple(sorted([*(fact for fact in troubles if fact.id not in facts), *facts.values()], key=order_of)),
         request=request,
     )
+
+
+def _cause_first(trouble: Fact) -> tuple[int, bool]:
+    """Order by time.  Where a log has whole seconds, a failed monitor precedes the stop and start that recover from it."""
+    return order_of(trouble), trouble.kind is FactKind.FAILED and trouble.detail != "monitor"
 
 
 def _begin(group: Iterable[TroublePiece]) -> Bounds:

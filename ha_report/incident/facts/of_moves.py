@@ -13,6 +13,7 @@ from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.time_bounds import Bounds, first_of
 from ha_report.incident.history.unobserved_runs import may_have_run_until
 from ha_report.incident.incident import Incident, per_incident
+from ha_report.times import SECOND
 
 
 def moves(incident: Incident, kind: FactKind) -> list[Fact]:
@@ -88,11 +89,10 @@ def double_run_facts(incident: Incident) -> list[Fact]:
 def _overlap_facts(runs: list[BoundedRun]) -> Iterator[Fact]:
     running: list[Fact] = []
     for fact in (run.fact for run in runs if run.fact.node):
-        running = [
-            earlier
-            for earlier in running
-            if earlier.end is None or (earlier.end.earliest_us or 0) > (fact.time_us or END_OF_TIME)
-        ]
+        begun_us = fact.time_us or END_OF_TIME
+        if begun_us % SECOND == 0:  # a time without a fraction stands for its whole second
+            begun_us += SECOND - 1
+        running = [earlier for earlier in running if earlier.end is None or (earlier.end.earliest_us or 0) > begun_us]
         for other in (earlier for earlier in running if earlier.node != fact.node):
             ends = [earlier.end for earlier in (fact, other) if earlier.end]
             end = (

@@ -148,7 +148,8 @@ def _idle_since(incident: Incident, resource: str, node: str, begin_us: int) -> 
         return END_OF_TIME
     if action := cib.snapshot.last_actions[resource, node]:
         return action.time_us + ROUNDING if action.operation == "stop" else END_OF_TIME
-    was_cleaned = between(events_about(incident, [resource], "resource-cleaned"), begin_us, END_OF_TIME)
+    later = between(events_about(incident, [resource], "resource-cleaned", "fail-count"), begin_us, END_OF_TIME)
+    was_cleaned = any(event.kind == "resource-cleaned" or event.node == node for event in later)
     return END_OF_TIME if was_cleaned or _absence_spans(incident, node).touches(begin_us, END_OF_TIME) else 0
 
 

@@ -8,7 +8,7 @@ from tests.lab.truth.plan import MEMBERS, SERVICES
 from tests.lab.truth.recording import Action, Recording, View
 from tests.lab.truth.spans import Moment, spans_of
 from tests.lab.truth.timeline import UNKNOWN, Timeline, all_of, any_of
-from tests.lab.truth.views import INFINITY
+from tests.lab.truth.views import CIB_PERIOD_S, INFINITY
 
 
 class World:
@@ -158,6 +158,10 @@ class World:
         # The count is written a moment after the failure, and may be erased before the next look.
         calls = (c for c in self.recording.agent_calls if (c.subject, c.node) == (service, node) and c.status)
         fresh = Timeline.perhaps(Moment(call.begin, (call.end or call.begin) + tolerances.RESULT_S) for call in calls)
+        if service == "shop":  # a unit notes no calls, so a count that is cleaned up between two looks leaves no trace
+            broken = self.switched(("break", service, node, "start"), ("repair", service, node, "start"))
+            unseen = Timeline.perhaps(action.moment.widened(CIB_PERIOD_S) for action in self.done("cleanup", service))
+            fresh |= unseen & broken.doubted(after_s=tolerances.OPERATION_S)
         gone = (~self.member(node)).doubted(after_s=tolerances.RESULT_S)  # its counts go when the cluster notices
         return (counted & ~gone | counted.doubted(tolerances.RESULT_S) | fresh) & (
             self.harmed(service, node) | counted | gone
