@@ -7,7 +7,7 @@ from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
 from reports.findings.labelled_parts import reword_failure, without_quotation
 from reports.postmortem.blocks import paragraph
-from reports.postmortem.internal_details import with_full_paths, without_source_location
+from reports.postmortem.internal_details import without_source_location
 from reports.postmortem.scope import PostmortemScope
 
 MAX_DETAILS = 4  # sentences
@@ -52,7 +52,7 @@ def cause_statement(finding: Finding) -> Iterator[str]:
 
 def _cause_sentence(finding: Finding) -> str:
     title = reword_failure(_title_without_recovery(finding), "monitor", Phrase("failed a health check"))
-    return as_sentence(with_full_paths(title, finding))
+    return as_sentence(title)
 
 
 def _title_without_recovery(finding: Finding) -> str:

@@ -5,13 +5,10 @@ from collections.abc import Collection, Iterable
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.incident import Incident
-from ha_report.incident.results.finding import Finding
-from ha_report.translation import Phrase, with_words
+from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
 
 _SYSTEM_ACCOUNTS = {"root", "hacluster"}  # programs use them, too
-_ABBREVIATED_PATH = lazy_compile(r"…(/[\w.@+-]+)")
-_PATH = lazy_compile(r"/[\w./@+-]+")
 _SOURCE_LOCATION = lazy_compile(r"^[\w./-]{1,200}\.c:\d+: (?:error:[0-9A-F]{8}:)?")
 
 
@@ -46,19 +43,6 @@ def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool)
     if text.plural is None or text.number is None:
         return Phrase(text.template, **words)
     return Phrase.counted(text.template, text.plural, text.number, **words)
-
-
-def with_full_paths(title: str, finding: Finding) -> str:
-    """Expand the abbreviated paths in a title from the finding's explanation; if ambiguous, keep only the file name."""
-    paths = {path.rstrip(".") for path in _PATH.findall(f"{finding.claim.faulty} {finding.cause}")}
-
-    def full_path(end: str) -> str:
-        matching: list[str] = [path for path in paths if path.endswith(end)]
-        return matching[0] if len(matching) == 1 else end[1:]
-
-    return with_words(
-        title, lambda word: _ABBREVIATED_PATH.sub(lambda cut: full_path(cut[1]), word) if "…" in word else word
-    )
 
 
 def without_source_location(message: str) -> str:

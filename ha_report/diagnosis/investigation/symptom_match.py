@@ -260,11 +260,6 @@ def _service_name(unit: str) -> str:
     return strip_trailing_punctuation(unit).strip("'\"").removesuffix(".service").partition("@")[0]
 
 
-def names_a_cause(symptom_id: str | None) -> bool:
-    """Say whether the symptom with this id gives a cause, rather than restating the failure."""
-    return symptom_id is not None and not any(symptom.restates for symptom in symptoms() if symptom.id == symptom_id)
-
-
 @cached_by_site()
 def _error_class_symptoms() -> tuple[Symptom, ...]:
     return tuple(symptom for symptom in (*active_site().symptoms, *built_in_symptoms()) if symptom.error_class)

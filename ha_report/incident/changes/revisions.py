@@ -1,13 +1,11 @@
 """Which epochs of the configuration the files have, and when each was in force."""
 
-from bisect import bisect_right
 from datetime import datetime
 from typing import NamedTuple
 
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import Revision, Source
-from ha_report.incident.time_tolerances import ZONES_APART
-from ha_report.times import SECOND, microseconds
+from ha_report.incident.model.core import Revision
+from ha_report.times import microseconds
 
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
@@ -49,19 +47,6 @@ def saved_configurations(incident: Incident) -> list[SavedCib]:
             first = old if old.seen_us <= seen_us else new
             by_epoch[revision.epoch] = first._replace(last_seen_us=max(old.last_seen_us, seen_us))
     return sorted(by_epoch.values(), key=lambda cib: (cib.seen_us, cib.revision.epoch))
-
-
-def unchanged_cib_proof(incident: Incident, begin_us: int, end_us: int) -> Source | None:
-    """Return the line of a CIB whose epoch was in force throughout a period; None if no file proves that."""
-    saved = saved_configurations(incident)
-    index = bisect_right(saved, begin_us, key=lambda cib: cib.seen_us)
-    for cib in saved[max(index - 1, 0) : index + 1]:
-        predates_period = cib.seen_us <= begin_us or (
-            cib.written_us is not None and cib.written_us + ZONES_APART < begin_us
-        )
-        if predates_period and end_us // SECOND <= cib.last_seen_us // SECOND:
-            return cib.revision.source
-    return None
 
 
 def _written_us(incident: Incident, revision: Revision) -> int | None:

@@ -2,12 +2,10 @@
 
 import pytest
 
-from tests.diagnosis.investigation.two_nodes import HOSTS
 from tests.diagnosis.investigation.two_units import EXITED, failed_start, first_of, line, opener
 
 SECOND_10 = 1795399510  # 02:05:10
 DATABASE = "/var/lib/books/a.db"
-WRONG_HOSTS = f"{HOSTS}192.0.2.60 till.example\n"
 
 
 def starting(job):

@@ -22,6 +22,7 @@ from tests.incident.changes.logged_changes import (
     with_system,
 )
 from tests.incident.excerpts import agent, lost, result, start, stop
+from tests.support.incidents import clues
 
 RAN = (start(2), stop(590))
 FAILS = (agent(599, "ERROR: libfoo.so.3: cannot open /opt/shop/key", program="nginx"), result(600, "start", 1))
@@ -63,15 +64,13 @@ def test_what_does_not_touch_the_failure_is_not_named(read, log):
     ],
 )
 def test_packages_and_files_of_the_service_or_of_the_message_are_named(read, rows, named):
-    [sentence] = changed(with_system(read(*RAN, *FAILS, files=CIB), **rows))
-    assert named in sentence
+    incident = with_system(read(*RAN, *FAILS, files=CIB), **rows)
+    assert any(named in clues(incident, findings_of(incident)[0], part) for part in ("done", "differs"))
 
 
-def test_the_same_change_on_all_nodes_on_which_it_fails_is_one_sentence(read):
-    incident = read(*RAN, *FAILS, result(602, "start", 1, node="blue"), files=CIB)
-    for node, second in (("red", 100), ("blue", 102)):
-        with_system(incident, node, package_changes=(package(second, "nginx"),))
-    assert changed(incident) == ["The package nginx was removed on blue and red between 10:01:40 and 10:01:42."]
+def test_a_change_between_two_inputs_of_the_scheduler_is_told_with_both_times(read):
+    [sentence] = changed(read(*RAN, *FAILS, files=inputs(saved(100, 5, port=80), saved(500, 9, port=81))))
+    assert "between 10:01:40 and 10:08:20" in sentence
 
 
 def test_a_service_that_was_stopped_by_hand_has_the_command(read):
@@ -90,20 +89,6 @@ def test_a_lost_node_has_the_last_commands_that_concern_the_cluster(read):
     assert changed(read(start(1, node="blue"), *commands, lost(900, "blue"))) == [
         "alice ran sudo iptables -A INPUT -j DROP on blue at 10:14:50."
     ]
-
-
-@pytest.mark.parametrize(
-    ("cibs", "is_proved"),
-    [
-        ([(1, 5), (601, 5)], True),
-        ([(1, 5), (500, 5)], False),
-        ([(100, 5), (601, 5)], False),
-        ([(1, 5), (601, 6)], False),
-    ],
-)
-def test_only_one_epoch_from_the_start_to_the_failure_proves_that_nothing_changed(read, cibs, is_proved):
-    incident = read(*RAN, *FAILS, files=inputs(*(saved(*cib, port=80) for cib in cibs)))
-    assert changed(incident) == ["The cluster's configuration had not changed since web last started."] * is_proved
 
 
 def test_all_outputs_have_the_changes_without_old_and_new_passwords(tmp_path):

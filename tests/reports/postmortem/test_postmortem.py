@@ -102,13 +102,16 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
     assert "What remains" not in found
 
 
+NO_PROGRAM = [re.sub("depth=0.*", "Setup problem: couldn't find command: fuser", text) for text in EXPIRED]
+
+
 def test_summary_and_cause_state_the_cause_and_no_section_an_earlier_incident(sections):
-    found = sections(EXPIRED)
-    assert [heading for heading, text in found.items() if re.search("(?m)^(?!>).*has expired", text)] == [
+    found = sections(NO_PROGRAM)
+    assert [heading for heading, text in found.items() if re.search("(?m)^(?!>).*fuser", text)] == [
         "Summary",
         "Cause",
     ]
-    assert re.search("(?m)^> .*has expired", found["Cause"])
+    assert re.search("(?m)^> .*fuser", found["Cause"])
     assert not [text for text in found.values() if "02:01:0" in text]
     assert "the cause has yet to be corrected" in found["What remains"]
 
@@ -185,7 +188,7 @@ def test_rounding_keeps_a_bound_true():
 
 
 def test_a_monitor_is_called_a_health_check(sections):
-    assert sections(EXPIRED[:6])["Cause"].lstrip().startswith("web failed a health check on node01")
+    assert sections(NO_PROGRAM[:6])["Cause"].lstrip().startswith("web failed a health check on node01")
 
 
 def test_a_clean_up_that_did_not_help_reads_as_a_failed_retry(sections):

@@ -50,7 +50,6 @@ _RUNS_AS = lazy_compile(
     r"(?i)(?:[\w.]*[._])?(?:user(?:name)?|setuid|run_?as)[ =:]+['\"]?([a-z_][\w-]*)['\"]?(?: \S+)?;?"
 )
 _BITS = {"r": READ, "w": WRITE, "x": EXECUTE}
-ANY_EXECUTE_BIT = 0o111
 
 
 def probe_access(inquiry: Inquiry, path: str, wanted: str, accounts: tuple[str, str] | None = None) -> ProbeResult:

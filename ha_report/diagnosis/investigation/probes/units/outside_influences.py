@@ -32,8 +32,6 @@ _UNIT = r"[\w@.:\\-]+\.(?:service|mount|socket|device|swap|path|target)"
 _FAILED = rf"({_UNIT}): Failed with result|Unit ({_UNIT}) entered failed|Job ({_UNIT})/start (?:timed out|failed with result '(?!dependency))"
 _JOB_STARTED = r"^(?:Starting|Mounting) (?!user|User|session)(.+?)\.\.\.$"
 _JOB_END_VERBS = ("Started", "Mounted", "Finished", "Failed to start", "Failed to mount")
-_IGNORED_SETTINGS = ("Description", "Documentation", "Environment", "WantedBy")
-_MAX_DIFFERENCES = 3
 
 
 def _dependency_setting(service: UnitInquiry, unit: str, *names: str) -> UnitSetting | None:
