@@ -30,10 +30,17 @@ from ha_report.knowledge.site import site_files, using_files
 from ha_report.masking.mask import Mask
 from ha_report.reading import read_incident
 from ha_report.times import named_zone, utc
+from reports.exports.incidents_json import incident_entry
+from reports.exports.json_values import seconds_entry
+from reports.incident_list.entries import IncidentEntry, incident_entries
 from reports.text.control_characters import one_line
 
 _INTEGER_COLUMNS = ("interval_ms", "call", "rc")
 _CHANGE_COLUMNS = "time since node user command kind effect subject name before after resources text sources".split()
+_INCIDENT_COLUMNS = (
+    "number begin end lasts service least_seconds most_seconds response title finding"
+    " services phases longest_phase reasons fence_race ended_by facts"
+).split()
 _TIME_BOUNDS = ("begin_earliest", "begin_latest", "end_earliest", "end_latest")
 _FACT_COLUMNS = [
     "id",
@@ -52,6 +59,14 @@ class Loaded:
     problems: tuple[str, ...]  # parts of the sources that could not be read
     change_rows: tuple[Change, ...] = ()  # without secrets
     fact_rows: tuple[WordedFact, ...] = ()  # without secrets
+    incident_rows: tuple[IncidentEntry, ...] = ()  # without secrets
+
+    @cached_property
+    def incidents(self) -> pd.DataFrame:
+        """One row for each incident, in order of time, with the downtime of the service that was hit hardest."""
+        rows = pd.DataFrame(map(_incident_row, self.incident_rows), columns=_INCIDENT_COLUMNS)
+        types = {"number": int, "lasts": bool, "finding": "Int64", "least_seconds": float, "most_seconds": float}
+        return _with_time_columns(rows.astype(types), "begin", "end")
 
     @cached_property
     def events(self) -> pd.DataFrame:
@@ -177,10 +192,12 @@ def load(
         using_files(files),
         read_incident([*map(str, sources)], zone, lambda _line: None, window, cluster=cluster) as (incident, problems),
     ):
-        conclusions = in_original_lines(tuple(findings_of(incident)), incident.line_maps)
+        findings = findings_of(incident)
+        conclusions = in_original_lines(tuple(findings), incident.line_maps)
+        entries = Mask(incident)(in_original_lines(incident_entries(incident, findings), incident.line_maps))
         mask = Mask(incident)
         changes, facts = _masked_changes(incident, mask), _masked_facts(incident, mask)
-        return Loaded(with_original_lines(incident), conclusions, (*unused, *problems), changes, facts)
+        return Loaded(with_original_lines(incident), conclusions, (*unused, *problems), changes, facts, entries)
 
 
 def _masked_changes(incident: Incident, mask: Mask) -> tuple[Change, ...]:
@@ -197,6 +214,14 @@ def _masked_facts(incident: Incident, mask: Mask) -> tuple[WordedFact, ...]:
     return tuple(
         new._replace(fact=new.fact._replace(sources=old.fact.sources)) for old, new in zip(worded, masked, strict=True)
     )
+
+
+def _incident_row(entry: IncidentEntry) -> dict[str, object]:
+    row = incident_entry(entry) | {"begin": utc(entry.begin.time_us), "end": utc(entry.end_us)}
+    if entry.downtimes:
+        service, length = entry.downtimes[0]
+        row |= {"service": service} | {f"{name}_seconds": value for name, value in seconds_entry(length).items()}
+    return row
 
 
 def _fact_row(fact: Fact, text: str) -> dict[str, object]:

@@ -1,8 +1,11 @@
 """The tools `report`, `facts` and `audit`: results of the analysis, with all secrets found in the bundle masked."""
 
+from collections.abc import Iterator
+
 from ha_report.assistant.answers import LONG_LINE, paged_answer, paged_text, truncate, unknown_name_error
 from ha_report.assistant.open_bundle import OpenBundle
 from ha_report.audit.audit import audit_of
+from ha_report.disruptions.choice import chosen_disruption
 from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.incident import Window
 from ha_report.incident.lines.line_map import in_original_lines
@@ -11,23 +14,38 @@ from ha_report.incident.reader.line_times import overlaps
 from ha_report.incident.wording.statements import WordedFact, all_facts
 from ha_report.reporting import report_on
 from reports.audit import terminal
+from reports.content.report_data import Report
 from reports.markdown import ticket
 from reports.terminal import brief_view
 from reports.terminal.style import Terminal
+from reports.text.control_characters import one_line
 from reports.text.local_times import in_zone
 
 WIDE_TERMINAL = Terminal(width=LONG_LINE)  # a model needs no wrapped lines
 _BRIEF_TERMINAL = Terminal(full_view_option="brief=false")
 _AUDIT_TERMINAL = WIDE_TERMINAL._replace(full_view_option="everything=true")
+_MAX_INCIDENTS = 50
 _MAX_CITED = 3  # lines for one fact
 
 
-def report(bundle: OpenBundle, skip: int, *, brief: bool) -> str:
+def report(bundle: OpenBundle, skip: int, *, brief: bool, choice: str = "") -> str:
     """Return the text of report.md or of `show --brief`, and what could not be read."""
-    full_report = report_on(bundle.incident, bundle.mask).report
+    chosen = chosen_disruption(bundle.incident, choice[:LONG_LINE]) if choice else None
+    full_report = report_on(bundle.incident, bundle.mask, chosen=chosen).report
     text = "\n".join(brief_view.lines(full_report, _BRIEF_TERMINAL)) if brief else ticket.render(full_report)
+    text += "".join(_incident_lines(bundle, full_report))
     text += "".join(f"\nNot read: {problem}" for problem in bundle.problems)
     return paged_text(f"The report, made by rules. {bundle.coverage}", text, skip)
+
+
+def _incident_lines(bundle: OpenBundle, full_report: Report) -> Iterator[str]:
+    if full_report.incident_count <= 1:
+        return
+    yield f"\nThe files hold {full_report.incident_count:,} incidents; `incident` chooses one. The latest:"
+    for entry in full_report.in_local_time.incidents[-_MAX_INCIDENTS:]:
+        time = bundle.format_time(entry.begin.time_us) if entry.begin.time_us else "time unknown"
+        title = "(told above)" if entry.number == full_report.told else one_line(entry.title)
+        yield f"\n{entry.number}. {time} {title}"
 
 
 def audit(bundle: OpenBundle, skip: int, *, everything: bool) -> str:

@@ -14,6 +14,7 @@ from ha_report.commands import options
 from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
+from ha_report.disruptions.choice import chosen_disruption
 from ha_report.errors import DestinationExists
 from ha_report.files.destination import refuse_links, write_atomically
 from ha_report.incident.incident import ALL_TIMES, Window
@@ -36,6 +37,7 @@ ARCHIVE_SUFFIXES = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar"
 @options.sources
 @click.option("-o", "--output", "dest", type=click.Path(path_type=Path), metavar="DEST",
               help="Directory to write the report to. [default: SOURCE-report in the current directory]")  # fmt: skip
+@options.incident
 @options.reading
 @options.redact
 @click.option("--anonymize", is_flag=True,
@@ -46,6 +48,7 @@ ARCHIVE_SUFFIXES = (".gz", ".bz2", ".xz", ".zst", ".tgz", ".tbz", ".txz", ".tar"
 def analyze(
     sources: tuple[str, ...],
     dest: Path | None,
+    choice: str | None,
     begin: str | None,
     end: str | None,
     zone: tzinfo | None,
@@ -75,7 +78,7 @@ def analyze(
     dest = dest or Path(default_name(sources[0]))
     write_report(
         sources, dest, zone, force, quiet, window, language, limits, jobs,
-        redact=redact, anonymize=anonymize, cluster=cluster,
+        redact=redact, anonymize=anonymize, cluster=cluster, choice=choice,
     )  # fmt: skip
 
 
@@ -93,6 +96,7 @@ def write_report(
     redact: bool = True,
     anonymize: bool = False,
     cluster: str | None = None,
+    choice: str | None = None,
 ) -> None:
     """Read `sources`, write the report into `dest`, and print the state, the headline, and where it is."""
     check_destination(dest, force=force)
@@ -103,7 +107,8 @@ def write_report(
             sources, zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
         ) as (incident, problems),
     ):
-        contents = report_on(incident, Mask(incident, secrets=redact, pseudonyms=pseudonyms))
+        chosen = None if choice is None else chosen_disruption(incident, choice, zone)
+        contents = report_on(incident, Mask(incident, secrets=redact, pseudonyms=pseudonyms), chosen=chosen)
         progress.writing()
         page = reports.write_report(contents, dest, force=force, language=language)
     if not quiet:

@@ -12,7 +12,7 @@ from ha_report.demo import SAMPLES, path
 @click.command(context_settings={"help_option_names": ["-h", "--help"]})
 @click.argument("dest", type=click.Path(path_type=Path), default=Path("ha-report-demo"))
 @click.option("-o", "--output", type=click.Path(path_type=Path), metavar="DEST", help="The same as DEST.")
-@click.option("--sample", default="nic", show_default=True, help="The incident: nic, outage or heartbeat.")
+@click.option("--sample", default="nic", show_default=True, help="The incident: nic, outage, morning or heartbeat.")
 @options.language
 @options.force
 @options.quiet
@@ -21,6 +21,7 @@ def demo(dest: Path, output: Path | None, sample: str, language: str, force: boo
 
     nic: a virtual IP address cannot start on a node that has no network interface in its subnet.
     outage: a service is down after a failover, because its directory has the wrong owner.
+    morning: two incidents and some planned work, gathered after the repair.
     heartbeat: Pacemaker 1.0.12 on Heartbeat 3, with three failures in a row.
     """
     if sample not in SAMPLES:

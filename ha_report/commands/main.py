@@ -19,6 +19,7 @@ COMMANDS = {
     "diff": "Show what changed between two bundles of one cluster.",
     "fleet": "Index the bundles of many clusters, and find what they have in common.",
     "lines": "Print the logs of all nodes, merged in order of time.",
+    "list": "List the incidents, the planned work, and each service's availability.",
     "mcp": "Let an AI assistant read and search bundles, with their secrets masked.",
     "redact": "Write a copy of a bundle or file without its secrets.",
     "rules": "List or search what ha-report can find, or explain one rule or symptom.",
@@ -39,6 +40,8 @@ With --format nagios: 0 OK, 1 warning, 2 critical, 3 unknown.
 
 
 _GLOBAL_OPTIONS = ("-h", "--help", "-V", "--version")
+# `ha-report list` showed a path of that name before there was such a command, and still does.
+_YIELD_TO_PATHS = frozenset({"lines", "list"})
 
 
 def _means_show(arguments: list[str]) -> bool:
@@ -46,11 +49,24 @@ def _means_show(arguments: list[str]) -> bool:
     if not arguments:
         return has_piped_input()
     first = arguments[0]
-    if first in COMMANDS or first in _GLOBAL_OPTIONS or not COMMANDS.keys().isdisjoint(arguments):
+    if first in _GLOBAL_OPTIONS or not (COMMANDS.keys() - _YIELD_TO_PATHS).isdisjoint(arguments):
         return False
+    if first in _YIELD_TO_PATHS:
+        return os.path.lexists(first) and _is_valid_for_show(arguments)
     if first.startswith("-"):
         return "-" in arguments or any(map(os.path.lexists, arguments)) or has_piped_input()
     return os.path.lexists(first)
+
+
+def _is_valid_for_show(arguments: list[str]) -> bool:
+    """Return whether `show` has all options of a command line; asking for help means the command."""
+    from ha_report.commands.show import show  # noqa: PLC0415 - --help loads no command
+
+    try:
+        show.make_context("show", [*arguments], help_option_names=[]).close()
+    except click.UsageError:
+        return False
+    return True
 
 
 class _Commands(click.Group):
@@ -58,6 +74,9 @@ class _Commands(click.Group):
 
     def parse_args(self, context: click.Context, arguments: list[str]) -> list[str]:
         is_show = not context.resilient_parsing and _means_show(arguments)
+        if is_show and arguments and arguments[0] in _YIELD_TO_PATHS:
+            name = arguments[0]
+            click.echo(f"Showing the path {name!r}. To use the command {name}, run it in another directory.", err=True)
         for form in ("nagios", "prometheus"):
             context.meta[form] = f"--format={form}" in arguments or ("--format", form) in pairwise(arguments)
         return super().parse_args(context, ["show", *arguments] if is_show else arguments)

@@ -45,11 +45,14 @@ class Tools:
         bundle: Bundle = "",
         brief: Annotated[bool, Field(description="Only one screen, without the proof.")] = False,
         skip: Skip = 0,
+        incident: Annotated[
+            int | str, Field(description="Another incident: its number in the answer, or its time.")
+        ] = "",
     ) -> str:
         """Start here. What is down and since when, the cause as far as rules can tell, what changed before, the steps to
         take, and the lines that prove it. The first call on a large bundle takes a while.
         """  # noqa: D205 - one paragraph, as in all tools
-        return analysis_tools.report(self._catalogue[bundle], skip, brief=brief)
+        return analysis_tools.report(self._catalogue[bundle], skip, brief=brief, choice=str(incident))
 
     def around(
         self,

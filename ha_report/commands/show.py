@@ -17,6 +17,8 @@ from ha_report.commands.incomplete_input import exit_with_problems
 from ha_report.commands.knowledge_option import with_knowledge
 from ha_report.commands.progress import progress_bar
 from ha_report.diagnosis.engine import Diagnosis, diagnosis_of
+from ha_report.disruptions.choice import chosen_disruption
+from ha_report.disruptions.model import Disruption
 from ha_report.errors import CHECK_FAILED
 from ha_report.incident.incident import Incident
 from ha_report.masking.mask import Mask
@@ -33,6 +35,7 @@ from reports.text.control_characters import visible
 @click.option("-b", "--brief", is_flag=True, help="Print one screen: what is down, why, and the first steps.")
 @click.option("-a", "--all", "everything", is_flag=True,
               help="Print the whole report: all steps, the proof, the timeline, all findings and the files that were read.")  # fmt: skip
+@options.incident
 @options.form
 @options.reading
 @options.redact
@@ -44,6 +47,7 @@ def show(
     sources: tuple[str, ...],
     brief: bool,
     everything: bool,
+    choice: str | None,
     form: str,
     begin: str | None,
     end: str | None,
@@ -64,14 +68,13 @@ def show(
 
     \b
     ha-report show --brief incident.tar.xz
+    ha-report show --incident 03:12 last-week.tar.xz
     ha-report show /var/log/pacemaker/pacemaker.log
     ha-report show --format json incident.tar.xz
     cibadmin --query | ha-report show --format nagios
     ssh node01 journalctl -o short-iso -u pacemaker | ha-report show -
     """  # noqa: D301 - click needs a literal backspace
-    views = {"--brief": brief, "--all": everything, "--trace": trace, f"--format {form}": form != "text"}
-    if len(chosen := [name for name, is_given in views.items() if is_given]) > 1:
-        raise click.UsageError(f"Give {chosen[0]} or {chosen[1]}, not both.")
+    _check_views(form, brief=brief, everything=everything, trace=trace, has_choice=choice is not None)
     options.refuse_check_with_nagios(form, check=check)
     if not (sources or screen.has_piped_input()):
         raise click.UsageError("Give a SOURCE, or pipe a log into the command.")
@@ -82,24 +85,35 @@ def show(
             sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
         ) as (incident, problems),
     ):
+        chosen = None if choice is None else chosen_disruption(incident, choice, zone)
         diagnosis, mask = diagnosis_of(incident), Mask(incident, secrets=redact)
         if trace:
             text = _trace_text(incident, diagnosis, mask)
         elif brief or form != "text":
             summary = mask(
-                build_summary(incident, diagnosis.findings, version=__version__, quotes=brief or form == "json")
+                build_summary(
+                    incident, diagnosis.findings, version=__version__, chosen=chosen, quotes=brief or form == "json"
+                )
             )
             text = _short_report(summary, form, language)
         elif everything:
-            text = _full_report(incident, diagnosis, mask, language)
+            text = _full_report(incident, diagnosis, chosen, mask, language)
         else:
-            text = _default_report(incident, diagnosis, mask, language, _arguments(sources, cluster))
+            text = _default_report(incident, diagnosis, chosen, mask, language, _arguments(sources, cluster))
     screen.print_paged(text, pager=pager and not brief and form == "text")
     if form == "nagios":
         exit_with_problems(problems, nagios_and_prometheus.status_of(summary.state).value)
     if check and any(finding.severity == "error" for finding in diagnosis.findings):
         exit_with_problems(problems, CHECK_FAILED)
     exit_with_problems(problems)
+
+
+def _check_views(form: str, *, brief: bool, everything: bool, trace: bool, has_choice: bool) -> None:
+    views = {"--brief": brief, "--all": everything, "--trace": trace, f"--format {form}": form != "text"}
+    if len(given := [name for name, is_given in views.items() if is_given]) > 1:
+        raise click.UsageError(f"Give {given[0]} or {given[1]}, not both.")
+    if has_choice and (trace or form in ("nagios", "prometheus")):
+        raise click.UsageError(f"{given[0]} is about the whole cluster: leave out --incident.")
 
 
 def _short_report(summary: Summary, form: str, language: str) -> str:
@@ -128,20 +142,25 @@ def _arguments(sources: Sequence[str], cluster: str | None) -> list[str]:
 
 
 def _default_report(
-    incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str, arguments: Sequence[str]
+    incident: Incident,
+    diagnosis: Diagnosis,
+    chosen: Disruption | None,
+    mask: Mask,
+    language: str,
+    arguments: Sequence[str],
 ) -> str:
     from reports.content.build_report import build_without_timeline  # noqa: PLC0415
     from reports.terminal import default_view  # noqa: PLC0415
 
-    report = mask(build_without_timeline(incident, diagnosis.findings, version=__version__))
+    report = mask(build_without_timeline(incident, diagnosis.findings, version=__version__, chosen=chosen))
     return "\n".join(default_view.lines(report, options.terminal(language), arguments))
 
 
-def _full_report(incident: Incident, diagnosis: Diagnosis, mask: Mask, language: str) -> str:
+def _full_report(incident: Incident, diagnosis: Diagnosis, chosen: Disruption | None, mask: Mask, language: str) -> str:
     from reports.content.build_report import build_for_terminal  # noqa: PLC0415
     from reports.terminal import full_view  # noqa: PLC0415
 
-    report = mask(build_for_terminal(incident, diagnosis.findings, version=__version__))
+    report = mask(build_for_terminal(incident, diagnosis.findings, version=__version__, chosen=chosen))
     settings = {"encoding": sys.stdout.encoding or "ascii", "language": language}
     lines = full_view.lines(report, colour=screen.wants_colour(), width=screen.width(), **settings)
     return "\n".join(lines)

@@ -12,7 +12,7 @@ from ha_report.placement.cib_at_time import EvaluatedCib
 from ha_report.placement.moves import Move
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
 from ha_report.times import utc
-from reports.exports.report_json import iso_or_none
+from reports.exports.json_values import iso_or_none
 from reports.text.control_characters import encodable
 
 

@@ -42,6 +42,13 @@ class Disruption(NamedTuple):
         return self.begin.earliest_us or self.begin.latest_us or END_OF_TIME, self.end_us or END_OF_TIME
 
     @property
+    def main_outage(self) -> ServiceOutage | None:
+        """The longest outage; of planned work, the first, as the others only follow from it."""
+        if self.is_planned:
+            return next(iter(self.outages), None)
+        return max(self.outages, key=lambda outage: (outage.end is None, likely_length_us(outage.length)), default=None)
+
+    @property
     def downtimes(self) -> dict[str, Bounds]:
         """The total downtime of each service that was down."""
         lengths: dict[str, list[Bounds]] = {}
@@ -60,3 +67,9 @@ def total_length(lengths: Iterable[Bounds]) -> Bounds:
         else:
             most_us += length.latest_us
     return Bounds(least_us, most_us if is_bounded else None)
+
+
+def likely_length_us(length: Bounds) -> int:
+    """Return the middle of an uncertain length, for comparing it with others."""
+    least_us = length.earliest_us or 0
+    return (least_us + (length.latest_us or least_us)) // 2

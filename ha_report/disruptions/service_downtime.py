@@ -8,6 +8,7 @@ from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.incident.facts.interruptions import Interruption, interruptions
 from ha_report.incident.facts.model import Fact, FactKind, order_of
+from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.placement.intended_stops import stopped_as_configured
@@ -35,7 +36,7 @@ def _interrupts_service(incident: Incident, outage: Fact) -> bool:
         return outage.follows is not None
     if outage.lasts and outage.how not in INTENDED_DOWNTIME:
         return outage.resource not in stopped_as_configured(incident)
-    return outage.node is not None or outage.follows is not None
+    return outage.node is not None or outage.follows is not None or outage.how == PeriodCause.DEPENDENCY.value
 
 
 def _service_outage(incident: Incident, service: str, interruption: Interruption) -> ServiceOutage:

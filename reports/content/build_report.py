@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ha_report.disruptions.all_disruptions import disruptions_of
+from ha_report.disruptions.model import Disruption
 from ha_report.disruptions.rows_in_window import downtimes_in_window, facts_in_window, runs_in_window
+from ha_report.disruptions.their_findings import findings_in
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.limits import notes_on_limits
 from ha_report.incident.evidence.gather import with_evidence
@@ -13,8 +16,8 @@ from ha_report.incident.model.core import NodeState, Source
 from ha_report.incident.nodes.node_differences import differences_of
 from ha_report.incident.story.build_story import fact_steps
 from ha_report.incident.story.changes import with_change_steps
-from ha_report.incident.story.chapters import is_outdated
 from ha_report.incident.story.model import FactStep
+from ha_report.incident.story.outdated import is_outdated
 from reports.content.configuration_table import settings_of
 from reports.content.context_lines import line_contexts
 from reports.content.event_importance import change_rows, event_table_of, quoted_rows
@@ -23,6 +26,7 @@ from reports.content.kernel_lines import kernel_lines
 from reports.content.node_cards import node_cards
 from reports.content.report_data import Excerpt, Placement, Report, Timeline
 from reports.findings.proof_lines import proofs_of
+from reports.incident_list.entries import IncidentEntry, incident_entries
 from reports.summary.build_summary import base_summary, group_failures
 from reports.summary.headline import older_failures
 from reports.timeline.build_timeline import build_timeline
@@ -38,6 +42,8 @@ if TYPE_CHECKING:
     from reports.content.event_table import EventRow
     from reports.summary.summary_data import Summary
 
+_INCIDENTS_BY_DEFAULT, _INCIDENTS_IN_FULL_VIEW = 5, 20
+
 
 def build_report(
     incident: Incident,
@@ -45,16 +51,20 @@ def build_report(
     *,
     version: str,
     answers: ClusterAnswers | None = None,
+    chosen: Disruption | None = None,
 ) -> Report:
     """Return the complete report.
 
     `findings` are ranked with the root cause first. `answers` say where each resource may run.
+    With `chosen`, it has only the findings of that incident.
     """
+    from reports.content.incident_tabs import other_tabs, with_evidence_for_tabs  # noqa: PLC0415 - a terminal shows none
     from reports.postmortem.build_postmortem import postmortem_of  # noqa: PLC0415 - a terminal shows none
 
-    findings = with_evidence(incident, findings)
+    shown = with_evidence_for_tabs(incident, with_evidence(incident, _shown_findings(incident, findings, chosen)))
     story_steps = with_change_steps(incident, fact_steps(incident))
-    report = _base_report(incident, findings, version, story_steps)
+    report = _base_report(incident, shown, version, story_steps, chosen)
+    report.incidents = _entries(incident, findings, report, chosen, latest=None)
     report.timeline = _focused_timeline(incident, report, for_terminal=False)
     report.quoted_rows, report.excerpt = _rows_and_excerpt(incident, report)
     report.events, report.placement_answers = event_table_of(incident), answers
@@ -64,28 +74,50 @@ def build_report(
     report.downtime, report.facts = tuple(downtimes_in_window(incident)), facts_in_window(incident)
     report.settings, report.changes = settings_of(incident), changes_of(incident)
     report.stale_nodes = tuple(NodeState(name, "offline", roles=("left over",)) for name in incident.strangers)
-    report.older_failures = older_failures(incident, findings, report.verdict)
-    report.differences = tuple(differences_of(incident, findings))
+    report.older_failures = older_failures(incident, shown, report.verdict)
+    report.differences = tuple(differences_of(incident, shown))
     report.kernel_lines = kernel_lines(incident, report.verdict.finding)
     report.postmortem = postmortem_of(incident, report, story_steps)
+    report.tabs = () if chosen else other_tabs(incident, report, story_steps)
     return in_original_lines(report, incident.line_maps)
 
 
-def build_for_terminal(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
+def build_for_terminal(
+    incident: Incident, findings: Sequence[Finding], *, version: str, chosen: Disruption | None = None
+) -> Report:
     """Return as much of the report as a terminal shows; it has events only where there is no story."""
-    findings = with_evidence(incident, findings)
-    report = _base_report(incident, findings, version, with_change_steps(incident, fact_steps(incident)))
+    shown = with_evidence(incident, _shown_findings(incident, findings, chosen))
+    report = _base_report(incident, shown, version, with_change_steps(incident, fact_steps(incident)), chosen)
+    report.incidents = _entries(incident, findings, report, chosen, latest=_INCIDENTS_IN_FULL_VIEW)
     report.timeline = _focused_timeline(incident, report, for_terminal=True)
     if not report.story:
         _, report.excerpt = _rows_and_excerpt(incident, report)
     return in_original_lines(report, incident.line_maps)
 
 
-def build_without_timeline(incident: Incident, findings: Sequence[Finding], *, version: str) -> Report:
+def build_without_timeline(
+    incident: Incident, findings: Sequence[Finding], *, version: str, chosen: Disruption | None = None
+) -> Report:
     """Return as much of the report as `show` prints by default."""
-    findings = with_evidence(incident, findings, most=1)
-    report = _base_report(incident, findings, version, with_change_steps(incident, fact_steps(incident)))
+    shown = with_evidence(incident, _shown_findings(incident, findings, chosen), most=1)
+    report = _base_report(incident, shown, version, with_change_steps(incident, fact_steps(incident)), chosen)
+    report.incidents = _entries(incident, findings, report, chosen, latest=_INCIDENTS_BY_DEFAULT)
     return in_original_lines(report, incident.line_maps)
+
+
+def _shown_findings(incident: Incident, findings: Sequence[Finding], chosen: Disruption | None) -> Sequence[Finding]:
+    return findings_in(incident, findings, chosen) if chosen else findings
+
+
+def _entries(
+    incident: Incident, findings: Sequence[Finding], report: Report, chosen: Disruption | None, *, latest: int | None
+) -> tuple[IncidentEntry, ...]:
+    """Return the list of incidents.  A report on a chosen one lacks the findings of the others."""
+    entries = incident_entries(incident, findings, report.told, latest=latest)
+    if chosen is None:
+        return entries
+    positions = {report.told: report.findings.index(report.verdict.finding)} if report.verdict.finding else {}
+    return tuple(entry._replace(finding=positions.get(entry.number)) for entry in entries)
 
 
 def _focused_timeline(incident: Incident, report: Report, *, for_terminal: bool) -> Timeline | None:
@@ -97,10 +129,14 @@ def _focused_timeline(incident: Incident, report: Report, *, for_terminal: bool)
 
 
 def _base_report(
-    incident: Incident, findings: Sequence[Finding], version: str, story_steps: Sequence[FactStep]
+    incident: Incident,
+    findings: Sequence[Finding],
+    version: str,
+    story_steps: Sequence[FactStep],
+    chosen: Disruption | None,
 ) -> Report:
     """Return the part of the report that both the written files and the terminal need."""
-    summary = base_summary(incident, findings, version)
+    summary = base_summary(incident, findings, version, chosen)
     verdict, failure_groups = summary.verdict, group_failures(incident.failed_operations)
     summary.proofs = proofs_of(incident, findings, verdict)
     return Report(
@@ -116,6 +152,7 @@ def _base_report(
         inputs=tuple(incident.inputs),
         notes=(*incident.notes, *notes_on_limits(incident)),
         timeline=None,
+        incident_count=len(disruptions_of(incident)),
         # Also for a terminal, which prints none: the lines around a quoted one can show that it holds a secret.
         contexts=line_contexts(incident, _quoted_lines(summary)),
         excerpt=Excerpt((), (), 0, ()),

@@ -6,6 +6,7 @@ Times are aware datetimes in UTC; unknown is None.
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
+from functools import cached_property
 from typing import NamedTuple
 
 from ha_report.incident.changes.model import Change
@@ -27,7 +28,8 @@ from ha_report.incident.results.placement_answers import ClusterAnswers
 from ha_report.incident.wording.statements import WordedFact
 from reports.content.event_table import EventRow, EventTable
 from reports.content.node_cards import NodeCard
-from reports.summary.summary_data import FailureGroup, Summary
+from reports.incident_list.entries import IncidentEntry
+from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
 
 
 class MergedEvent(NamedTuple):
@@ -177,6 +179,16 @@ class Postmortem(NamedTuple):
     sections: tuple[tuple[str, tuple[PostmortemBlock, ...]], ...]  # each with its heading
 
 
+class IncidentTab(NamedTuple):
+    """What the page shows of an incident besides the one that the report tells."""
+
+    entry: IncidentEntry
+    verdict: Verdict
+    findings: tuple[Finding, ...]
+    state_lines: tuple[StateLine, ...]
+    postmortem: Postmortem
+
+
 @dataclass(kw_only=True, eq=False, repr=False)
 class Report(Summary):
     """Everything that the outputs show of an incident; fields with a default are filled only for the written files."""
@@ -207,11 +219,31 @@ class Report(Summary):
     differences: tuple[NodeDifference, ...] = ()  # between the nodes, the relevant first
     kernel_lines: tuple[Evidence, ...] = ()  # from just before the failure of the headline
     postmortem: Postmortem | None = None
+    incidents: tuple[IncidentEntry, ...] = ()  # for a terminal, only the latest and the one that is told
+    incident_count: int = 0
+    tabs: tuple[IncidentTab, ...] = ()
+
+    @property
+    def told_incident(self) -> IncidentEntry | None:
+        """The incident that the verdict is about."""
+        return next((entry for entry in self.incidents if entry.number == self.told), None)
+
+    @cached_property
+    def other_incidents(self) -> tuple[IncidentEntry, ...]:
+        """The other incidents that are over, if there are several.  The state and the findings tell those that last."""
+        others = (entry for entry in self.incidents if entry.number != self.told and entry.end_us)
+        return tuple(others) if self.incident_count > 1 else ()
+
+    @property
+    def also_found(self) -> tuple[Finding, ...]:
+        """The pressing findings, except those that are listed as other incidents."""
+        listed = {id(self.findings[entry.finding]) for entry in self.other_incidents if entry.finding is not None}
+        return tuple(each for each in self.pressing_findings if each.claim.outages or id(each) not in listed)
 
     @property
     def headlines(self) -> tuple[Finding, ...]:
         """The findings that are the headline of the report, or of one of its incidents."""
-        verdicts = [chapter.verdict for chapter in self.chapters] or [self.verdict]
+        verdicts = self.verdict, *(tab.verdict for tab in self.tabs)
         return tuple(verdict.finding for verdict in verdicts if verdict.finding is not None)
 
     @property

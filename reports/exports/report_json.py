@@ -6,27 +6,26 @@ Each event, failure and finding is on a line of its own, so that line tools can 
 from __future__ import annotations
 
 import json
-from functools import lru_cache
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from ha_report.incident.history.service_state import Outage
 from ha_report.times import SECOND, utc
 from reports.content.node_cards import counts_by_node, counts_by_resource
+from reports.exports.incidents_json import incident_entry
+from reports.exports.json_values import bounds_entry, iso_or_none, source_entry
 from reports.exports.observed_json import observed_entry
 from reports.text.control_characters import encodable
-from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_time, iso_times
+from reports.text.formatting import LINES_AT_ONCE, convert_column, iso_times
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-    from datetime import datetime
 
     from ha_report.incident.changes.model import Change
     from ha_report.incident.facts.model import Fact
     from ha_report.incident.history.downtime import Downtime
     from ha_report.incident.history.service_state import ServiceState
-    from ha_report.incident.history.time_bounds import Bounds
-    from ha_report.incident.model.core import FailedOperation, InputFile, ResourceState, Source
+    from ha_report.incident.model.core import FailedOperation, InputFile, ResourceState
     from ha_report.incident.nodes.node_differences import NodeDifference
     from ha_report.incident.results.finding import Finding, Part
     from ha_report.incident.results.placement_answers import AnswerReason, ClusterAnswers
@@ -119,6 +118,8 @@ def document_without_events(report: Report) -> dict[str, Any]:
         "differences": [difference_entry(difference) for difference in report.differences],
         "facts": [fact_entry(*worded) for worded in report.facts],
         "state_lines": [{"text": part.full_text, "facts": list(part.facts)} for part in report.state_lines],
+        "incident": report.told,
+        "incidents": [incident_entry(entry) for entry in report.incidents],
     }
 
 
@@ -141,16 +142,6 @@ def fact_entry(fact: Fact, text: str) -> dict[str, Any]:
         "text": text,
         "sources": [source_entry(source) for source in fact.sources],
     }
-
-
-def bounds_entry(time: Bounds) -> dict[str, str | None]:
-    """Return the times between which something happened."""
-    return {"earliest": _iso_bound(time.earliest_us), "latest": _iso_bound(time.latest_us)}
-
-
-@lru_cache(maxsize=4096)  # the bounds of a time are mostly equal, and one fact begins where another ends
-def _iso_bound(time_us: int | None) -> str | None:
-    return iso_or_none(utc(time_us))
 
 
 def state_entry(state: ServiceState) -> dict[str, Any]:
@@ -202,16 +193,6 @@ def state_entry(state: ServiceState) -> dict[str, Any]:
 def _fencing_outages(state: ServiceState) -> list[Outage]:
     """Return the fence devices as outages if all of them have failed: fencing itself is then out of service."""
     return [Outage(name, "down", None, None) for name in state.fence_devices_down if state.is_fencing_down]
-
-
-def iso_or_none(time: datetime | None) -> str | None:
-    """Return a time in ISO 8601 with offset."""
-    return None if time is None else iso_time(time)
-
-
-def source_entry(source: Source | None) -> dict[str, Any] | None:
-    """Return the file and number of a line."""
-    return {"file": source.file, "line": source.line} if source else None
 
 
 def downtime_entry(gap: Downtime) -> dict[str, Any]:

@@ -4,8 +4,9 @@ import json
 from typing import Any
 
 from ha_report.incident.results.finding import Finding
+from reports.exports.json_values import iso_or_none
 from reports.exports.nagios_and_prometheus import status_of
-from reports.exports.report_json import iso_or_none, state_entry
+from reports.exports.report_json import state_entry
 from reports.findings.labelled_parts import short_title
 from reports.findings.remedy_steps import RemedyStep, first_steps, numbered_steps
 from reports.markdown.escaping import shortened

@@ -141,3 +141,11 @@ def certainty_label(finding: Finding) -> str:
     if finding.basis is Basis.NONE:
         return Phrase("cause not known")
     return finding.confidence
+
+
+def title_without_recovery(finding: Finding) -> str:
+    """Return a title without its last part, which says by when the trouble was over."""
+    title = finding.title
+    if finding.claim.over_us is not None and isinstance(title, Phrase) and title.parts:
+        return title.parts[0]
+    return title

@@ -25,8 +25,10 @@ from reports.findings.labelled_parts import further_reading, lead_title, short_t
 from reports.findings.remedy_steps import group_under_headings, has_shell_alternatives, numbered_steps, remedy_steps
 from reports.html.embedded_data import data_block, report_blocks
 from reports.html.environment import environment, escaped, render_page
+from reports.html.incident_strip import shown_period, strip_marks, ticket_of
 from reports.html.markup import event_table_rows, highlight_words, number_html, path_printer, time_element
 from reports.html.placement_table import PlacementTable
+from reports.incident_list.entry_texts import downtime_text, notable_recovery_rows, services_text
 from reports.markdown import ticket
 from reports.postmortem.as_markdown import text_of
 from reports.text.formatting import (
@@ -87,7 +89,13 @@ def render(
         story=shortened_story(report.story, LONGEST_STORY),
         blocks=blocks,
         markdown=as_markdown,
-        postmortem_markdown=text_of(report.postmortem, language_of(language)),
+        postmortem_markdown=partial(text_of, say=language_of(language)),
+        ticket_of=partial(ticket_of, report, language),
+        strip=strip_marks(report) if report.tabs else [],
+        shown_period=partial(shown_period, report),
+        recovery_rows=notable_recovery_rows,
+        downtime_text=downtime_text,
+        services_text=services_text,
         offset_ms=int((report.zone.utcoffset(None) or timedelta(0)).total_seconds() * 1000),
     )
 
@@ -150,7 +158,7 @@ def findings_below(report: Report) -> FindingsBelow:
     advice = [finding for finding in report.findings_below if finding.claim.topic is Topic.RISK]
     folded = set(map(id, (*advice, *report.dormant_bugs)))
     links = set(
-        map(id, (*report.older_failures[:6], *(finding for tab in report.chapters for finding in tab.others[:3])))
+        map(id, (*report.older_failures[:6], *(finding for tab in report.tabs for finding in tab.findings[:4])))
     )
     below = [finding for finding in report.findings_below if id(finding) not in folded]
     shown = [finding for number, finding in enumerate(below) if number < MAX_FINDINGS or id(finding) in links]

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from reports.content.report_data import Report
 from reports.findings.labelled_parts import lead_title
+from reports.incident_list.entry_texts import notable_recovery_rows
 from reports.markdown import details, evidence
 from reports.markdown.escaping import MarkdownSection, byte_size, code_block
 from reports.markdown.finding import (
@@ -118,6 +119,8 @@ def cause_and_remedy_blocks(report: Report, say: Language, printed: set[str]) ->
     if agents := evidence.agents_line(report):
         yield [prose(agents, say), ""]
     yield from explanation_blocks(verdict, say, printed)
+    for label, text in notable_recovery_rows(report.told_incident):
+        yield [f"**{prose(label, say)}:** {prose(text, say)}", ""]
     if request := evidence.attachment_request(report):
         yield [prose(request, say), ""]
     if remedy_finding := verdict.finding or verdict.reminder:

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 
 from ha_report.incident.changes.model import TICKET
-from ha_report.incident.facts.effects import OUTAGES, TRANSFERS
 from ha_report.incident.facts.lasting_facts import facts_at_end, ongoing_facts_of_services
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.incident import Incident
@@ -11,7 +10,6 @@ from ha_report.incident.story.model import FactStep
 from ha_report.incident.wording.statements import (
     Statement,
     describe_facts,
-    describe_interruption,
     describe_recurrence,
     describe_start,
     group_similar,
@@ -24,8 +22,9 @@ from reports.content.excerpts import important_step_indexes, story_step
 from reports.content.report_data import Postmortem, PostmortemBlock, Report
 from reports.postmortem import impact
 from reports.postmortem.blocks import bullets, paragraph
-from reports.postmortem.cause import as_sentence, cause_blocks, cause_statement, has_cause
+from reports.postmortem.cause import as_sentence, cause_blocks, has_cause
 from reports.postmortem.internal_details import without_user_names
+from reports.postmortem.response import response_sections
 from reports.postmortem.scope import PostmortemScope
 from reports.postmortem.sequence import relevant_steps
 
@@ -41,8 +40,6 @@ _UNRESOLVED_KINDS = (
     FactKind.STANDBY,
     FactKind.MAINTENANCE,
 )
-_RUN_KINDS = (FactKind.RAN, FactKind.PROMOTED, FactKind.DOWN, *TRANSFERS)
-_ACTION_KINDS = (FactKind.CHANGED, FactKind.CLEANED_UP, FactKind.FENCED, FactKind.FENCING_CONFIRMED)
 _FENCING_DEFINITION = Phrase("To fence a server is to force it off, so that another can safely take over.")
 _GLOSSARY = {
     FactKind.FENCED: _FENCING_DEFINITION,
@@ -65,7 +62,7 @@ def postmortem_of(incident: Incident, report: Report, story: Sequence[FactStep])
         Phrase("Impact"): bullets(_impact_sentences(scope)),
         Phrase("Timeline"): tuple(_timeline_blocks(scope, steps)),
         Phrase("Cause"): tuple(cause_blocks(scope)),
-        Phrase("What was done"): bullets(_actions_taken(scope, steps)),
+        **response_sections(scope, steps),
         Phrase("What remains"): bullets(_remaining_problems(scope, steps)),
     }
     nonempty_sections = tuple(
@@ -81,28 +78,17 @@ def _title(scope: PostmortemScope, onset_us: int | None) -> str:
 
 
 def _summary_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
-    """Yield what went wrong first and why, how long service was interrupted, and whether it is over."""
+    """Yield what went wrong first, how long service was interrupted, and whether it is over."""
     state = scope.report.state
-    yield from _opening_sentences(scope)
-    if outages := impact.outages(scope) or scope.of_kind(FactKind.NOT_PROMOTED):
-        yield describe_interruption(scope.incident, outages)
-    elif state.outages:
+    yield _first_trouble_statement(scope) or as_sentence(scope.report.verdict.sentence)
+    if interruption := impact.interruption_statement(scope):
+        yield interruption
+    elif state.outages and not (scope.disruption and scope.disruption.end_us):
         yield Phrase("The incident is not known to be over.")
     running = impact.running_services(scope)
     is_impaired = state.outages or state.hidden or state.disabled or state.flapping or state.degraded
     if running and state.has_status and not (is_impaired or state.resources_unknown):
         yield statement_of(Phrase("The cluster now reports all services as running"), running)
-
-
-def _opening_sentences(scope: PostmortemScope) -> Iterator[str | Statement]:
-    """Yield the first thing that went wrong and the cause; only the cause if its sentence covers both."""
-    finding, first = scope.origin or scope.finding, _first_trouble_statement(scope)
-    if finding is None or not has_cause(finding):
-        yield first or as_sentence(scope.report.verdict.sentence)
-        return
-    if first and first.facts[0] not in finding.claim.facts:
-        yield first
-    yield from cause_statement(finding)
 
 
 def _first_trouble_statement(scope: PostmortemScope) -> Statement | None:
@@ -155,24 +141,11 @@ def _timeline_blocks(scope: PostmortemScope, steps: Sequence[FactStep]) -> Itera
     yield from paragraph(notes)
 
 
-def _actions_taken(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[Statement]:
-    """Yield what people and the cluster did after the onset: changes, fencing, and the starts that restored a service."""
-    first_failure_us = next((fact.time_us for fact in scope.of_kind(*_TRIGGER_KINDS)), None)
-    later = [step for step in steps if (step.time_us or 0) > (first_failure_us or scope.onset_us or scope.end_us)]
-    last_steps = {fact.resource: step for step in later for fact in step.facts if fact.kind in _RUN_KINDS}
-    has_recovered = not any(fact.lasts for fact in scope.of_kind(*OUTAGES))
-    for step in later:
-        final = [fact._replace(follows=None) for fact in step.facts if last_steps.get(fact.resource) is step]
-        if step.facts[0].kind in _ACTION_KINDS:
-            yield step.statement
-        elif final and has_recovered and step.kind in ("started", "restarted", "moved", "promoted"):
-            yield describe_start(scope.incident, final, None)
-
-
 def _remaining_problems(scope: PostmortemScope, steps: Sequence[FactStep]) -> Iterator[str | Statement]:
     """Yield what is still wrong when the files end; bans are listed only for services that are running."""
     incident, finding = scope.incident, scope.origin or scope.finding
-    troubles = list(scope.lasting_outages())
+    is_over = scope.disruption is not None and scope.disruption.end_us is not None
+    troubles = [] if is_over else list(scope.lasting_outages())
     running = scope.resources - {fact.resource for fact in troubles}
     bans = [fact for fact in scope.of_kind(FactKind.BANNED) if fact.lasts and fact.resource in running]
     holds = ongoing_facts_of_services(incident, sorted(scope.resources), FactKind.HELD)

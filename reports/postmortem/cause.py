@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from ha_report.incident.results.finding import Aspect, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
-from reports.findings.labelled_parts import reword_failure, without_quotation
+from reports.findings.labelled_parts import reword_failure, title_without_recovery, without_quotation
 from reports.postmortem.blocks import paragraph
 from reports.postmortem.internal_details import without_source_location
 from reports.postmortem.scope import PostmortemScope
@@ -51,16 +51,8 @@ def cause_statement(finding: Finding) -> Iterator[str]:
 
 
 def _cause_sentence(finding: Finding) -> str:
-    title = reword_failure(_title_without_recovery(finding), "monitor", Phrase("failed a health check"))
+    title = reword_failure(title_without_recovery(finding), "monitor", Phrase("failed a health check"))
     return as_sentence(title)
-
-
-def _title_without_recovery(finding: Finding) -> str:
-    """Return a title without its last part, which says by when the trouble was over."""
-    title = finding.title
-    if finding.claim.over_us is not None and isinstance(title, Phrase) and title.parts:
-        return title.parts[0]
-    return title
 
 
 def _detail_sentences(scope: PostmortemScope, finding: Finding) -> list[str]:

@@ -2,47 +2,70 @@
 
 from collections.abc import Iterator, Sequence
 
+from ha_report.disruptions.model import ServiceOutage, total_length
 from ha_report.incident.cluster_config.lookups import is_user_service
 from ha_report.incident.facts.all_facts import facts_during, facts_of
 from ha_report.incident.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.grouping import grouped
-from ha_report.incident.wording.statements import Statement, describe_downtime, describe_facts
-from ha_report.incident.wording.times import time_formatter
+from ha_report.incident.wording.resource_sentences import describe_total_downtime
+from ha_report.incident.wording.slots import Slots
+from ha_report.incident.wording.statements import Statement, describe_facts, statement_of
+from ha_report.incident.wording.times import for_how_long, since_phrase, time_formatter, when_phrase
+from ha_report.translation import Phrase
 from reports.postmortem.scope import PostmortemScope
 from reports.summary.healthy_headline import has_logs
 
+_NOT_OVER = Phrase("The outage is not over")
 
-def outages(scope: PostmortemScope) -> list[Fact]:
-    """Return the outages of the incident; a service that was switched off on purpose has none."""
-    return [fact for fact in scope.of_kind(FactKind.DOWN) if fact.how not in INTENDED_DOWNTIME]
+
+def outages(scope: PostmortemScope) -> list[ServiceOutage]:
+    """Return the outages of the incident's services that the files prove."""
+    if scope.disruption is None:
+        return []
+    return [each for each in scope.disruption.outages if any(fact.kind is not FactKind.UNSEEN for fact in each.facts)]
+
+
+def interruption_statement(scope: PostmortemScope) -> Statement | None:
+    """Say for how long the service that was hit hardest was interrupted."""
+    main = scope.disruption.main_outage if scope.disruption else None
+    if scope.disruption is None or main is None or main not in outages(scope):
+        return None
+    if main.end is None:
+        length = for_how_long(main.length)
+        text = Phrase("The outage has lasted {length} and is not over", length=length) if length else _NOT_OVER
+    elif length := for_how_long(scope.disruption.downtimes[main.service]):
+        text = Phrase("Service was interrupted {length}", length=length)
+    else:
+        text = Phrase("Service became available {when|}", when=when_phrase(main.end, time_formatter(scope.incident)))
+    return statement_of(text, main.facts)
 
 
 def impact_statements(scope: PostmortemScope) -> Iterator[Statement]:
-    """Yield how long each service was down, those with the same length together, then what else affected it."""
-    by_service = grouped(outages(scope), lambda fact: fact.resource)
-    ongoing = {
-        name: service_outages[-1]
-        for name, service_outages in by_service.items()
-        if service_outages[-1].lasts and service_outages[-1].begin.earliest_us
-    }
-    yield from describe_facts(scope.incident, ongoing.values(), time_formatter(scope.incident))
-    summed = filter(
-        None,
-        (service_outages[:-1] if name in ongoing else service_outages for name, service_outages in by_service.items()),
-    )
-    for group in grouped(summed, lambda service_outages: _downtime_key(scope, service_outages)).values():
-        yield describe_downtime(scope.incident, [fact for service_outages in group for fact in service_outages])
-    possible_outages = {
-        fact.resource: fact for fact in scope.of_kind(FactKind.UNSEEN) if fact.resource not in by_service
-    }
-    others = [*scope.of_kind(FactKind.NOT_PROMOTED, FactKind.RAN_TWICE), *possible_outages.values()]
+    """Yield how long each service was down, then what else affected one."""
+    proven = outages(scope)
+    for service_outages in grouped(proven, lambda outage: (outage.service, outage.end is None)).values():
+        yield _downtime_statement(scope, service_outages)
+    down = {fact.resource for outage in proven for fact in outage.facts}
+    possible_outages = {fact.resource: fact for fact in scope.of_kind(*OUTAGES) if fact.resource not in down}
+    unintended = (fact for fact in possible_outages.values() if fact.how not in INTENDED_DOWNTIME)
+    others = [*scope.of_kind(FactKind.RAN_TWICE), *unintended]
     yield from describe_facts(scope.incident, others, time_formatter(scope.incident))
 
 
-def _downtime_key(scope: PostmortemScope, service_outages: Sequence[Fact]) -> str:
-    """Return a key that is equal for services whose downtime sentences differ only in the name."""
-    return describe_downtime(scope.incident, [fact._replace(resource="") for fact in service_outages]).text
+def _downtime_statement(scope: PostmortemScope, service_outages: Sequence[ServiceOutage]) -> Statement:
+    last = service_outages[-1]
+    slots = Slots(
+        last.facts[0]._replace(begin=last.begin, end=last.end, occurrences=len(service_outages)),
+        last.service,
+        1,
+        (),
+        length=for_how_long(total_length(outage.length for outage in service_outages)),
+        since=since_phrase(last.begin, time_formatter(scope.incident)),
+    )
+    is_dated = last.end or slots.length or slots.since
+    text = describe_total_downtime(slots) if is_dated else Phrase("{service} is out of service", service=last.service)
+    return statement_of(text, [fact for outage in service_outages for fact in outage.facts])
 
 
 def running_services(scope: PostmortemScope) -> list[Fact]:

@@ -1,9 +1,11 @@
 """Selects the facts that a postmortem covers: those of the incident that the headline explains."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
+from ha_report.disruptions.all_disruptions import disruptions_of
+from ha_report.disruptions.model import Disruption
 from ha_report.incident.cluster_config.lookups import is_user_service, primitives_in
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.facts.all_facts import fact_with_id, facts_during, facts_of, facts_of_resource
@@ -11,7 +13,7 @@ from ha_report.incident.facts.effects import OUTAGES, with_effects
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Aspect, Finding, Part
-from ha_report.incident.time_tolerances import BRIEF_OUTAGE, CHAPTERS_APART, NEW_MEMBERSHIP
+from ha_report.incident.time_tolerances import NEW_MEMBERSHIP
 from ha_report.times import microseconds
 from reports.content.report_data import Report
 
@@ -48,27 +50,27 @@ class PostmortemScope:
         finding = self.origin or self.finding
         return [part for part in (finding.parts if finding else ()) if part.aspect is aspect]
 
+    @property
+    def disruption(self) -> Disruption | None:
+        """The incident; None if the headline is about none."""
+        return disruptions_of(self.incident)[self.report.told - 1] if self.report.told else None
+
     @cached_property
     def facts(self) -> list[Fact]:
-        """The facts that the headline explains and the ongoing outages, with their causes and effects."""
-        explained = _last_episode(with_effects(self.incident, self._explained_facts()))
-        outages = (fact for fact in explained if fact.kind in OUTAGES and fact.lasts)
-        since_us = min(map(order_of, explained)) - BRIEF_OUTAGE if any(outages) else 0
-        core_facts = [*explained, *(fact for fact in self.lasting_outages() if order_of(fact) >= since_us)]
-        causes = [fact_with_id(self.incident, fact.follows) for fact in core_facts if fact.follows]
-        causes += [
-            failure
-            for fact in core_facts
-            if fact.kind is FactKind.DOWN and fact.lasts
-            for failure in self._failures_during(fact)
-        ]
-        facts = with_effects(self.incident, [*core_facts, *causes])
-        relevant = [
+        """The facts of the incident with the bans and holds that followed; without one, those that the headline explains."""
+        if self.disruption is None:
+            facts = with_effects(self.incident, self._explained_facts())
+        else:
+            ids = {fact.id for fact in self.disruption.facts}
+            holds = facts_during(self.incident, self.disruption.span, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY)
+            following = (fact for fact in holds if fact.follows in ids and fact.id not in ids)
+            facts = sorted([*self.disruption.facts, *following], key=order_of)
+        relevant = (
             fact
             for fact in facts
-            if fact.kind is FactKind.FAILED or is_user_service(self.incident, fact.resource or "")
-        ]
-        return _without_earlier_moves([fact for fact in relevant if not self._is_intended_stop(fact)])
+            if fact.kind is FactKind.FAILED or not fact.resource or is_user_service(self.incident, fact.resource)
+        )
+        return [fact for fact in relevant if not self._is_intended_stop(fact)]
 
     def _is_intended_stop(self, fact: Fact) -> bool:
         stopped = self.report.state.stopped_as_configured
@@ -90,10 +92,6 @@ class PostmortemScope:
             (line.file, line.line) for line in (proof if proof or self.parts(Aspect.CHANGED) else finding.evidence)
         }
         return [fact for fact in facts_of(self.incident, FactKind.CHANGED) if not lines.isdisjoint(fact.sources[:1])]
-
-    def _failures_during(self, outage: Fact) -> Iterator[Fact]:
-        failures = facts_of_resource(self.incident, outage.resource or "", FactKind.FAILED)
-        return (failure for failure in failures if order_of(failure) >= order_of(outage))
 
     def _explained_facts(self) -> Iterator[Fact]:
         """Yield the facts that the findings claim; if a finding claims none, the failures and outages at its time."""
@@ -131,29 +129,13 @@ class PostmortemScope:
 
     @cached_property
     def end_us(self) -> int:
-        """When the last of its facts ended."""
-        return max((fact.span[1] for fact in self.facts), default=END_OF_TIME)
+        """When the last of its facts ended, or else the next incident began."""
+        end_us = max((fact.span[1] for fact in self.facts), default=END_OF_TIME)
+        if self.disruption is None:
+            return end_us
+        later = (each.span[0] for each in disruptions_of(self.incident)[self.disruption.number :])
+        return min(end_us, next((begin_us for begin_us in later if begin_us > self.disruption.span[1]), END_OF_TIME))
 
     def covers(self, time_us: int | None) -> bool:
         """Return whether a time belongs to the incident."""
         return time_us is not None and self.onset_us is not None and self.onset_us <= time_us <= self.end_us
-
-
-def _without_earlier_moves(facts: Sequence[Fact]) -> list[Fact]:
-    """Return the facts without the requested moves that were complete before a lasting outage began."""
-    outages = [fact for fact in facts if fact.kind is FactKind.DOWN]
-    begin_us = min((fact.span[0] for fact in outages if fact.lasts), default=0)
-    moves = {fact.id for fact in outages if fact.how == "request" and fact.span[1] < begin_us}
-    return [fact for fact in facts if moves.isdisjoint((fact.id, fact.follows))]
-
-
-def _last_episode(facts: Sequence[Fact]) -> Sequence[Fact]:
-    """Return the facts after the last long quiet period, since a finding also covers equal failures of earlier days."""
-    first, end_us = 0, 0
-    for index, fact in enumerate(facts):
-        if fact.time_us is not None and fact.kind in _TROUBLE_KINDS:
-            begin_us = fact.span[0] if fact.kind in OUTAGES else fact.time_us
-            if end_us and begin_us - end_us > CHAPTERS_APART:
-                first = index
-            end_us = max(end_us, fact.span[1])
-    return facts[first:]

@@ -2,8 +2,10 @@
 
 from collections.abc import Iterable, Sequence
 
+from ha_report.disruptions.model import Disruption
+from ha_report.disruptions.their_findings import findings_in
 from ha_report.incident.history.last_state import is_down_now, resource_location
-from ha_report.incident.history.service_state import down_resources
+from ha_report.incident.history.service_state import ServiceState, down_resources
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.line_map import in_original_lines
 from ha_report.incident.model.core import FailedOperation, base_name
@@ -11,19 +13,29 @@ from ha_report.incident.results.finding import Finding
 from ha_report.placement.intended_stops import present_state
 from ha_report.times import utc
 from reports.content.node_cards import node_names
-from reports.summary.headline import chapter_tabs, verdict_of
+from reports.summary.headline import verdict_of
 from reports.summary.healthy_headline import has_logs
 from reports.summary.remaining_risks import other_causes, remaining_risk_lines
 from reports.summary.state_lines import state_lines_of
 from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
+from reports.summary.told_incident import disruption_verdict, told_disruption
 
 
-def build_summary(incident: Incident, findings: Sequence[Finding], *, version: str, quotes: bool = True) -> Summary:
+def build_summary(
+    incident: Incident,
+    findings: Sequence[Finding],
+    *,
+    version: str,
+    quotes: bool = True,
+    chosen: Disruption | None = None,
+) -> Summary:
     """Return the summary of `findings`, which are ranked with the root cause first.
 
     If `quotes` is false, the evidence lines are not put in display order.
     """
-    summary = base_summary(incident, findings, version)
+    if chosen:
+        findings = findings_in(incident, findings, chosen)
+    summary = base_summary(incident, findings, version, chosen)
     if quotes:
         from reports.findings.proof_lines import proofs_of  # noqa: PLC0415 - a plugin quotes no line
 
@@ -31,39 +43,50 @@ def build_summary(incident: Incident, findings: Sequence[Finding], *, version: s
     return in_original_lines(summary, incident.line_maps)
 
 
-def base_summary(incident: Incident, findings: Sequence[Finding], version: str) -> Summary:
+def base_summary(
+    incident: Incident, findings: Sequence[Finding], version: str, chosen: Disruption | None = None
+) -> Summary:
     """Return the summary without proofs; its line numbers are not yet mapped back to the original files."""
-    failure_groups = group_failures(incident.failed_operations)
     begin, end = incident.window_us
     window, state = (utc(begin), utc(end)), present_state(incident)
-    verdict = verdict_of(incident, findings, failure_groups, state)
-    tabs = chapter_tabs(incident, findings, verdict)
-    answer = state_lines_of(
-        incident,
-        state,
-        has_failures=bool(failure_groups) or verdict.finding is not None,
-        is_healthy=verdict.is_healthy,
-        is_sure=not runs_where_it_failed(incident, verdict),
-        has_logs=has_logs(incident),
-        has_incidents=bool(tabs),
-        has_reminder=verdict.reminder is not None,
-    )
+    if chosen:
+        verdict = disruption_verdict(incident, chosen, findings)
+    else:
+        verdict = verdict_of(incident, findings, group_failures(incident.failed_operations), state)
+    told = chosen or told_disruption(incident, verdict)
     return Summary(
         version=version,
         zone=incident.zone,
         window=window,
-        state_lines=(*answer, *(StateLine("source", None, caveat) for caveat in incident.caveats)),
+        state_lines=state_lines_for(incident, state, verdict, told),
         state=state,
         verdict=verdict,
         cluster=incident.cluster,
         node_names=frozenset(node_names(incident)),
         findings=tuple(findings),
         proofs={},
-        chapters=tabs,
+        told=told.number if told else None,
         risk_lines=remaining_risk_lines(incident, state),
         other_causes=other_causes(findings, verdict),
         running_by_resource=_running_by_resource(incident),
     )
+
+
+def state_lines_for(
+    incident: Incident, state: ServiceState, verdict: Verdict, told: Disruption | None
+) -> tuple[StateLine, ...]:
+    """Return the lines above a headline."""
+    answer = state_lines_of(
+        incident,
+        state,
+        has_failures=bool(incident.failed_operations or verdict.finding or told),
+        is_healthy=verdict.is_healthy,
+        is_sure=not runs_where_it_failed(incident, verdict),
+        has_logs=has_logs(incident),
+        told=told,
+        has_reminder=verdict.reminder is not None,
+    )
+    return *answer, *(StateLine("source", None, caveat) for caveat in incident.caveats)
 
 
 def _running_by_resource(incident: Incident) -> tuple[tuple[str, bool], ...]:

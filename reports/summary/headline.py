@@ -1,7 +1,4 @@
-"""Chooses the headline of the report: what failed, where and why, or that no failure was found.
-
-If there are several incidents, each gets a tab with its own headline: the leading one, then the others, latest first.
-"""
+"""Chooses the headline of the report: what failed, where and why, or that no failure was found."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -10,16 +7,14 @@ from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.history.service_state import ServiceState
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Depth, Finding, Topic
-from ha_report.incident.story.chapters import Chapter, chapters, is_outdated
-from ha_report.incident.time_tolerances import AROUND_INCIDENT, LONG_AGO
-from ha_report.times import instant, utc
+from ha_report.incident.story.outdated import is_outdated
+from ha_report.incident.time_tolerances import LONG_AGO
+from ha_report.times import instant
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import reword_failure
 from reports.summary.healthy_headline import fail_count_sentences, no_failure_verdict, snapshot_problem_sentences
-from reports.summary.summary_data import ChapterTab, FailureGroup, Verdict
+from reports.summary.summary_data import FailureGroup, Verdict
 from reports.text.formatting import list_text
-
-MAX_TABS = 6  # the errors of more incidents are among the other findings
 
 
 def verdict_of(
@@ -73,46 +68,6 @@ def finding_verdict(finding: Finding) -> Verdict:
     """Return a finding as the verdict."""
     confidence = None if finding.claim.lacks_cause else finding.confidence
     return Verdict(finding.title, finding.severity, confidence, finding.cause, finding, finding.evidence)
-
-
-def chapter_tabs(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> tuple[ChapterTab, ...]:
-    """Return a tab for each incident; none if there is only one."""
-    all_chapters = chapters(incident, findings)
-    lead = next(
-        (chapter for chapter in all_chapters if any(entry is verdict.finding for entry in chapter.findings)), None
-    )
-    others = [chapter for chapter in reversed(all_chapters) if chapter is not lead]
-    recent = [chapter for chapter in others if not all(is_outdated(incident, finding) for finding in chapter.findings)]
-    if verdict.finding is None or not recent:
-        return ()
-    excluded_ids = {id(finding) for chapter in others for finding in chapter.findings} | {id(verdict.finding)}
-    concurrent_errors = tuple(
-        finding for finding in findings if finding.severity == "error" and id(finding) not in excluded_ids
-    )
-    return (
-        chapter_tab(verdict.finding, verdict, concurrent_errors, lead),
-        *(
-            chapter_tab(
-                chapter.findings[0], error_verdict(incident, chapter.findings[0]), chapter.findings[1:], chapter
-            )
-            for chapter in recent[: MAX_TABS - 1]
-        ),
-    )
-
-
-def chapter_tab(finding: Finding, verdict: Verdict, others: tuple[Finding, ...], chapter: Chapter | None) -> ChapterTab:
-    """Return the tab of an incident; without a `chapter` its time span is unknown."""
-    begin, end = (chapter.begin_us - AROUND_INCIDENT, chapter.end_us + AROUND_INCIDENT) if chapter else (None, None)
-    return ChapterTab(incident_name(finding), finding.time, utc(begin), utc(end), verdict, others)
-
-
-def incident_name(finding: Finding) -> str:
-    """Return a few words for an incident: "node07 lost", "app_web11"."""
-    if finding.claim.topic == Topic.SPLIT:
-        return Phrase("split brain")
-    if finding.claim.topic == Topic.LOST_NODE and finding.node:
-        return Phrase("{node} lost", node=finding.node)
-    return finding.resource or finding.node or finding.title
 
 
 def older_failures(incident: Incident, findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:

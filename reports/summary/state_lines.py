@@ -2,9 +2,8 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from ha_report.disruptions.model import Disruption
 from ha_report.incident.facts.all_facts import facts_of, facts_of_node
-from ha_report.incident.facts.effects import INTENDED_DOWNTIME
-from ha_report.incident.facts.interruptions import Interruption, interruptions
 from ha_report.incident.facts.lasting_facts import (
     facts_at_end,
     facts_of_services,
@@ -13,24 +12,21 @@ from ha_report.incident.facts.lasting_facts import (
     ongoing_facts_of_services,
 )
 from ha_report.incident.facts.model import Fact, FactKind, order_of
-from ha_report.incident.grouping import grouped
-from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.final_status import Members, NodeOutage
 from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
-from ha_report.incident.wording.resource_sentences import how_often
 from ha_report.incident.wording.times import (
     common_since_phrase,
     duration_text,
-    for_how_long,
     since_phrase,
     time_formatter,
 )
 from ha_report.times import SECOND, TimeWord
 from ha_report.translation import Phrase
+from reports.summary.past_outages import recovered_lines
 from reports.summary.summary_data import StateLine
 from reports.text.formatting import list_text
 
@@ -62,7 +58,7 @@ def state_lines_of(
     has_failures: bool,
     is_healthy: bool = False,
     is_sure: bool = True,
-    has_incidents: bool = False,
+    told: Disruption | None = None,
     has_logs: bool = True,
     has_reminder: bool = False,
 ) -> tuple[StateLine, ...]:
@@ -75,7 +71,7 @@ def state_lines_of(
         needs_no_action = not (has_reminder or state.members.standby)
         text = Phrase("Nothing is down, nothing to do") if needs_no_action else nothing_down_text(state, is_sure=True)
         nothing = StateLine("good", text, None, _running_fact_ids(incident))
-        interrupted = recovered_lines(incident, state, Phrase("Interrupted"), with_restarts=True)
+        interrupted = recovered_lines(incident, told, is_healthy=True)
         return (nothing, *disabled_lines(incident, state), *interrupted, *as_of_lines(incident, state))
     return (
         *outage_lines(incident, state.outages),
@@ -83,7 +79,7 @@ def state_lines_of(
         *degraded_lines(incident, state),
         *overall_lines(incident, state, is_sure=is_sure),
         *count_lines(incident, state),
-        *recovered_lines(incident, state, Phrase("Earlier outage") if has_incidents else Phrase("Was down")),
+        *recovered_lines(incident, told, is_healthy=False),
         *(() if has_failures or state.has_trouble else nothing_failed_lines(state, has_logs=has_logs)),
         *as_of_lines(incident, state),
     )
@@ -269,75 +265,6 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
     if in_maintenance:
         text = Phrase("{nodes} ({names} in maintenance)", nodes=text, names=list_text(in_maintenance))
     return text
-
-
-def recovered_lines(
-    incident: Incident, state: ServiceState, label: str, *, with_restarts: bool = False
-) -> Iterator[StateLine]:
-    """Yield the services that were down and run again; requested interruptions get a separate line."""
-    unplanned: dict[str, list[Interruption]] = {}
-    requested = _restarts(incident) if with_restarts else {}
-    for recovery in state.recoveries:
-        for interruption in _interruptions_of(incident, recovery.name):
-            is_requested = all(fact.how == "request" for fact in interruption.outages)
-            (requested if is_requested else unplanned).setdefault(recovery.name, []).append(interruption)
-    for heading, by_name in ((label, unplanned), (Phrase("Interrupted on request"), requested)):
-        if facts := ids_of(
-            fact
-            for service_interruptions in by_name.values()
-            for interruption in service_interruptions
-            for fact in interruption.outages
-        ):
-            yield StateLine("plain", heading, _interruptions_text(incident, by_name), facts)
-
-
-def _restarts(incident: Incident) -> dict[str, list[Interruption]]:
-    """Return the interruptions of resources that ran, were disabled, and ran again once they were enabled."""
-    starts = {(run.resource, run.begin) for run in facts_of(incident, FactKind.RAN)}
-    outages = (
-        fact
-        for fact in facts_of(incident, FactKind.DOWN)
-        if fact.how == DISABLED and fact.node and fact.begin.earliest_us and (fact.resource, fact.end) in starts
-    )
-    return {name: interruptions(facts) for name, facts in grouped(outages, lambda fact: fact.resource or "").items()}
-
-
-def _interruptions_text(incident: Incident, by_name: Mapping[str, Sequence[Interruption]]) -> str:
-    """Return services with the length and time of their longest interruption."""
-    all_interruptions = [
-        interruption for service_interruptions in by_name.values() for interruption in service_interruptions
-    ]
-    longest = max(all_interruptions, key=_likely_length).combined
-    time = time_formatter(incident)(longest.time_us or 0)  # it was surely down then
-    words = {"names": list_text(list(by_name)), "length": for_how_long(longest.length), "time": time}
-    if (
-        len(
-            {
-                (for_how_long(interruption.combined.length), (interruption.combined.time_us or 0) // SECOND)
-                for interruption in all_interruptions
-            }
-        )
-        == 1
-    ):
-        return Phrase("{names}, {length|} around {time}", **words)
-    if len(by_name) == 1:
-        return Phrase(
-            "{names}, {often}, the longest {length|} around {time}", often=how_often(len(all_interruptions)), **words
-        )
-    return Phrase("{names}, the longest {length|} around {time}", **words)
-
-
-def _interruptions_of(incident: Incident, name: str) -> list[Interruption]:
-    """Return the past interruptions of a service."""
-    past_outages = (
-        fact for fact in facts_of_services(incident, [name], FactKind.DOWN) if fact.end and fact.begin.earliest_us
-    )
-    return interruptions(fact for fact in past_outages if fact.how not in INTENDED_DOWNTIME)
-
-
-def _likely_length(interruption: Interruption) -> int:
-    least_us, most_us = interruption.combined.length
-    return ((least_us or 0) + (most_us or least_us or 0)) // 2
 
 
 def nothing_failed_lines(state: ServiceState, *, has_logs: bool) -> Iterator[StateLine]:

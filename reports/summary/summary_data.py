@@ -60,17 +60,6 @@ class StateLine(NamedTuple):
         return self.label or self.text or ""
 
 
-class ChapterTab(NamedTuple):
-    """One of several incidents: "03:12 node07 lost"."""
-
-    name: str
-    time: datetime | None  # of its failure
-    begin: datetime | None  # what the timeline shows of it
-    end: datetime | None
-    verdict: Verdict
-    others: tuple[Finding, ...]  # the other errors of the same time
-
-
 class Proof(NamedTuple):
     """The lines of a proof, in the order in which they are shown."""
 
@@ -103,7 +92,7 @@ class Summary:
     node_names: frozenset[str]  # of all nodes that a snapshot, a failure or a log names
     findings: tuple[Finding, ...]
     proofs: Mapping[tuple[Evidence, ...], Proof]  # by the lines of a finding or verdict
-    chapters: tuple[ChapterTab, ...]  # the incidents, if there are several; the first has the verdict
+    told: int | None  # the number of the incident that the verdict is about
     risk_lines: tuple[StateLine, ...] = ()  # what still runs, and what protection is gone
     other_causes: tuple[Finding, ...] = ()  # of outages that the verdict does not explain
     running_by_resource: tuple[tuple[str, bool], ...] = ()  # each resource whose state is known, and whether it runs

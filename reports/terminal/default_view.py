@@ -13,6 +13,7 @@ from reports.content.report_data import Report, StoryStep
 from reports.findings.evidence_parts import MOST_CLUES, with_clues
 from reports.findings.labelled_parts import lead_title, parts_not_in_state_lines, short_title
 from reports.findings.remedy_steps import RemedyStep, numbered_steps
+from reports.incident_list.entry_texts import notable_recovery_rows
 from reports.summary.unread_files import unread_file_notes
 from reports.terminal.finding import (
     file_and_line,
@@ -24,6 +25,7 @@ from reports.terminal.finding import (
     state_lines,
     story_lines,
 )
+from reports.terminal.incident_lines import other_incident_lines, recovery_lines
 from reports.terminal.style import Terminal
 
 MAX_LINES = 40
@@ -49,7 +51,7 @@ class _Selection(NamedTuple):
 def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> list[str]:
     """Return as much as fits into MAX_LINES; the cause and the steps up to the first command are always there.
 
-    The headlines of further outages come on top of that, so that they do not displace the steps.
+    The headlines of further outages and of other incidents come on top of that, so that they do not displace the steps.
     With `arguments`, another command reads the same files.
     """
     report = report.in_local_time
@@ -58,16 +60,20 @@ def lines(report: Report, terminal: Terminal, arguments: Sequence[str] = ()) -> 
     if report.verdict.is_healthy:
         return _healthy_lines(report, len(plan), terminal)
     unmentioned, printed = _unmentioned_story_steps(report), []
-    most_lines = MAX_LINES + len([*_headlines(_further_outage_findings(report), terminal)])
+    recovery = [*recovery_lines(notable_recovery_rows(report.told_incident), terminal)]
+    others = [*other_incident_lines(report, terminal)]
+    most_lines = MAX_LINES + len(others) + len([*_headlines(_further_outage_findings(report), terminal)])
     for selection in _selections(plan, knows_cause=finding is not None and finding.basis.names_cause):
         printed = [
             *state_lines(report, terminal),
             "",
             *headline_lines(report.verdict, terminal),
             *_explanation_lines(report, terminal, selection),
+            *recovery,
             *_other_finding_lines(report, terminal),
             *plan_lines(plan[: selection.step_count], terminal),
             *_other_event_lines(unmentioned, selection.event_count, report, terminal),
+            *others,
             "",
             *_note_lines(report, terminal),
             *_footer(len(plan) - selection.step_count, terminal),
@@ -130,7 +136,7 @@ def _explanation_lines(report: Report, terminal: Terminal, selection: _Selection
 
 def _other_finding_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield the headlines of the other findings that need attention."""
-    others = report.pressing_findings
+    others = report.also_found
     if others:
         yield from terminal.heading(terminal.say("Also found"))
     listed = _listed_findings(report)
@@ -145,12 +151,12 @@ def _headlines(findings: Iterable[Finding], terminal: Terminal) -> Iterator[str]
 
 
 def _listed_findings(report: Report) -> list[Finding]:
-    return [*report.pressing_findings[:MAX_OTHER_FINDINGS], *_further_outage_findings(report)]
+    return [*report.also_found[:MAX_OTHER_FINDINGS], *_further_outage_findings(report)]
 
 
 def _further_outage_findings(report: Report) -> list[Finding]:
     """Return the findings beyond the first few that say why yet another resource is down."""
-    others, further_findings = report.pressing_findings, []
+    others, further_findings = report.also_found, []
     first = filter(None, (report.verdict.finding, *others[:MAX_OTHER_FINDINGS]))
     explained = {name for finding in first for name in finding.claim.outages}
     for finding in others[MAX_OTHER_FINDINGS:]:
@@ -167,6 +173,9 @@ def _unmentioned_story_steps(report: Report) -> list[StoryStep]:
     if finding := report.verdict.finding:
         shown_facts.update(finding.claim.facts, *(part.facts for part in finding.parts))
     unmentioned = [step for step in report.story if step.severity != "notice" and shown_facts.isdisjoint(step.facts)]
+    if told := report.told_incident:
+        own_facts = set(told.facts)
+        unmentioned = [step for step in unmentioned if report.incident_count == 1 or own_facts.intersection(step.facts)]
     if finding is None or finding.time is None:
         return [step for step in unmentioned if step.severity == "error"]
     return [step for step in unmentioned if step.time and step.time >= finding.time]
@@ -185,7 +194,7 @@ def _note_lines(report: Report, terminal: Terminal) -> Iterator[str]:
     notes = unread_file_notes(report)
     if report.verdict.finding:
         gaps = (finding for finding in report.other_findings if finding.claim.topic is Topic.MISSING_DATA)
-        notes[:0] = [gap.title for gap in gaps if gap not in report.pressing_findings]
+        notes[:0] = [gap.title for gap in gaps if gap not in report.also_found]
     for text in notes[:MAX_NOTES]:
         yield from terminal.wrapped(text, "! ", "  ")
     if (more := len(notes) - MAX_NOTES) > 0:

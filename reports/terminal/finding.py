@@ -25,12 +25,16 @@ _PARAGRAPH_ASPECTS = (Aspect.CAUSE, Aspect.IMPACT, Aspect.MEANING)  # their part
 
 
 def state_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
-    """Yield what is down now; a line for each kind of trouble, then the rest."""
+    """Yield a line for each kind of trouble and for what was down, then the counts, then their time."""
     for part in (*report.state_lines, *report.risk_lines):
         if part.kind in STATE_LINE_STYLES:
             yield from terminal.wrapped(part.full_text, "", "  ", STATE_LINE_STYLES[part.kind])
-    rest = (terminal.say.text(part.full_text) for part in report.state_lines if part.kind not in STATE_LINE_STYLES)
-    yield from terminal.wrapped("; ".join(rest), style="soft")
+    for part in report.state_lines:
+        if part.kind == "plain" and part.label:
+            yield from terminal.wrapped(part.full_text, "", "  ")
+    for kind in ("plain", "source"):
+        rest = (part.full_text for part in report.state_lines if part.kind == kind and not part.label)
+        yield from terminal.wrapped(Phrase.joined(rest, ", " if kind == "plain" else "; "), style="soft")
 
 
 def confidence_of(headline: Verdict, terminal: Terminal) -> str:

@@ -9,8 +9,10 @@ from reports.content.excerpts import shortened_story
 from reports.content.node_cards import NodeCard, fail_count_texts, resource_with_role
 from reports.content.report_data import MergedEvent, Report
 from reports.findings.labelled_parts import certainty_label
+from reports.incident_list.entry_texts import recovery_rows
 from reports.summary.summary_data import FailureGroup
 from reports.terminal.finding import explanation_lines, state_lines, story_lines, verdict_lines
+from reports.terminal.incident_lines import other_incident_lines, recovery_lines
 from reports.terminal.style import WIDTH, Terminal, padded
 from reports.text.formatting import (
     clock_text,
@@ -45,10 +47,13 @@ def lines(
 ) -> list[str]:
     """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
     report, terminal = report.in_local_time, Terminal(colour, language_of(language), width)
+    told = report.told_incident
     return [
         *state_lines(report, terminal),
         "",
         *verdict_lines(report, terminal),
+        *recovery_lines(recovery_rows(told.course) if told else (), terminal),
+        *other_incident_lines(report, terminal),
         *timeline_section(report, terminal, encoding),
         *story_section(report, terminal),
         *failures_section(report, terminal),

@@ -6,7 +6,7 @@ from ha_report.incident.build import build
 from ha_report.incident.incident import FileFacts, Readings, with_original_lines
 from ha_report.incident.lines.line_map import LineMap, in_original_lines
 from ha_report.incident.model.core import ClusterFacts, FailCount, InputFile, NodeState, ResourceState, Snapshot, Source
-from ha_report.incident.story.chapters import is_older_than_logs, is_outdated
+from ha_report.incident.story.outdated import is_older_than_logs, is_outdated
 from tests.incident.excerpts import BEGIN, at, controller, corosync, line, result, start, stop
 from tests.reports.incidents import NO_ROUTE, START
 

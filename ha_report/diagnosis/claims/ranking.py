@@ -8,6 +8,8 @@ from typing import NamedTuple
 from ha_report.diagnosis.claims.subjects import affected_resources, failures_of_each, involves_node_loss
 from ha_report.diagnosis.reason_chain.obstacles import unintended_outages
 from ha_report.diagnosis.rule_definition import Rule
+from ha_report.disruptions.all_disruptions import disruptions_of
+from ha_report.disruptions.their_findings import disruptions_about
 from ha_report.incident.cluster_config.lookups import multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME, cluster_events
 from ha_report.incident.facts.all_facts import fact_with_id
@@ -24,7 +26,7 @@ from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum
 from ha_report.incident.operations.folded_failures import failures, failures_of_resource
 from ha_report.incident.operations.old_records import may_all_be_recovered
 from ha_report.incident.results.finding import Depth, Finding, Topic
-from ha_report.incident.story.chapters import chapters, is_outdated
+from ha_report.incident.story.outdated import is_outdated
 from ha_report.incident.time_tolerances import OLD_FINDING
 from ha_report.knowledge.confidence import finding_rank
 from ha_report.times import microseconds
@@ -71,9 +73,10 @@ class Rank(NamedTuple):
 def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[str, Rule]) -> dict[int, Rank]:
     """Return the rank of each claim, in the order of the ranks."""
     later_incident_counts = {
-        id(finding): number
-        for number, chapter in enumerate(reversed(chapters(incident, claims.values())))
-        for finding in chapter.findings
+        id(finding): len(disruptions_of(incident)) - disruption.number
+        for finding in claims.values()
+        for disruption in disruptions_about(incident, finding)
+        if disruption.number and finding.severity == "error"
     }
     latest = max(
         (finding.time for finding in claims.values() if finding.time and finding.severity == "error"), default=None

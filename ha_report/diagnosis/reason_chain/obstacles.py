@@ -18,11 +18,17 @@ from ha_report.incident.model.core import Evidence, Source
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.placement.cib_at_time import latest_evaluation
 from ha_report.placement.intended_stops import stopped_as_configured
-from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, links_of, without_dependencies
+from ha_report.placement.reasons.reason import (
+    PROMOTION_BLOCKERS,
+    NodeVerdict,
+    PlacementAnswer,
+    Reason,
+    links_of,
+    without_dependencies,
+)
 from ha_report.placement.reasons.without_cib import hidden_banned_resources, reasons_without_cib
 
 _MAX_RESOURCES = 100  # limits the cost: explaining one resource visits all others
-_PROMOTION_BLOCKERS = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")
 _MAX_LINKS = 6  # links of a chain that one finding shows
 MAX_REASONS = 4  # in one finding
 BAN_KINDS = ("left-by-move", "location", "fail-count")
@@ -113,7 +119,7 @@ def promotion_obstacles(incident: Incident, name: str) -> Obstacles | None:
         answer for answer in latest_answers(incident, name) if answer.reasons or answer.verdict == NodeVerdict.RUNS
     ]
     running = [answer for answer in answers if answer.verdict == NodeVerdict.RUNS]
-    if not running or not all(answer.reasons and answer.reasons[0].kind in _PROMOTION_BLOCKERS for answer in running):
+    if not running or not all(answer.reasons and answer.reasons[0].kind in PROMOTION_BLOCKERS for answer in running):
         return None
     absent = (answer for answer in answers if answer.verdict == NodeVerdict.MAY_NOT_RUN)
     return _obstacles_from(

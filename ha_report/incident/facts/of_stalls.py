@@ -6,7 +6,7 @@ and kernel/hung_task.c of Linux.
 
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_of, logged_by
+from ha_report.incident.event_lookups import TimeIndex, distinct_events, events_of, logged_by
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids, with_ids_by_key
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.time_bounds import Bounds, at
@@ -14,6 +14,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.partitions import Partition
+from ha_report.incident.nodes.signs_of_life import pause_ms
 from ha_report.incident.nodes.token_timeout import SECOND_MS
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
@@ -52,15 +53,6 @@ def stalls(incident: Incident) -> list[Fact]:
 def stall_seconds(stall: Fact) -> float:
     """Return the length of a stall."""
     return float(stall.detail or 0)
-
-
-def pause_ms(report: Event) -> float:
-    """Return the length of the pause that a line reports; 0 if it cannot be read.  The kernel gives seconds."""
-    try:
-        length_ms = float(report.value or 0) * (SECOND_MS if report.kind == "cpu-stuck" else 1)
-    except ValueError:
-        return 0.0
-    return length_ms if length_ms * MILLISECOND < (report.time_us or END_OF_TIME) else 0.0
 
 
 def _is_stall(report: Event) -> bool:

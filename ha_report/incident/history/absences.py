@@ -8,6 +8,7 @@ from typing import NamedTuple
 from ha_report.incident.event_lookups import END_OF_TIME, logged_about, logged_by
 from ha_report.incident.grouping import Row, grouped
 from ha_report.incident.history.away_periods import AwayPeriods, away_periods
+from ha_report.incident.history.frozen_nodes import frozen_since
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, boot_ends, panic_of
@@ -195,7 +196,7 @@ def _with_onset_and_bounds(incident: Incident, absence: Absence, run: AwayPeriod
     absence = absence._replace(last_sign=last_sign_of_life(incident, absence.node, until_us or END_OF_TIME - 1))
     absence = absence._replace(onset=_onset(incident, absence, run), end=_end_bounds(incident, absence, run))
     begin = _begin_bounds(incident, absence, run)
-    return absence._replace(begin=begin, halt=_halt_bounds(absence, begin))
+    return absence._replace(begin=begin, halt=frozen_since(incident, absence.node, begin, _halt_bounds(absence, begin)))
 
 
 def _just_before_rejoin_us(run: AwayPeriods) -> int | None:

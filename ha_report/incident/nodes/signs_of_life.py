@@ -7,12 +7,13 @@ from bisect import bisect_right
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import between, events_of, time_or_end, written_by
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, time_or_end, written_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.membership_changes import node_names
+from ha_report.incident.nodes.token_timeout import SECOND_MS
 from ha_report.incident.time_tolerances import CLOCK_SKEW, LONGEST_TOKEN, ROUNDING, TOKEN_HOLD_FACTOR
 from ha_report.times import MILLISECOND
 
@@ -120,3 +121,12 @@ def _observer_events_before_loss(incident: Incident, departure: Departure, *kind
         for event in between(events_of(incident, *kinds), begin_us, departure.time_us)
         if event.writer in observers
     )
+
+
+def pause_ms(report: Event) -> float:
+    """Return the length of the pause that a line reports; 0 if it cannot be read.  The kernel gives seconds."""
+    try:
+        length_ms = float(report.value or 0) * (SECOND_MS if report.kind == "cpu-stuck" else 1)
+    except ValueError:
+        return 0.0
+    return length_ms if length_ms * MILLISECOND < (report.time_us or END_OF_TIME) else 0.0

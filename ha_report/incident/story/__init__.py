@@ -1,1 +1,1 @@
-"""The story: a chronological account of an incident in steps, and its division into chapters."""
+"""The story: a chronological account of an incident in steps."""

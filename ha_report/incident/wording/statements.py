@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from ha_report.incident.facts.all_facts import fact_with_id, facts_of
-from ha_report.incident.facts.interruptions import interruptions
 from ha_report.incident.facts.model import Fact, FactKind, order_of
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.time_bounds import Bounds, at
@@ -20,7 +19,6 @@ from ha_report.incident.wording.times import (
     common_when_phrase,
     enclosing_bounds,
     for_how_long,
-    time_formatter,
     when_phrase,
 )
 from ha_report.times import TimeWord
@@ -122,44 +120,6 @@ def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) 
     return statement_of(
         resource_sentences.with_count_and_time(_START_WORDINGS[first.kind](slots) or Phrase(""), times), ordered
     )
-
-
-def describe_downtime(incident: Incident, outages: Sequence[Fact]) -> Statement:
-    """Describe the total downtime of resources, which must all have outages of the same lengths."""
-    first_resource_outages = [fact for fact in outages if fact.resource == outages[0].resource]
-    slots = _slots(outages, [first_resource_outages[-1].begin], time_formatter(incident))
-    total = first_resource_outages[-1]._replace(occurrences=len(first_resource_outages))
-    return statement_of(
-        resource_sentences.describe_total_downtime(
-            slots._replace(fact=total, length=_total_duration_phrase(incident, first_resource_outages))
-        ),
-        outages,
-    )
-
-
-def describe_interruption(incident: Incident, outages: Sequence[Fact]) -> Statement:
-    """Describe for how long at least one of the resources was down."""
-    spans = [interruption.combined for interruption in interruptions(outages)]
-    if spans[-1].end and not _total_duration_phrase(incident, spans):
-        return statement_of(
-            Phrase("Service became available {when|}", when=when_phrase(spans[-1].end, time_formatter(incident))),
-            outages,
-        )
-    if spans[-1].end:
-        return statement_of(
-            Phrase("Service was interrupted {length}", length=_total_duration_phrase(incident, spans)), outages
-        )
-    if length := _total_duration_phrase(incident, spans[-1:]):
-        return statement_of(Phrase("The outage has lasted {length} and is not over", length=length), outages)
-    return statement_of(Phrase("The outage is not over"), outages)
-
-
-def _total_duration_phrase(incident: Incident, facts: Sequence[Fact]) -> str:
-    """Format the total duration of `facts`; an ongoing fact counts until the files end."""
-    lengths = [fact._replace(end=fact.end or Bounds(incident.window_us[1], None)).length for fact in facts]
-    upper_bounds = [length.latest_us for length in lengths if length.latest_us is not None]
-    least_us = sum(length.earliest_us or 0 for length in lengths)
-    return for_how_long(Bounds(least_us, sum(upper_bounds) if len(upper_bounds) == len(lengths) else None))
 
 
 def describe_facts(

@@ -17,6 +17,8 @@ if TYPE_CHECKING:
     from ha_report.placement.cluster_model import ClusterModel
     from ha_report.placement.model import Node, Resource
 
+PROMOTION_BLOCKERS = ("not-to-be-promoted", "promotion-ban", "no-promotion-score", "ticket")  # kinds of reasons
+
 
 class NodeVerdict(Enum):
     """Whether a resource runs on a node."""

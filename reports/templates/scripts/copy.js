@@ -4,11 +4,8 @@
 (() => {
   const templateOf = (button) => document.getElementById(button.dataset.copy).content.textContent;
 
-  // The whole report begins with the first incident. If the reader has another one open, the ticket begins with that.
-  const ticket = (button) => {
-    const other = document.querySelector(".incident:not([hidden], #incident-1) .opens [data-copy]");
-    return [...(other ? [templateOf(other).trimEnd(), "---"] : []), templateOf(button)].join("\n\n");
-  };
+  // Each of the other incidents has a ticket of its own.
+  const ticket = (button) => document.querySelector(".incident:not([hidden]) .ticket")?.content.textContent ?? templateOf(button);
 
   const forShell = (value) => (/^[\w@%+=:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`);
   const typed = (piece) => (piece.tagName === "INPUT" ? forShell(piece.value.trim()) : piece.textContent);

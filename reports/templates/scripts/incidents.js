@@ -10,6 +10,9 @@
   const { address, all } = haReport;
   const tabs = all("a", list);
   const panelOf = (tab) => document.getElementById(tab.hash.slice(1));
+  const numberOf = (tab) => tab.hash.split("-")[1];
+  const tabWith = (number) => tabs.find((tab) => numberOf(tab) === number);
+  const told = tabs.find((tab) => panelOf(tab).querySelector("h1"));
 
   const open = (chosen) => {
     for (const tab of tabs) {
@@ -18,6 +21,8 @@
       tab.tabIndex = isChosen ? 0 : -1;
       panelOf(tab).hidden = !isChosen;
     }
+    all("[data-incident]").forEach((part) => (part.hidden = part.dataset.incident !== numberOf(chosen)));
+    all(".period rect").forEach((mark) => mark.classList.toggle("chosen", mark.dataset.number === numberOf(chosen)));
   };
 
   const selectTime = ({ dataset }) => {
@@ -32,7 +37,7 @@
   const choose = (tab) => {
     open(tab);
     selectTime(tab);
-    address.set("incident", tab === tabs[0] ? null : `${tabs.indexOf(tab) + 1}`);
+    address.set("incident", tab === told ? null : numberOf(tab));
     tab.focus();
   };
 
@@ -47,6 +52,12 @@
     const tab = event.target.closest("a");
     if (tab) {
       event.preventDefault();
+      choose(tab);
+    }
+  });
+  document.querySelector(".period")?.addEventListener("click", ({ target }) => {
+    const tab = tabWith(target.dataset.number);
+    if (tab) {
       choose(tab);
     }
   });
@@ -70,7 +81,7 @@
       target.scrollIntoView();
     }
   };
-  open(tabs[Number(address.get("incident")) - 1] ?? tabs[0]);
+  open(tabWith(address.get("incident")) ?? told);
   follow();
   addEventListener("hashchange", follow);
 })();

@@ -1,0 +1,94 @@
+"""The command `list`: one line for each incident, and the availability of each service."""
+
+from datetime import tzinfo
+
+import click
+
+from collectors.archives.limits import UnpackLimits
+from ha_report.commands import options, screen
+from ha_report.commands.incomplete_input import exit_with_problems
+from ha_report.commands.knowledge_option import with_knowledge
+from ha_report.commands.progress import progress_bar
+from ha_report.diagnosis.engine import findings_of
+from ha_report.disruptions.their_findings import findings_by_number
+from ha_report.incident.incident import Incident, Window
+from ha_report.incident.lines.line_map import in_original_lines
+from ha_report.incident.results.finding import Topic
+from ha_report.masking.mask import Mask
+from ha_report.open_sources import STDIN
+from ha_report.reading import read_incident
+from ha_report.translation import Phrase
+from reports.incident_list import list_output
+from reports.incident_list.availability import availability_of, covered_period
+from reports.incident_list.entries import incident_entries, planned_entries
+
+
+@click.command(context_settings={"help_option_names": ["-h", "--help"]})
+@click.argument("sources", nargs=-1, metavar="[SOURCE]...")
+@click.option("--format", "form", type=click.Choice(["text", "json"]), default="text", show_default=True,
+              help="Format of the output.")  # fmt: skip
+@options.reading
+@options.redact
+@options.pager
+@with_knowledge
+def list(  # noqa: A001 - a command is found by its name
+    sources: tuple[str, ...],
+    form: str,
+    begin: str | None,
+    end: str | None,
+    zone: tzinfo | None,
+    cluster: str | None,
+    language: str,
+    limits: UnpackLimits | None,
+    jobs: int | None,
+    redact: bool,
+    pager: bool,
+) -> None:
+    """List the incidents, the planned work, and each service's availability.
+
+    A SOURCE is anything that analyze reads; the default is piped input. To report on one incident, give
+    its number to show or analyze with --incident.
+
+    \b
+    ha-report list last-week.tar.xz
+    ha-report list --format json last-week.tar.xz
+    """  # noqa: D301 - click needs a literal backspace
+    if not (sources or screen.has_piped_input()):
+        raise click.UsageError("Give a SOURCE, or pipe a log into the command.")
+    window = options.window_of(begin, end, zone)
+    with (
+        progress_bar() as progress,
+        read_incident(
+            sources or (STDIN,), zone, progress.opening, window, limits, jobs, cluster=cluster, on_read=progress.reading
+        ) as (incident, problems),
+    ):
+        listing = _listing(incident, window.for_logs(incident.window_us, incident.zone))
+        listing = Mask(incident, secrets=redact)(in_original_lines(listing, incident.line_maps))
+    if form == "json":
+        click.echo(list_output.as_json(listing))
+    else:
+        lines = list_output.lines(listing, options.terminal(language), wraps=screen.terminal_width() is not None)
+        screen.print_paged("\n".join(lines), pager=pager)
+    exit_with_problems(problems)
+
+
+def _listing(incident: Incident, asked: Window) -> list_output.IncidentList:
+    findings = findings_of(incident)
+    notes = [
+        Phrase("{label}: {text}", label=Phrase("Also found"), text=finding.title)
+        for finding in findings_by_number(incident, findings).get(None, ())
+        if finding.severity == "error" or finding.claim.topic is Topic.MISSING_DATA
+    ]
+    period, services = covered_period(incident, asked), None
+    try:
+        services = availability_of(incident, period) if period else None
+    except ImportError:
+        notes.append(Phrase("The totals of each service need pandas, which is not installed."))
+    return list_output.IncidentList(
+        zone=incident.zone,
+        period=period,
+        incidents=incident_entries(incident, findings),
+        planned=planned_entries(incident),
+        services=services,
+        notes=(*incident.caveats, *notes),
+    )

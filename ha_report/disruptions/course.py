@@ -1,0 +1,157 @@
+"""Says why the recovery from an incident took as long as it did, and what ended the outage."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.disruptions.client_services import family_of
+from ha_report.disruptions.fence_races import delay_statement, delays_between, race_statements
+from ha_report.disruptions.model import Disruption, ServiceOutage, likely_length_us
+from ha_report.disruptions.nowhere_to_run import change_at, obstacles_during, why_nowhere
+from ha_report.disruptions.outage_phases import OutagePhase, PhaseKind, PhaseStretch, noticed_trouble, phases_of
+from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.changes.model import COMMAND, CONFIGURATION_KINDS, TICKET
+from ha_report.incident.event_lookups import between, events_of
+from ha_report.incident.facts.all_facts import facts_during
+from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of
+from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import TIMED_OUT
+from ha_report.incident.nodes.token_timeout import SECOND_MS, token_timeout
+from ha_report.incident.time_tolerances import CLOCK_SKEW, NAMED_COMMAND_CHANGES_CIB, ROUNDING
+from ha_report.incident.wording.statements import Statement, describe_end, describe_start, statement_of
+from ha_report.incident.wording.times import duration_text, time_formatter
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+
+_TOKEN_AND_CONSENSUS = lazy_compile(r"token timed out \((\d{1,9})ms\), waiting (\d{1,9})ms")
+_WAITS = (PhaseKind.NOWHERE_TO_RUN, PhaseKind.FENCING)  # which can last until somebody steps in
+_REPAIR_COMMAND = lazy_compile(r"\b(?:crm\w*|pcs|stonith_admin) .*\b(?:cleanup|refresh|confirm|C)\b")
+
+
+class RecoveryCourse(NamedTuple):
+    """The course of an incident's longest outage."""
+
+    service: str | None = None
+    phases: tuple[tuple[PhaseKind, Bounds], ...] = ()  # each with its length
+    longest: PhaseKind | None = None
+    reasons: tuple[Statement, ...] = ()  # what set the longest phase, and why the service had nowhere to run
+    race: tuple[Statement, ...] = ()
+    ended_by: Statement | None = None  # None: the cluster ended it unaided, it is not over, or the files do not say
+
+
+def course_of(incident: Incident, disruption: Disruption) -> RecoveryCourse:
+    """Return the course of the recovery, as far as the logs show it."""
+    race, outage = tuple(race_statements(incident, disruption)), disruption.main_outage
+    phases = phases_of(incident, disruption, outage) if outage else []
+    if outage is None or not phases:
+        return RecoveryCourse(race=race)
+    longest = max(phases, key=lambda phase: likely_length_us(phase.length))
+    explained = [phase for phase in phases if phase is longest or phase.kind is PhaseKind.NOWHERE_TO_RUN]
+    if outage.end is None:  # what matters is what it still waits for
+        explained = [phase for phase in phases if phase.kind in _WAITS and phase.last.end_us == incident.window_us[1]]
+    return RecoveryCourse(
+        service=outage.service,
+        phases=tuple((phase.kind, phase.length) for phase in phases),
+        longest=longest.kind,
+        reasons=tuple(each for phase in explained for each in _reasons(incident, disruption, outage, phase.longest)),
+        race=race,
+        ended_by=_ending(incident, disruption, outage, phases) if outage.end else None,
+    )
+
+
+def _reasons(
+    incident: Incident, disruption: Disruption, outage: ServiceOutage, stretch: PhaseStretch
+) -> Iterator[Statement]:
+    if stretch.kind is PhaseKind.NOWHERE_TO_RUN:
+        yield from why_nowhere(incident, outage, (stretch.begin_us, stretch.end_us))
+    elif stretch.kind is PhaseKind.FENCING:
+        yield from _fencing_reasons(incident, disruption, stretch)
+    elif stretch.kind is PhaseKind.DETECTION and (trouble := noticed_trouble(disruption, outage)):
+        if trouble.kind is FactKind.ABSENT:
+            yield from _membership_timeouts(incident, trouble, stretch)
+        else:
+            yield from _monitor_settings(incident, trouble)
+    elif (result := stretch.result) and stretch.length_us > ROUNDING:
+        length = duration_text(stretch.length_us / SECOND)
+        words = {"operation": result.operation, "resource": result.resource, "length": length}
+        if result.status == TIMED_OUT:
+            text = Phrase("The {operation} operation of {resource} ran into its timeout after {length}", **words)
+        else:
+            text = Phrase("The {operation} operation of {resource} took {length}", **words)
+        yield Statement(text, (outage.facts[0].id,), distinct_sources(result))
+
+
+def _fencing_reasons(incident: Incident, disruption: Disruption, stretch: PhaseStretch) -> Iterator[Statement]:
+    delays = delays_between(incident, stretch.begin_us, stretch.end_us)
+    for fact in disruption.troubles:
+        if not stretch.begin_us <= order_of(fact) <= stretch.end_us:
+            continue
+        if fact.kind is FactKind.FENCING_FAILED:
+            yield describe_start(incident, [fact], None)
+        elif fact.kind is FactKind.FENCED:
+            yield from (delay_statement(delays[node], fact) for node in fact.others if node in delays)
+
+
+def _membership_timeouts(incident: Incident, absence: Fact, stretch: PhaseStretch) -> Iterator[Statement]:
+    """Yield the timeouts that corosync logged then, or else the configured one."""
+    lines = between(events_of(incident, "token-lost"), stretch.begin_us, stretch.end_us)
+    for line in lines:
+        if match := _TOKEN_AND_CONSENSUS.search(line.text):
+            token, consensus = (duration_text(int(number) / SECOND_MS) for number in match.groups())
+            text = Phrase(
+                "Before it declares a node lost, corosync waits {token} for the token and {consensus} for consensus",
+                token=token,
+                consensus=consensus,
+            )
+            yield Statement(text, (absence.id,), distinct_sources(line))
+            return
+    timeout = token_timeout(incident, absence.node)
+    if timeout and (lines or not timeout.is_token):
+        text = Phrase('The setting "{setting}" decides how long a node may be silent', setting=timeout.setting)
+        yield Statement(text, (absence.id,), (timeout.source,))
+
+
+def _monitor_settings(incident: Incident, failure: Fact) -> Iterator[Statement]:
+    if interval_ms := _intervals_by_failure(incident)[failure.id]:
+        length = duration_text(interval_ms / SECOND_MS)
+        text = Phrase("{resource} was checked every {length}", resource=failure.resource, length=length)
+        yield statement_of(text, [failure])
+    if failure.how == "timed out":
+        yield statement_of(Phrase("The check hung, and counted as failed only at its timeout"), [failure])
+
+
+@per_incident
+def _intervals_by_failure(incident: Incident) -> dict[str, int | None]:
+    return {fact.id: failure.first.interval_ms for failure, fact in failed_facts(incident).items()}
+
+
+def _ending(
+    incident: Incident, disruption: Disruption, outage: ServiceOutage, phases: Sequence[OutagePhase]
+) -> Statement | None:
+    """Return what let the cluster go on after the last time at which it could not."""
+    waits = [phase.last for phase in phases if phase.kind in _WAITS]
+    if not waits:
+        return None
+    wait, clock = max(waits, key=lambda stretch: stretch.end_us), time_formatter(incident)
+    if wait.kind is PhaseKind.FENCING:
+        confirmed = [fact for fact in disruption.troubles if fact.kind is FactKind.FENCING_CONFIRMED]
+        return describe_start(incident, confirmed[-1:], clock) if confirmed else None
+    obstacles = obstacles_during(incident, outage, (wait.begin_us, wait.end_us))
+    lifted = next((fact for fact in obstacles if fact.span[1] <= wait.end_us + CLOCK_SKEW), None)
+    if lifted and lifted.follows is None:
+        change = change_at(incident, lifted.span[1])
+        return describe_start(incident, [change], clock) if change else describe_end([lifted], clock)
+    span = max(wait.begin_us, wait.end_us - NAMED_COMMAND_CHANGES_CIB), wait.end_us + ROUNDING
+    actions = [*facts_during(incident, span, FactKind.CLEANED_UP), *facts_during(incident, span, FactKind.CHANGED)]
+    if repairs := [fact for fact in actions if _may_release(incident, fact, outage.service)]:
+        return describe_start(incident, repairs[-1:], clock)
+    return describe_end([lifted], clock) if lifted else None
+
+
+def _may_release(incident: Incident, action: Fact, service: str) -> bool:
+    if action.resource and family_of(incident, action.resource) != family_of(incident, service):
+        return False
+    if action.how == COMMAND:
+        return _REPAIR_COMMAND.search(str(action.detail)) is not None
+    return action.kind is FactKind.CLEANED_UP or action.how in (*CONFIGURATION_KINDS, TICKET)

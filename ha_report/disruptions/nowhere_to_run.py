@@ -1,0 +1,105 @@
+"""Says why a service could run on no node at some time, also if the reason has gone since."""
+
+from collections.abc import Iterator
+
+from ha_report.disruptions.model import ServiceOutage
+from ha_report.incident.changes.model import CONFIGURATION_KINDS
+from ha_report.incident.cluster_config.constraint_graph import name_and_parent_names
+from ha_report.incident.cluster_config.lookups import known_nodes
+from ha_report.incident.facts.all_facts import facts_during
+from ha_report.incident.facts.model import Fact, FactKind, order_of
+from ha_report.incident.facts.of_changes_and_jobs import change_facts
+from ha_report.incident.incident import Incident, per_incident
+from ha_report.incident.model.core import Source
+from ha_report.incident.time_tolerances import INPUT_SAVED
+from ha_report.incident.wording.statements import Statement, describe_start, statement_of
+from ha_report.incident.wording.times import time_formatter
+from ha_report.placement.cib_at_time import evaluate_cib, latest_evaluation, state_at
+from ha_report.placement.reasons.reason import (
+    PROMOTION_BLOCKERS,
+    NodeVerdict,
+    PlacementAnswer,
+    links_of,
+    without_dependencies,
+)
+from ha_report.translation import Phrase
+
+_MAX_REASONS = 4
+_Span = tuple[int, int]
+
+
+@per_incident
+def why_nowhere(incident: Incident, outage: ServiceOutage, span: _Span) -> list[Statement]:
+    """Return what kept a service off every node in the middle of `span`; nothing if that is not known for each."""
+    if obstacles := obstacles_during(incident, outage, span):
+        return [_obstacle_statement(incident, fact) for fact in obstacles[:_MAX_REASONS]]
+    return list(_reasons_of_scheduler(incident, outage, span))[:_MAX_REASONS]
+
+
+def obstacles_during(incident: Incident, outage: ServiceOutage, span: _Span) -> list[Fact]:
+    """Return the bans, standbys and the like in the middle of `span`, provided that they left no node."""
+    time_us = sum(span) // 2
+    names = {name for part in _down_at(outage, time_us) for name in name_and_parent_names(incident, str(part.resource))}
+    kinds = FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.ABSENT, FactKind.NO_QUORUM, FactKind.MAINTENANCE
+    left, obstacles = set(known_nodes(incident)), []
+    for fact in facts_during(incident, (time_us, time_us), *kinds):
+        if order_of(fact) > time_us or (fact.resource and fact.resource not in names):
+            continue
+        if fact.kind is FactKind.NO_QUORUM:
+            barred = set(fact.others)
+        elif fact.kind is FactKind.HELD or fact.node is None:
+            return [fact]
+        else:
+            barred = {fact.node}
+        if barred & left:
+            obstacles.append(fact)
+            left -= barred
+    return [] if left else obstacles
+
+
+def change_at(incident: Incident, time_us: int | None) -> Fact | None:
+    """Return the change of the configuration at the very time at which a standby or a ban began or ended."""
+    changes = facts_during(incident, (time_us, time_us), FactKind.CHANGED) if time_us else []
+    exact = [fact for fact in changes if fact.how in CONFIGURATION_KINDS and fact.time_us == time_us]
+    return exact[0] if len(exact) == 1 else None
+
+
+def _down_at(outage: ServiceOutage, time_us: int) -> list[Fact]:
+    return [fact for fact in outage.facts if fact.span[0] <= time_us <= fact.span[1]]
+
+
+def _obstacle_statement(incident: Incident, fact: Fact) -> Statement:
+    if fact.kind is FactKind.ABSENT:
+        return statement_of(Phrase("{node} was out of the cluster", node=fact.node), [fact])
+    change = change_at(incident, fact.time_us) if fact.follows is None else None
+    return describe_start(incident, [change or fact], time_formatter(incident))
+
+
+def _reasons_of_scheduler(incident: Incident, outage: ServiceOutage, span: _Span) -> Iterator[Statement]:
+    """Yield the roots of the reasons in the scheduler's input of that time, with the changes that set them."""
+    time_us = sum(span) // 2
+    saved, parts = state_at(incident, time_us), _down_at(outage, time_us)
+    if outage.end is None and span[1] == incident.window_us[1]:
+        state = latest_evaluation(incident)
+    elif saved and saved.time_us and saved.time_us >= order_of(outage.facts[0]) - INPUT_SAVED:
+        state = evaluate_cib(incident, saved)
+    else:
+        return
+    if state is None or not parts:
+        return
+    answers = state.explainer().answers(str(parts[0].resource))
+    if not all(map(_is_refusal, answers)):
+        return
+    roots = (root for answer in answers for root in without_dependencies(answer.reasons[0]))
+    for reason in {link.text: link for root in roots for link in links_of(root)}.values():
+        sources = (Source(state.file, reason.line),) if reason.line else ()
+        yield Statement(Phrase("The scheduler's reason: {reason}", reason=reason.text), (parts[0].id,), sources)
+        changes = [fact for change, fact in change_facts(incident).items() if change.subject == reason.element]
+        if earlier := [fact for fact in changes if order_of(fact) <= time_us]:
+            yield describe_start(incident, earlier[-1:], time_formatter(incident))
+
+
+def _is_refusal(answer: PlacementAnswer) -> bool:
+    if not answer.reasons:
+        return False
+    return answer.verdict == NodeVerdict.MAY_NOT_RUN or answer.reasons[0].kind in PROMOTION_BLOCKERS

@@ -1,0 +1,47 @@
+"""Builds what the page shows of each of several incidents."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ha_report.disruptions.all_disruptions import disruptions_of
+from ha_report.disruptions.their_findings import findings_by_number
+from ha_report.incident.evidence.gather import with_evidence
+from ha_report.incident.incident import Incident
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.story.model import FactStep
+from ha_report.incident.story.outdated import is_older_than_logs
+from reports.content.report_data import IncidentTab, Report
+from reports.postmortem.build_postmortem import postmortem_of
+from reports.summary.build_summary import state_lines_for
+from reports.summary.told_incident import disruption_verdict, leading_finding
+
+MAX_TABS = 20  # the latest; `analyze --incident` reports on any other
+
+
+def with_evidence_for_tabs(incident: Incident, findings: Sequence[Finding]) -> list[Finding]:
+    """Return the findings, with evidence on each that leads a tab."""
+    by_number = findings_by_number(incident, findings)
+    leading = {id(leading_finding(by_number.get(each.number, ()))) for each in disruptions_of(incident)[-MAX_TABS:]}
+    return [with_evidence(incident, [finding])[0] if id(finding) in leading else finding for finding in findings]
+
+
+def other_tabs(incident: Incident, report: Report, story: Sequence[FactStep]) -> tuple[IncidentTab, ...]:
+    """Return a tab for each incident in the logs besides the one that the report tells."""
+    by_number, tabs = findings_by_number(incident, report.findings), []
+    for disruption, entry in zip(disruptions_of(incident)[-MAX_TABS:], report.incidents[-MAX_TABS:], strict=True):
+        is_told = entry.number == report.told or report.incident_count == 1
+        if is_told or is_older_than_logs(incident, disruption.span[1]):
+            continue
+        findings = tuple(by_number.get(entry.number, ()))
+        verdict = disruption_verdict(incident, disruption, findings)
+        if entry.end_us is None and verdict.finding in (None, report.verdict.finding):
+            continue  # the first screen says all that is known of it
+        tab = IncidentTab(
+            entry=entry,
+            verdict=verdict,
+            findings=findings,
+            state_lines=state_lines_for(incident, report.state, verdict, disruption),
+            postmortem=postmortem_of(incident, replace(report, verdict=verdict, told=entry.number), story),
+        )
+        tabs.append(tab)
+    return tuple(tabs)

@@ -1,0 +1,41 @@
+"""An incident in report.json, in the output of `list`, and in `ha_report.load`."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ha_report.times import utc
+from reports.exports.json_values import bounds_entry, iso_or_none, seconds_entry, source_entry
+
+if TYPE_CHECKING:
+    from ha_report.incident.wording.statements import Statement
+    from reports.incident_list.entries import IncidentEntry
+
+
+def incident_entry(entry: IncidentEntry) -> dict[str, Any]:
+    """Return an incident or a piece of planned work, with its sentences in English."""
+    course = entry.course
+    return {
+        "number": entry.number,
+        "begin": bounds_entry(entry.begin),
+        "end": iso_or_none(utc(entry.end_us)),
+        "lasts": entry.lasts,
+        "title": str(entry.title),
+        "finding": entry.finding,
+        "response": str(entry.response) or None,
+        "services": [{"service": name, "seconds": seconds_entry(length)} for name, length in entry.downtimes],
+        "phases": [{"kind": kind.value, "seconds": seconds_entry(length)} for kind, length in course.phases],
+        "longest_phase": course.longest.value if course.longest else None,
+        "reasons": [_statement_entry(reason) for reason in course.reasons],
+        "fence_race": [_statement_entry(statement) for statement in course.race],
+        "ended_by": _statement_entry(course.ended_by) if course.ended_by else None,
+        "facts": list(entry.facts),
+    }
+
+
+def _statement_entry(statement: Statement) -> dict[str, Any]:
+    return {
+        "text": str(statement.text),
+        "facts": list(statement.facts),
+        "sources": [source_entry(source) for source in statement.sources],
+    }

@@ -1,0 +1,67 @@
+"""Adds up the incidents and the downtime of each service."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ha_report.disruptions.all_disruptions import disruptions_of, planned_work_of
+from ha_report.disruptions.client_services import services_of
+from ha_report.disruptions.model import Disruption
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.incident import Incident, Window
+
+
+class ServiceAvailability(NamedTuple):
+    """The totals of a service.  What the files leave open makes them ranges."""
+
+    service: str
+    incidents: int
+    downtime: Bounds
+    planned_downtime: Bounds
+    percent: tuple[float, float]  # the least and the most; planned downtime does not count
+
+
+def covered_period(incident: Incident, asked: Window) -> tuple[int, int] | None:
+    """Return the part of `asked` from the first line of the logs to the end of the files; None without logs."""
+    begins = [entry.first_time_us for entry in incident.inputs if entry.is_log and entry.first_time_us]
+    first_us, last_us = incident.window_us
+    if not begins or first_us is None or last_us is None:
+        return None
+    begin_us, end_us = max(min(begins), asked.begin_us or first_us), min(last_us, asked.end_us or last_us)
+    return (begin_us, end_us) if begin_us < end_us else None
+
+
+def availability_of(incident: Incident, period: tuple[int, int]) -> list[ServiceAvailability]:
+    """Return the totals of all services in a period, the least available first.  Raises ImportError without pandas."""
+    names, length_us = [service.name for service in services_of(incident)], period[1] - period[0]
+    planned = _totals(planned_work_of(incident), names, period)
+    return [
+        ServiceAvailability(
+            service=name,
+            incidents=count,
+            downtime=Bounds(least_us, most_us),
+            planned_downtime=Bounds(*planned[name][1:]),
+            percent=(100 * (1 - most_us / length_us), 100 * (1 - least_us / length_us)),
+        )
+        for name, (count, least_us, most_us) in _totals(disruptions_of(incident), names, period).items()
+    ]
+
+
+def _totals(disruptions: Sequence[Disruption], names: list[str], period: tuple[int, int]) -> dict[str, list[int]]:
+    """Return for each service how many of `disruptions` hit it, and its least and most downtime within `period`."""
+    import pandas as pd  # noqa: PLC0415 - the single file and the web page have none
+
+    rows = [
+        (outage.service, position, outage.length.earliest_us, *outage.begin, *(outage.end or Bounds()))
+        for position, disruption in enumerate(disruptions)
+        for outage in disruption.outages
+    ]
+    times = ["first_begin", "last_begin", "first_end", "last_end"]
+    frame = pd.DataFrame(rows, columns=["service", "disruption", "certain", *times])
+    frame = frame.astype(dict.fromkeys(["certain", *times], float))
+    frame[times] = frame[times].fillna({"first_begin": period[0]}).fillna(period[1]).clip(*period)
+    frame["most"] = (frame["last_end"] - frame["first_begin"]).clip(lower=0)
+    frame["least"] = (frame["first_end"] - frame["last_begin"]).clip(lower=0).clip(upper=frame["certain"])
+    totals = frame.groupby("service").agg({"disruption": "nunique", "least": "sum", "most": "sum"})
+    totals = totals.reindex(names, fill_value=0).clip(upper=period[1] - period[0]).astype("int64")
+    totals = totals.sort_values("most", ascending=False, kind="stable")
+    return dict(zip(totals.index, totals.to_numpy().tolist(), strict=True))

@@ -1,0 +1,117 @@
+"""An incident or a piece of planned work as plain data, for all outputs."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from ha_report.disruptions.all_disruptions import disruptions_of, planned_work_of
+from ha_report.disruptions.course import RecoveryCourse, course_of
+from ha_report.disruptions.model import Disruption
+from ha_report.disruptions.nowhere_to_run import change_at
+from ha_report.disruptions.their_findings import findings_by_number
+from ha_report.incident.facts.all_facts import facts_during
+from ha_report.incident.facts.lasting_facts import ids_of
+from ha_report.incident.facts.model import FactKind
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.incident import Incident
+from ha_report.incident.results.finding import Finding
+from ha_report.incident.wording.phrases import listed
+from ha_report.incident.wording.statements import describe_end, describe_start
+from ha_report.translation import Phrase
+from reports.findings.labelled_parts import short_title, title_without_recovery
+from reports.summary.told_incident import leading_finding, opening_statement
+
+MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
+
+
+class IncidentEntry(NamedTuple):
+    """One line of the list."""
+
+    number: int | None  # None for planned work
+    begin: Bounds
+    end_us: int | None
+    lasts: bool
+    downtimes: tuple[tuple[str, Bounds], ...]  # by service, the one that was hit hardest first
+    response: str  # what the cluster did; empty if the files show nothing
+    title: str
+    finding: int | None  # the position of the finding that has the title
+    facts: tuple[str, ...]
+    course: RecoveryCourse = RecoveryCourse()
+
+
+def incident_entries(
+    incident: Incident, findings: Sequence[Finding], told: int | None = None, *, latest: int | None = None
+) -> tuple[IncidentEntry, ...]:
+    """Return all incidents; with `latest`, only number `told` and, without their courses, so many of the last."""
+    disruptions, by_number = disruptions_of(incident), findings_by_number(incident, findings)
+    positions = {id(finding): position for position, finding in enumerate(findings)}
+    entries = []
+    for age, disruption in enumerate(reversed(disruptions)):
+        is_told = disruption.number == told
+        if latest is not None and age >= latest and not is_told:
+            continue
+        if finding := leading_finding(by_number.get(disruption.number, ())):
+            title = short_title(title_without_recovery(finding))
+        else:
+            title = opening_statement(incident, disruption).text
+        entry = _entry(incident, disruption, title, positions.get(id(finding)))
+        if is_told or (latest is None and age < MAX_COURSES):
+            entry = entry._replace(course=course_of(incident, disruption))
+        entries.append(entry)
+    return tuple(reversed(entries))
+
+
+def planned_entries(incident: Incident) -> tuple[IncidentEntry, ...]:
+    """Return the planned work."""
+    return tuple(_entry(incident, work, _request_text(incident, work), None) for work in planned_work_of(incident))
+
+
+def _entry(incident: Incident, disruption: Disruption, title: str, finding: int | None) -> IncidentEntry:
+    main = disruption.main_outage
+    return IncidentEntry(
+        number=disruption.number,
+        begin=disruption.begin,
+        end_us=disruption.end_us,
+        lasts=disruption.lasts,
+        downtimes=tuple(sorted(disruption.downtimes.items(), key=lambda pair: not main or pair[0] != main.service)),
+        response=Phrase.joined(_responses(incident, disruption), ", "),
+        title=title,
+        finding=finding,
+        facts=ids_of(disruption.facts),
+    )
+
+
+def _request_text(incident: Incident, work: Disruption) -> str:
+    request = work.request
+    if request is None:
+        return opening_statement(incident, work).text
+    is_return = request.end != request.begin and request not in work.facts
+    if is_return and (ending := describe_end([request], None)):
+        return ending.text
+    return describe_start(incident, [change_at(incident, request.time_us) or request], None).text
+
+
+def _responses(incident: Incident, disruption: Disruption) -> Iterator[str]:
+    """Yield in a few words whom the cluster fenced, and where it brought the main service back."""
+    fenced = [str(fact.node) for fact in disruption.troubles if fact.kind is FactKind.FENCED]
+    unfenced = [str(fact.node) for fact in disruption.troubles if fact.kind is FactKind.FENCING_FAILED]
+    if fenced:
+        yield Phrase("fenced {nodes}", nodes=listed(fenced))
+    elif unfenced:
+        yield Phrase("could not fence {nodes}", nodes=listed(unfenced))
+    outage = disruption.main_outage
+    if outage is None or outage.end is None or outage.end.latest_us is None:
+        return
+    last = max(outage.facts, key=lambda fact: (fact.kind is FactKind.NOT_PROMOTED, fact.span[1]))
+    kind = FactKind.PROMOTED if last.kind is FactKind.NOT_PROMOTED else FactKind.RAN
+    runs = facts_during(incident, (last.span[1], last.span[1]), kind)
+    node = next((run.node for run in runs if run.resource == last.resource and run.begin == last.end), None)
+    if node is None:
+        return
+    if kind is FactKind.PROMOTED:
+        yield Phrase("promoted it on {node}", node=node)
+    elif last.node is None:
+        yield Phrase("started it on {node}", node=node)
+    elif last.node == node:
+        yield Phrase("restarted it on {node}", node=node)
+    else:
+        yield Phrase("moved it to {node}", node=node)

@@ -1,0 +1,98 @@
+"""The words for an incident's downtime and recovery."""
+
+import math
+from collections.abc import Callable
+
+from ha_report.disruptions.course import RecoveryCourse
+from ha_report.disruptions.outage_phases import PhaseKind
+from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.time_tolerances import QUICK_RECOVERY
+from ha_report.incident.wording.times import duration_text
+from ha_report.times import SECOND
+from ha_report.translation import Phrase
+from reports.incident_list.entries import IncidentEntry
+
+_MAX_OF_A_UNIT = 100
+_PHASE_NAMES = {
+    PhaseKind.DETECTION: Phrase("until it was noticed"),
+    PhaseKind.FENCING: Phrase("waiting for fencing"),
+    PhaseKind.STOPPING: Phrase("to stop"),
+    PhaseKind.NOWHERE_TO_RUN: Phrase("with nowhere to run"),
+    PhaseKind.STARTING: Phrase("to start"),
+    PhaseKind.PROMOTING: Phrase("to promote"),
+    PhaseKind.UNKNOWN: Phrase("that the logs do not explain"),
+}
+
+
+def length_text(length: Bounds) -> str:
+    """Return "34 s", "7 s to 37 s", "at least 7 s", "at most 9 s" or "not known"."""
+    least_s = (length.earliest_us or 0) / SECOND
+    least = _duration(least_s, math.floor)
+    if length.latest_us is None:
+        return Phrase("at least {length}", length=least) if least_s else Phrase("not known")
+    most_s = length.latest_us / SECOND
+    if most_s - least_s <= 1 or _duration(least_s) == _duration(most_s):
+        return _duration((least_s + most_s) / 2)
+    most = _duration(most_s, math.ceil)
+    if least_s < 1:
+        return Phrase("at most {length}", length=most)
+    return Phrase("{least} to {most}", least=least, most=most)
+
+
+def _duration(seconds: float, rounded: Callable[[float], int] = round) -> str:
+    """Return "45 s", "2.6 min" or "1.8 h": in a table of downtime, whole minutes and hours are too coarse."""
+    if seconds < _MAX_OF_A_UNIT:
+        return duration_text(seconds, rounded)
+    if seconds < _MAX_OF_A_UNIT * 60:
+        return Phrase("{count} min", count=f"{rounded(seconds / 6) / 10:g}")
+    return Phrase("{count} h", count=f"{rounded(seconds / 360) / 10:,g}")
+
+
+def downtime_text(entry: IncidentEntry) -> str:
+    """Return the downtime of the main service; empty if the files show none."""
+    if not entry.downtimes:
+        return ""
+    length = entry.downtimes[0][1]
+    if entry.lasts and length.latest_us is None and length.earliest_us:
+        return Phrase("{length} so far", length=_duration(length.earliest_us / SECOND, math.floor))
+    return length_text(length)
+
+
+def services_text(entry: IncidentEntry) -> str:
+    """Return the main service, and how many more were down: "web +2"."""
+    names = [name for name, _ in entry.downtimes]
+    return f"{names[0]} +{len(names) - 1}" if len(names) > 1 else "".join(names)
+
+
+def phase_texts(course: RecoveryCourse) -> list[str]:
+    """Return each phase of a second or more with its length; nothing if the logs explain none."""
+    notable = {kind: length for kind, length in course.phases if length.latest_us and length.latest_us >= SECOND}
+    if notable.keys() <= {PhaseKind.UNKNOWN}:
+        return []
+    return [
+        Phrase("{length} {phase}", length=length_text(length), phase=_PHASE_NAMES[kind])
+        for kind, length in notable.items()
+    ]
+
+
+def recovery_rows(course: RecoveryCourse) -> list[tuple[str, str]]:
+    """Return what is known of a recovery, as labels with their texts."""
+    why = Phrase("Why no failover") if course.longest is PhaseKind.NOWHERE_TO_RUN else Phrase("Why that long")
+    rows: list[tuple[str, str]] = [
+        (Phrase("Time taken"), Phrase.joined(phase_texts(course), ", ")),
+        (why, Phrase.joined(reason.sentence for reason in course.reasons)),
+        (Phrase("Fence race"), Phrase.joined(statement.sentence for statement in course.race)),
+    ]
+    if course.ended_by:
+        rows.append((Phrase("What ended it"), course.ended_by.sentence))
+    return [(label, text) for label, text in rows if text]
+
+
+def notable_recovery_rows(entry: IncidentEntry | None) -> list[tuple[str, str]]:
+    """Return the rows for a first screen.  While an outage lasts, the findings say what keeps the service down."""
+    if entry is None:
+        return []
+    taken_us = sum(length.latest_us for _, length in entry.course.phases if length.latest_us)
+    if entry.lasts or taken_us < QUICK_RECOVERY:
+        return recovery_rows(RecoveryCourse(race=entry.course.race))
+    return recovery_rows(entry.course)

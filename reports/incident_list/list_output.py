@@ -1,0 +1,105 @@
+"""What `ha-report list` prints: tables for a terminal, or "ha-report-list/1", described by docs/incidents.md."""
+
+import json
+import math
+from collections.abc import Iterator, Sequence
+from datetime import timezone
+from typing import NamedTuple
+
+from ha_report.times import TimeWord, local, utc
+from ha_report.translation import Phrase
+from reports.exports.incidents_json import incident_entry
+from reports.exports.json_values import iso_or_none, seconds_entry
+from reports.incident_list.availability import ServiceAvailability
+from reports.incident_list.entries import IncidentEntry
+from reports.incident_list.entry_texts import downtime_text, length_text, services_text
+from reports.terminal.style import Terminal, display_width, padded
+from reports.text.control_characters import one_line
+from reports.text.formatting import window_text
+from reports.text.local_times import in_zone
+
+SCHEMA = "ha-report-list/1"
+
+
+class IncidentList(NamedTuple):
+    """All that the list shows."""
+
+    zone: timezone
+    period: tuple[int, int] | None  # that the logs cover
+    incidents: tuple[IncidentEntry, ...]
+    planned: tuple[IncidentEntry, ...]
+    services: Sequence[ServiceAvailability] | None  # None without logs, or without pandas
+    notes: tuple[str, ...]
+
+
+def as_json(listing: IncidentList) -> str:
+    """Return the document, which is always in English and in UTC."""
+    begin_us, end_us = listing.period or (None, None)
+    document = {
+        "schema": SCHEMA,
+        "period": {"from": iso_or_none(utc(begin_us)), "to": iso_or_none(utc(end_us))},
+        "incidents": [incident_entry(entry) for entry in listing.incidents],
+        "planned": [incident_entry(entry) for entry in listing.planned],
+        "services": listing.services and [_service_entry(row) for row in listing.services],
+        "notes": listing.notes,
+    }
+    return json.dumps(document, indent=1)
+
+
+def _service_entry(row: ServiceAvailability) -> dict[str, object]:
+    return {
+        "service": row.service,
+        "incidents": row.incidents,
+        "seconds": seconds_entry(row.downtime),
+        "planned_seconds": seconds_entry(row.planned_downtime),
+        "availability": {"least": row.percent[0], "most": row.percent[1]},
+    }
+
+
+def lines(listing: IncidentList, terminal: Terminal, *, wraps: bool) -> Iterator[str]:
+    """Yield the tables.  With `wraps`, a last column that does not fit goes below its row."""
+    listing = in_zone(listing, listing.zone)
+    when = Phrase("When ({zone})", zone=listing.zone.tzname(None))
+    head = when, Phrase("Service"), Phrase("Downtime"), Phrase("The cluster")
+    if listing.incidents:
+        rows = [(str(entry.number), *_cells(entry, listing.zone)) for entry in listing.incidents]
+        yield from _table([("#", *head, Phrase("Cause")), *rows], terminal, wraps=wraps)
+    else:
+        yield from terminal.wrapped(Phrase("The files show no incident."))
+    if listing.planned:
+        yield from terminal.heading(terminal.say("Planned work"))
+        planned = [_cells(entry, listing.zone) for entry in listing.planned]
+        yield from _table([(*head, Phrase("What was done")), *planned], terminal, wraps=wraps)
+    if listing.services and listing.period:
+        period = window_text((local(listing.period[0], listing.zone), local(listing.period[1], listing.zone)))
+        yield from terminal.heading(terminal.say("Totals for {period}", period=period))
+        titles = Phrase("Service"), Phrase("Incidents"), Phrase("Downtime"), Phrase("Planned"), Phrase("Availability")
+        yield from _table([titles, *map(_total_cells, listing.services)], terminal, wraps=False)
+    if listing.notes:
+        yield ""
+    for note in listing.notes:
+        yield from terminal.wrapped(note, "! ", "  ")
+
+
+def _cells(entry: IncidentEntry, zone: timezone) -> tuple[str, ...]:
+    time_us = entry.begin.time_us
+    time = TimeWord(time_us, dated=True, zone=zone) if time_us else Phrase("not known")
+    return time, services_text(entry), downtime_text(entry), entry.response, entry.title
+
+
+def _total_cells(row: ServiceAvailability) -> tuple[str, ...]:
+    """Return a row of the totals.  Percentages are rounded down, so that no outage ends up as 100 %."""
+    least, most = (f"{math.floor(percent * 1000) / 1000:g} %" for percent in row.percent)
+    share = least if least == most else Phrase("{least} to {most}", least=least, most=most)
+    return row.service, str(row.incidents), length_text(row.downtime), length_text(row.planned_downtime), share
+
+
+def _table(rows: Sequence[Sequence[str]], terminal: Terminal, *, wraps: bool) -> Iterator[str]:
+    texts = [[one_line(terminal.say.text(cell)) or "-" for cell in row] for row in rows]
+    widths = [max(map(display_width, column)) for column in zip(*texts, strict=True)]
+    is_split = wraps and sum(widths) + 2 * (len(widths) - 1) > terminal.width
+    for number, cells in enumerate(texts):
+        line = "  ".join(map(padded, cells[:-1] if is_split else cells, widths)).rstrip()
+        yield line if number else terminal.paint(line, "soft")
+        if is_split and number:
+            yield from terminal.wrapped(cells[-1], "     ")

@@ -1,0 +1,48 @@
+"""The state lines on services that were down and run again."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.disruptions.all_disruptions import disruptions_of, planned_work_of
+from ha_report.disruptions.model import Disruption, ServiceOutage, likely_length_us
+from ha_report.incident.facts.lasting_facts import ids_of
+from ha_report.incident.facts.model import FactKind, order_of
+from ha_report.incident.incident import Incident
+from ha_report.incident.wording.resource_sentences import how_often
+from ha_report.incident.wording.times import for_how_long, time_formatter
+from ha_report.translation import Phrase
+from reports.summary.summary_data import StateLine
+from reports.text.formatting import list_text
+
+
+def recovered_lines(incident: Incident, told: Disruption | None, *, is_healthy: bool) -> Iterator[StateLine]:
+    """Yield the past outages of the incident that the report tells; without one, those of the whole period."""
+    if told:
+        yield from _lines(incident, Phrase("Was down"), [told])
+        return
+    yield from _lines(incident, Phrase("Interrupted") if is_healthy else Phrase("Was down"), disruptions_of(incident))
+    yield from _lines(incident, Phrase("Interrupted on request"), planned_work_of(incident))
+
+
+def _lines(incident: Incident, label: str, disruptions: Sequence[Disruption]) -> Iterator[StateLine]:
+    outages = [outage for disruption in disruptions for outage in disruption.outages]
+    still_down = {outage.service for outage in outages if outage.end is None}
+    if past := [outage for outage in outages if outage.service not in still_down and _is_proven(outage)]:
+        yield StateLine("plain", label, _text(incident, past), ids_of(fact for each in past for fact in each.facts))
+
+
+def _is_proven(outage: ServiceOutage) -> bool:
+    """Say whether the files show that the service had been running, and then was not."""
+    return any(fact.kind is not FactKind.UNSEEN and (fact.node or not fact.follows) for fact in outage.facts)
+
+
+def _text(incident: Incident, outages: Sequence[ServiceOutage]) -> str:
+    """Return services with the length and time of their longest outage."""
+    longest = max(outages, key=lambda outage: likely_length_us(outage.length))
+    names = list(dict.fromkeys(outage.service for outage in (longest, *outages)))
+    time = time_formatter(incident)(order_of(longest.facts[0]))  # it was surely down then
+    words = {"names": list_text(names), "length": for_how_long(longest.length), "time": time}
+    if len(outages) == 1:
+        return Phrase("{names}, {length|} around {time}", **words)
+    if len(names) == 1:
+        return Phrase("{names}, {often}, the longest {length|} around {time}", often=how_often(len(outages)), **words)
+    return Phrase("{names}, the longest {length|} around {time}", **words)

@@ -1,0 +1,53 @@
+"""Finds the incident that a report tells, and the headline of any incident."""
+
+from collections.abc import Sequence
+
+from ha_report.disruptions.all_disruptions import disruptions_of
+from ha_report.disruptions.model import Disruption
+from ha_report.disruptions.their_findings import disruptions_about
+from ha_report.incident.event_lookups import quotes
+from ha_report.incident.incident import Incident
+from ha_report.incident.results.finding import Depth, Finding, Topic
+from ha_report.incident.wording.statements import Statement, describe_start
+from reports.summary.headline import finding_verdict
+from reports.summary.summary_data import Verdict
+
+
+def told_disruption(incident: Incident, verdict: Verdict) -> Disruption | None:
+    """Return the incident that a headline is about; of several, the last."""
+    if verdict.finding:
+        return next(reversed(disruptions_about(incident, verdict.finding)), None)
+    return next(reversed(disruptions_of(incident)), None) if verdict.severity == "error" else None
+
+
+def leading_finding(findings: Sequence[Finding]) -> Finding | None:
+    """Return the first of an incident's findings that says what happened, if possible an error."""
+    telling = [
+        finding
+        for finding in findings
+        if finding.severity == "error" or finding.claim.depth < Depth.QUOTATION
+        if not finding.claim.is_about_future and finding.claim.topic is not Topic.MISSING_DATA
+    ]
+    return min(telling, key=lambda finding: finding.severity != "error", default=None)
+
+
+def opening_statement(incident: Incident, disruption: Disruption) -> Statement:
+    """Return the first thing that went wrong."""
+    if disruption.troubles:
+        return describe_start(incident, disruption.troubles[:1], None)
+    return describe_start(incident, [disruption.outages[0].facts[0]._replace(end=None)], None)
+
+
+def disruption_verdict(incident: Incident, disruption: Disruption, findings: Sequence[Finding]) -> Verdict:
+    """Return the headline of an incident, given its findings."""
+    if finding := leading_finding(findings):
+        return finding_verdict(finding)
+    opening = opening_statement(incident, disruption)
+    return Verdict(
+        sentence=opening.text,
+        severity="error",
+        confidence=None,
+        cause=None,
+        finding=None,
+        evidence=quotes(incident, opening.sources),
+    )

@@ -1,0 +1,32 @@
+"""Renders the recovery from the incident that a report tells, and the other incidents, for a terminal."""
+
+from collections.abc import Iterator, Sequence
+
+from ha_report.times import TimeWord
+from ha_report.translation import Phrase
+from reports.content.report_data import Report
+from reports.terminal.style import Terminal
+from reports.text.formatting import common_day
+
+
+def recovery_lines(rows: Sequence[tuple[str, str]], terminal: Terminal) -> Iterator[str]:
+    """Yield the labelled texts on a recovery below their heading."""
+    if rows:
+        yield from terminal.heading(terminal.say("Recovery"))
+    for label, text in rows:
+        yield from terminal.wrapped(Phrase("{label}: {text}", label=label, text=text), "  ", "    ")
+
+
+def other_incident_lines(report: Report, terminal: Terminal) -> Iterator[str]:
+    """Yield the latest of the other incidents."""
+    if not report.other_incidents:
+        return
+    yield from terminal.heading(terminal.say("Other incidents (choose one with --incident N)"))
+    for entry in report.other_incidents:
+        words = [str(entry.number), entry.title]
+        if time_us := entry.begin.time_us:
+            words.insert(1, TimeWord(time_us, dated=common_day(report.window) is None, zone=report.zone))
+        yield from terminal.wrapped(Phrase.joined(words), "  ", "    ")
+    if report.incident_count > len(report.incidents):
+        text = Phrase("ha-report list shows all {count}.", count=f"{report.incident_count:,}")
+        yield from terminal.wrapped(text, "  ", style="soft")
