@@ -1,4 +1,4 @@
-"""Rewords texts for readers outside the team: no user names, abbreviated paths or source code locations."""
+"""Rewords texts for readers outside the team: no user names or source code locations."""
 
 from collections.abc import Collection, Iterable
 

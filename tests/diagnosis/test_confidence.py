@@ -25,17 +25,15 @@ def test_no_finding_is_certain_that_leaves_its_cause_open():
     assert [text for confidence, text in left_open if confidence == "certain"] == []
 
 
-@pytest.mark.parametrize(
-    ("reason", "shown"), [("The ledger is unbalanced", None), ("No space left on device", "likely")]
-)
-def test_a_deciding_line_of_no_known_class_is_no_cause(tmp_path, reason, shown):
+@pytest.mark.parametrize("reason", ["The ledger is unbalanced", "No space left on device"])
+def test_a_deciding_line_that_no_fact_confirms_is_no_cause(tmp_path, reason):
     (tmp_path / "crm.txt").write_text("primitive books ocf:site:books\n")
     (tmp_path / "messages").write_text(
         "Nov 23 02:01:36 node01 pacemaker-controld[94]:  notice:"
         f" Result of start operation for books on node01: error ({reason})\n"
     )
     finding = diagnosed(tmp_path)[0]
-    assert (finding.confidence, finding_verdict(finding).confidence) == ("likely", shown)
+    assert (finding.confidence, finding_verdict(finding).confidence) == ("likely", None)
 
 
 def test_no_row_is_certain_that_leaves_its_cause_open():

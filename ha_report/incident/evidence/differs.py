@@ -25,7 +25,7 @@ from ha_report.incident.nodes.node_paths import (
     statuses_of,
 )
 from ha_report.incident.nodes.node_system import system_of
-from ha_report.incident.nodes.service_config_differences import LineDifference, differing_lines
+from ha_report.incident.nodes.service_config_differences import LineDifference, config_files, differing_lines
 from ha_report.incident.nodes.service_needs import has_same_settings
 from ha_report.incident.operations.failed_and_healthy_periods import last_good_run
 from ha_report.incident.operations.folded_failures import failures_at
@@ -56,6 +56,8 @@ class _Comparison:
     def path_clues(self, path: str) -> list[Clue]:
         """Return how a path differs from the other node's, or else that it has changed."""
         own = _status(self.incident, self.node, path)
+        if own is None and (text := config_files(self.incident, self.node).get(path)):
+            own = PathStatus(path, exists=True, source=text.source, kind="file")
         if own is None or not self._is_as_it_was(own):
             return []
         other = _status(self.incident, self.peer, path) if self.peer else None
@@ -249,7 +251,11 @@ def differences_for(
 def _peer_of(incident: Incident, trouble: Trouble) -> str | None:
     """Return the node to compare with: best one where the resource has run and never failed."""
     resource = trouble.resource
-    others = [node for node in nodes_of(incident) if node != trouble.node and statuses_of(incident, node)]
+    others = [
+        node
+        for node in nodes_of(incident)
+        if node != trouble.node and (statuses_of(incident, node) or config_files(incident, node))
+    ]
     if resource:
         others.sort(
             key=lambda node: (

@@ -48,7 +48,7 @@ def steps_of(finding):
 def test_the_process_that_has_the_port_is_named_as_the_one_to_stop():
     with copied(HELD) as folder:
         [finding] = [finding for finding in diagnosed(folder) if finding.symptom == "httpd-port-taken"]
-    assert finding.cause.startswith("python3 (pid 582) was still using the port")
+    assert finding.cause.startswith("On node02, python3 (pid 582) is using port 8080")
     assert "Another process" not in finding.cause
     assert steps_of(finding)[0].startswith("Stop python3 (pid 582) on node02")
 

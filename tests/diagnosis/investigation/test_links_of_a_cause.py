@@ -1,4 +1,4 @@
-"""An error is followed to a file that it does not name, and from there to the job that is responsible."""
+"""An error is followed to a file that it does not name."""
 
 import pytest
 

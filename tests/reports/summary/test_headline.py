@@ -34,8 +34,12 @@ def test_the_verdict_is_the_first_finding():
     warning = NO_ROUTE._replace(severity="warning", title="A node is lost")
     later = NO_ROUTE._replace(title="A consequence")
     headline = verdict(nic_none(), NO_ROUTE, later, warning)
-    assert (headline.sentence, headline.confidence, headline.finding) == (NO_ROUTE.title, "certain", NO_ROUTE)
-    assert verdict(nic_none(), warning, NO_ROUTE).finding == warning
+    assert (headline.sentence, headline.confidence, headline.finding._replace(observed=None)) == (
+        NO_ROUTE.title,
+        "certain",
+        NO_ROUTE,
+    )
+    assert verdict(nic_none(), warning, NO_ROUTE).finding._replace(observed=None) == warning
 
 
 def test_without_a_finding_the_failed_operation_is_the_verdict_and_the_cause_is_said_to_be_unknown():
@@ -248,7 +252,11 @@ STILL_LISTED = NO_ROUTE._replace(
 
 def test_a_failure_that_is_over_is_told_as_that():
     headline = verdict(nic_none(), STILL_LISTED)
-    assert (headline.sentence, headline.severity, headline.finding) == (STILL_LISTED.title, "notice", STILL_LISTED)
+    assert (headline.sentence, headline.severity, headline.finding._replace(observed=None)) == (
+        STILL_LISTED.title,
+        "notice",
+        STILL_LISTED,
+    )
 
 
 def test_a_failure_that_is_over_does_not_stand_before_one_that_is_not():
