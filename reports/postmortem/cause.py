@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from ha_report.incident.results.finding import Aspect, Finding, Topic
+from ha_report.incident.results.finding import Aspect, Basis, Finding, Topic
 from ha_report.translation import Phrase
 from reports.content.report_data import PostmortemBlock
 from reports.findings.labelled_parts import reword_failure, title_without_recovery, without_quotation
@@ -23,7 +23,9 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
     """Yield the cause with its details, and related errors; if the cause is unknown, what is known instead."""
     finding = scope.origin or scope.finding
     if finding is None or not has_cause(finding):
-        yield from paragraph([Phrase("The records do not establish the cause."), *_trigger_sentences(scope)])
+        has_ending = finding and finding.resource and finding.basis is Basis.NONE
+        ending = [_cause_sentence(finding)] if finding and has_ending else []
+        yield from paragraph([*ending, Phrase("The records do not establish the cause."), *_trigger_sentences(scope)])
         yield from _quotation_blocks(scope, "")
         return
     others = _other_causes(scope, finding)[:MAX_OTHER_CAUSES]

@@ -3,11 +3,13 @@
 import pytest
 from selenium.webdriver.common.keys import Keys
 
+from ha_report import demo
+from ha_report.reporting import report_on
+from reports.write_report import write_report
 from tests.browser.axe import AXE, RUN
 from tests.browser.copies import CATCH, file_next_to
-from tests.browser.pages import found, media, on_paper, opened, page_of, seen, texts
-from tests.reports.incidents import NO_ROUTE, nic_none
-from tests.reports.samples import WEB
+from tests.browser.pages import found, media, on_paper, opened, seen, texts
+from tests.support.incidents import incident_of
 
 pytestmark = pytest.mark.browser
 HEADLINES = "#verdict :is(h1, .headline)"
@@ -15,51 +17,56 @@ HEADLINES = "#verdict :is(h1, .headline)"
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory):
-    return page_of((nic_none(), [WEB, NO_ROUTE]), tmp_path_factory.mktemp("incidents") / "page")
+    with incident_of(demo.path("morning")) as incident:
+        return write_report(report_on(incident), tmp_path_factory.mktemp("incidents") / "page").as_uri()
 
 
-def test_a_tab_shows_its_incident_and_selects_its_time(browser, address):
+def subjects(browser):
+    return [text.split()[0] for text in texts(browser, HEADLINES)]
+
+
+def test_a_mark_on_the_strip_shows_its_incident_and_selects_its_time(browser, address):
     opened(browser, address)
-    assert texts(browser, HEADLINES) == [WEB.title]
-    found(browser, ".incidents a")[1].click()
-    assert texts(browser, HEADLINES) == [NO_ROUTE.title]
-    assert "02:01:2" in texts(browser, ".selection")[0]
-    assert texts(browser, "#story .message")
-    browser.switch_to.active_element.send_keys(Keys.ARROW_LEFT)
-    assert texts(browser, HEADLINES) == [WEB.title]
-    assert texts(browser, "#story .message") == []  # all steps are twenty minutes earlier
+    assert subjects(browser) == ["shop"]
+    found(browser, ".period rect")[0].click()
+    assert subjects(browser) == ["node01"]
+    assert "13:51:" in texts(browser, ".selection")[0]
+    [postmortem] = found(browser, "[data-incident]:not([hidden])")
+    assert "node01 was fenced" in postmortem.get_attribute("textContent")
+    browser.switch_to.active_element.send_keys(Keys.ARROW_RIGHT)
+    assert subjects(browser) == ["shop"]
 
 
-def test_the_copy_for_a_ticket_begins_with_the_open_incident(browser, address):
+def test_each_incident_has_its_own_ticket(browser, address):
     opened(browser, address)
     browser.execute_script(CATCH)
     for tab in found(browser, ".incidents a"):
         tab.click()
         found(browser, "button.main")[0].click()
     first, second = browser.execute_script("return window.copied")
-    assert first == file_next_to(address, "report.md")
-    assert second.startswith(f"## {NO_ROUTE.title}\n")
-    assert second.endswith(f"\n\n---\n\n{first}")
+    assert second == file_next_to(address, "report.md")
+    assert "\n# node01 " in first
+    assert "SIGSEGV" not in first
 
 
 def test_the_address_keeps_the_tab(browser, address):
     opened(browser, address)
-    found(browser, ".incidents a")[1].click()
-    assert "incident=2" in browser.current_url
-    browser.refresh()
-    assert texts(browser, HEADLINES) == [NO_ROUTE.title]
     found(browser, ".incidents a")[0].click()
+    assert "incident=1" in browser.current_url
+    browser.refresh()
+    assert subjects(browser) == ["node01"]
+    found(browser, ".incidents a")[1].click()
     assert "incident=" not in browser.current_url
 
 
 def test_a_link_to_a_finding_opens_its_incident(browser, address):
     opened(browser, f"{address}#finding-2")
-    assert texts(browser, HEADLINES) == [NO_ROUTE.title]
+    assert subjects(browser) == ["node01"]
 
 
 def test_without_scripts_all_incidents_are_there(no_scripts, address):
     no_scripts.get(address)
-    assert [it.text for it in found(no_scripts, HEADLINES)] == [WEB.title, NO_ROUTE.title]
+    assert [it.text.split()[0] for it in found(no_scripts, HEADLINES)] == ["shop", "node01"]
 
 
 @pytest.mark.parametrize(("choice", "printed"), [("answer", 1), ("all", 2)])

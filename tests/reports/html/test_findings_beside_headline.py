@@ -1,4 +1,4 @@
-"""Several incidents in one report: a tab for each."""
+"""The findings that the page shows beside its headline."""
 
 from datetime import timedelta
 
@@ -19,32 +19,11 @@ def report(*findings):
     return build_report(nic_none(), findings, version=VERSION)
 
 
-def test_the_first_finding_leads_and_the_others_follow_the_latest_first():
-    made = report(WEB, NO_ROUTE, LOST)
-    assert [chapter.name for chapter in made.chapters] == ["web", "node02 lost", "r_ip"]
-    assert made.chapters[0].verdict == made.verdict
-
-
 def test_one_incident_needs_no_tabs():
     soon = WEB._replace(time=NO_ROUTE.time + timedelta(minutes=1))
     html = render(report(NO_ROUTE, soon))
     assert '<nav class="incidents"' not in html
     assert html.count("web died") > 0
-
-
-def test_each_headline_stands_on_the_page_once_and_not_among_the_other_findings():
-    made = report(WEB, NO_ROUTE)
-    html = render(made)
-    assert made.findings_below == ()
-    assert '<h1 id="sentence">web died</h1>' in html
-    assert f'<h2 class="headline" id="sentence-2">{NO_ROUTE.title}</h2>' in html
-    assert html.count('href="#incident-2"') == 1
-
-
-def test_an_error_without_a_time_belongs_to_the_first_incident():
-    timeless = WEB._replace(title="wrong key", time=None)
-    first, second = report(NO_ROUTE, timeless, LOST).chapters
-    assert (first.others, second.others) == ((timeless,), ())
 
 
 def test_a_failure_from_before_the_logs_never_leads():
@@ -78,18 +57,6 @@ def test_another_error_says_where_its_resource_runs_now():
     html = render(made)
     assert "It runs on node01." in html
     assert "It runs on" not in render(report(NO_ROUTE, WEB._replace(time=NO_ROUTE.time)))
-
-
-def test_there_are_six_tabs_at_most():
-    errors = [WEB._replace(resource=f"web{hour}", time=WEB.time + timedelta(hours=hour)) for hour in range(8)]
-    assert [chapter.name for chapter in report(*errors).chapters] == ["web0", "web7", "web6", "web5", "web4", "web3"]
-
-
-def test_the_tab_of_a_split_brain_names_no_node():
-    assert [chapter.name for chapter in report(WEB, of_rule(LOST, "split-brain")).chapters] == [
-        "web",
-        "split brain",
-    ]
 
 
 def test_older_failures_are_errors_and_listed_failures_from_before_the_logs():

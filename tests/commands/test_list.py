@@ -1,0 +1,128 @@
+"""`list` and --incident: the grouping, the downtime of services, and the course of a recovery."""
+
+import json
+import sys
+
+import pytest
+from click.testing import CliRunner
+
+import ha_report
+from ha_report import demo
+from ha_report.commands.main import main
+
+MORNING = demo.path("morning")
+
+
+def run(*arguments):
+    return CliRunner().invoke(main, [*map(str, arguments)], catch_exceptions=False)
+
+
+def line(second, node, text, program="pacemaker-controld"):
+    return f"2026-11-23T02:{second // 60:02}:{second % 60:02}.000000+00:00 {node} {program}[9]:  notice: {text}\n"
+
+
+def result(second, operation, outcome="ok", node="red"):
+    return line(second, node, f"Result of {operation} operation for web on {node}: {outcome}")
+
+
+def request(second, target, node):
+    return line(second, node, f"Requesting fencing (reboot) of node {target}")
+
+
+def fenced(second, target, node):
+    return line(second, node, f"Peer {target} was terminated (reboot) by {node} on behalf of pacemaker-controld.9: OK")
+
+
+@pytest.fixture
+def incidents(tmp_path):
+    def read(*lines):
+        (tmp_path / "messages").write_text("".join(sorted([result(0, "start"), *lines])))
+        return json.loads(run("list", tmp_path, "--format", "json").stdout)["incidents"]
+
+    return read
+
+
+def test_a_morning_after_has_its_incidents_planned_work_and_totals():
+    listing = json.loads(run("list", MORNING, "--format", "json").stdout)
+    lost, crash = listing["incidents"]
+    assert lost["response"] == "fenced node01, moved it to node02"
+    assert crash["longest_phase"] == "nowhere to run"
+    assert crash["reasons"][0]["text"].startswith("mweber banned g_shop")
+    assert crash["ended_by"]["text"].startswith("oncall allowed g_shop")
+    assert [work["title"].split()[0] for work in listing["planned"]] == ["oncall", "mweber"]
+    [total] = listing["services"]
+    assert total["seconds"]["most"] == pytest.approx(sum(it["services"][0]["seconds"]["most"] for it in (lost, crash)))
+    assert run("list", MORNING).stdout.splitlines()[-1].split()[:2] == ["g_shop", "2"]
+    assert ha_report.load(MORNING).incidents["service"].tolist() == ["g_shop", "g_shop"]
+
+
+def test_without_pandas_only_the_totals_are_missing(monkeypatch):
+    monkeypatch.setitem(sys.modules, "pandas", None)
+    text = run("list", MORNING).stdout
+    assert "SIGSEGV" in text
+    assert "need pandas" in text
+
+
+@pytest.mark.parametrize("choice", ["1", "13:52"])
+def test_an_incident_is_chosen_by_number_or_time(choice):
+    told, others = run("show", MORNING, "--incident", choice).stdout.split("Other incidents")
+    assert "node01 went silent" in told
+    assert ("SIGSEGV" in told, "SIGSEGV" in others) == (False, True)
+
+
+@pytest.mark.parametrize("choice", ["3", "04:00", "soon"])
+def test_a_wrong_choice_is_refused_in_one_line(choice):
+    done = run("show", MORNING, "--incident", choice)
+    assert (done.exit_code, len(done.output.splitlines())) == (1, 1)
+
+
+@pytest.mark.parametrize("name", ["list", "lines"])
+def test_a_path_named_like_a_newer_command_is_still_shown(name, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / name).write_text(result(0, "start", "error"))
+    text = run(name, "--brief").output
+    assert "Showing the path" in text
+    assert "web could not start" in text
+    assert f" {name} [OPTIONS]" in run(name, "--help").output
+
+
+def test_a_quiet_log_has_no_incident(incidents, tmp_path):
+    assert incidents() == []
+    assert "no incident" in run("list", tmp_path).stdout
+
+
+def test_a_trouble_after_a_settled_time_is_a_new_incident(incidents, tmp_path):
+    steps = (0, "monitor", "not running"), (1, "stop", "ok"), (2, "start", "ok")
+    lines = [result(begin + after, *step) for begin in range(400, 3200, 400) for after, *step in steps]
+    assert [it["response"] for it in incidents(*lines)] == ["restarted it on red"] * 7
+    assert "list shows all 7" in run("show", tmp_path).stdout
+
+
+DELAY = "Delaying 'reboot' action targeting blue using st for 15s | timeout=60s requested_delay=0s base=15s max=15s"
+
+
+@pytest.mark.parametrize(
+    ("second", "more", "said"),
+    [
+        (100, [line(100, "red", DELAY, "pacemaker-fenced")], "red had to wait 15 s before fencing (pcmk_delay_base)"),
+        (104, [], "blue asked 4 s earlier"),
+        (100, [], "The logs show no delay that favoured blue"),
+        (100, [fenced(107, "blue", "red")], "blue and red fenced each other"),
+    ],
+)
+def test_a_fence_race_is_told_with_what_decided_it(incidents, second, more, said):
+    [race] = incidents(request(100, "red", "blue"), request(second, "blue", "red"), fenced(106, "red", "blue"), *more)
+    assert race["fence_race"][-1]["text"] == said
+
+
+@pytest.mark.parametrize(("others", "is_frozen"), [([], True), ([line(145, "red", "served a page", "web")], False)])
+def test_services_stop_with_a_frozen_node_but_not_with_its_corosync(incidents, others, is_frozen):
+    pause = "[MAIN  ] Corosync main process was not scheduled for 60000.0 ms (threshold is 800.0 ms)."
+    [lost] = incidents(
+        line(120, "blue", "Node red state is now lost"),
+        line(160, "red", pause, "corosync").replace(" notice:", ""),
+        fenced(163, "red", "blue"),
+        result(165, "start", node="blue"),
+        *others,
+    )
+    assert (lost["services"][0]["seconds"]["least"] > 40) == is_frozen
