@@ -3,6 +3,7 @@
 import io
 import sys
 from datetime import timedelta, timezone
+from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -35,7 +36,8 @@ def run(*arguments):
 
 
 def test_analyze_counts_in_the_singular_and_the_plural(log):
-    done = run("analyze", log, "-o", "out", "-t", "2026-11-23T12:00:00Z")
+    Path("one-log").write_text(RESULT.format(time="11:00:00", node="node01"))
+    done = run("analyze", "one-log", "-o", "out")
     assert done.stdout.endswith("\nWrote out/index.html: 1 failed operation, 1 node.\n")
     assert run("analyze", log, "-o", "all").stdout.endswith("\nWrote all/index.html: 2 failed operations, 2 nodes.\n")
 

@@ -50,15 +50,15 @@ class Activity:
 
 
 @per_incident
-def activities_before(incident: Incident, node: str, end_us: int) -> list[Activity]:
-    """Return what was done on a node up to a time, in order."""
+def activities_before(incident: Incident, node: str, end_us: int, since_us: int = 0) -> list[Activity]:
+    """Return what was done on a node up to a time, in order.  What began before `since_us` may be missing."""
     changes = (change for change in changes_of(incident) if change.node == node and change.time_us <= end_us)
     edits = (
         change
         for change in changes
         if change.kind in (COMMAND, FILE, PACKAGE) and not _IGNORED_COMMAND.match(change.command or "")
     )
-    activities = [*map(_activity_of_change, edits), *_logged_activities(incident, node, end_us)]
+    activities = [*map(_activity_of_change, edits), *_logged_activities(incident, node, end_us, since_us)]
     scripts = gathered_sections(incident, node, "culprits.txt")
     for activity in activities:
         activity.texts += [
@@ -112,11 +112,11 @@ def _activity_of_change(change: Change) -> Activity:
     )
 
 
-def _logged_activities(incident: Incident, node: str, end_us: int) -> Iterator[Activity]:
+def _logged_activities(incident: Incident, node: str, end_us: int, since_us: int) -> Iterator[Activity]:
     """Yield the units, cron jobs and tools in the system log, each with the lines that it wrote."""
     managed_units = {unit_name(resource.agent) for resource in configured_resources(incident)}
     latest_by_name: dict[str, Activity] = {}  # by the name under which it logs
-    for time_us, line in lines_up_to(incident, node, end_us):
+    for time_us, line in lines_up_to(incident, node, end_us, since_us):
         if (match := _MESSAGE.search(line.text)) is None or _ROUTINE_PROGRAM.match(match["program"]):
             continue
         program, words = match["program"], match["words"]

@@ -26,7 +26,7 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import FILE, PACKAGE
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.run_intervals import run_intervals_of
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import is_complaint
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.core import OcfRc, Source, has_name
@@ -34,6 +34,7 @@ from ha_report.incident.nodes.node_lookups import listener_on
 from ha_report.incident.nodes.node_paths import has_fixed_content, is_below, status_of
 from ha_report.incident.operations.failed_and_healthy_periods import last_good_start
 from ha_report.incident.operations.folded_failures import failures
+from ha_report.incident.operations.model import Failure
 from ha_report.incident.results.finding import Aspect, Part
 from ha_report.incident.time_tolerances import TRIGGER_TO_EXIT
 from ha_report.incident.troubles.model import Trouble
@@ -73,14 +74,7 @@ class _Search(NamedTuple):
 def trigger_of(incident: Incident, decision: Decision) -> Trigger | None:
     """Return what touched the object of a failed operation's cause, or stopped its service."""
     trouble, cause = decision.trouble, decision.cause
-    if (
-        trouble.node is None
-        or cause.kind is CauseKind.JOB
-        or trouble.failure not in failures(incident)[-_MAX_SEARCHES:]
-    ):
-        return None
-    activities = _activities_since_last_success(incident, trouble)
-    if not activities:
+    if trouble.node is None or cause.kind is CauseKind.JOB or trouble.failure not in _searched_failures(incident):
         return None
     line = cause.message or (decision.row and decision.row.message) or decision.reason
     message = classify_message(line.words if line else "")
@@ -88,6 +82,13 @@ def trigger_of(incident: Incident, decision: Decision) -> Trigger | None:
     subjects = [culprit] if culprit.startswith("/") else [*filter(None, [culprit]), *subjects_of(message)]
     if link := missing_link_target(incident, trouble.node, culprit):
         subjects.append(link[0])
+    # Without an object, an error or a known end, only a stop command since the last good monitor can be the trigger.
+    looks_far_back = bool(
+        subjects or message.errors or error_class_symptom(message.words) or service_end(incident, trouble)
+    )
+    activities = _activities_since_last_success(incident, trouble, looks_far_back=looks_far_back)
+    if not activities:
+        return None
     search = _Search(incident, trouble, trouble.node, activities, message, subjects)
     finders = [_find_port_holders, _find_mentions_of_subject, _find_edits_of_subject, _find_by_error_class]
     if was_ended_from_outside(incident, trouble) and not culprit.startswith("/"):
@@ -101,17 +102,24 @@ def trigger_of(incident: Incident, decision: Decision) -> Trigger | None:
     return None
 
 
-def _activities_since_last_success(incident: Incident, trouble: Trouble) -> list[Activity]:
+@per_incident
+def _searched_failures(incident: Incident) -> frozenset[Failure]:
+    """Return the latest failures, those in the asked window first."""
+    ordered = sorted(failures(incident), key=lambda failure: incident.asked.holds(failure.time_us))
+    return frozenset(ordered[-_MAX_SEARCHES:])
+
+
+def _activities_since_last_success(incident: Incident, trouble: Trouble, *, looks_far_back: bool) -> list[Activity]:
     resource, node = trouble.resource or "", trouble.node
     runs = run_intervals_of(incident, resource)
     if node is None or trouble.time_us is None or trouble.period is None:
         return []
     onset_us = onset_of(incident, resource, trouble.time_us)
     since_us = trouble.period.begin_us
-    if runs:
+    if runs and looks_far_back:
         first_us = runs[0].begin_us if runs[0].first.is_exact else 0
         since_us = last_good_start(incident, resource, node, onset_us) or first_us
-    activities = activities_before(incident, node, trouble.time_us)
+    activities = activities_before(incident, node, trouble.time_us, since_us)
     return [activity for activity in activities if since_us - since_us % SECOND <= activity.begin_us <= onset_us]
 
 

@@ -21,7 +21,7 @@ from ha_report.incident.troubles.model import TimeRange
 from ha_report.times import SECOND
 
 _MAX_PREFETCHED_RANGES = 2000
-_LOOK_BACK_LINES = 3000
+_LOOK_BACK_LINES, _SHORT_LOOK_BACK_LINES = 3000, 300
 _MAX_QUOTE_LENGTH = 160  # characters of a line that a sentence quotes
 _NEARBY_S = 30  # between lines that belong together
 _SYSTEM_LOG_FORMATS = ("syslog", "journal")
@@ -166,7 +166,7 @@ def without_header(line: Evidence) -> str:
     return re.sub(r"^.*?\d\d:\d\d:\d\d\S*\s+\S+\s+", "", line.text).strip().rstrip(".")[:_MAX_QUOTE_LENGTH]
 
 
-def lines_up_to(incident: Incident, node: str | None, end_us: int) -> list[tuple[int, Evidence]]:
+def lines_up_to(incident: Incident, node: str | None, end_us: int, since_us: int = 0) -> list[tuple[int, Evidence]]:
     """Return the last lines of the system logs of `node` up to a time, in order, each with its time in whole seconds."""
     timed_lines = []
     for event in _events_near(incident, node, end_us):
@@ -177,8 +177,21 @@ def lines_up_to(incident: Incident, node: str | None, end_us: int) -> list[tuple
             line_range[0] > 1 and incident.quotes.ranges_needing_full_read(event.file, [line_range])
         ):
             continue
-        for line in incident.quotes.line_range(event.file, *line_range):
+        for line in _last_lines(incident, event.file, line_range, event_time_of_day, event_s - since_us // SECOND):
             time_of_day = second_of_day_in(line.text)
             if time_of_day is not None and not are_days_apart(text, line.text):
                 timed_lines.append(((event_s - (event_time_of_day - time_of_day) % DAY_S) * SECOND, line))
     return sorted(timed_line for timed_line in timed_lines if end_us - DAY_S // 2 * SECOND < timed_line[0] <= end_us)
+
+
+def _last_lines(
+    incident: Incident, file: str, line_range: tuple[int, int], time_of_day: int, length_s: int
+) -> list[Evidence]:
+    """Return a range of lines, or only its end if that covers the `length_s` seconds up to a time of day."""
+    first, last = line_range
+    if length_s < DAY_S and not incident.quotes.is_compressed(file):
+        lines = incident.quotes.line_range(file, max(first, last - _SHORT_LOOK_BACK_LINES), last)
+        begin = second_of_day_in(lines[0].text) if lines else None
+        if begin is not None and length_s < (time_of_day - begin) % DAY_S < DAY_S // 2:
+            return lines
+    return incident.quotes.line_range(file, first, last)
