@@ -12,6 +12,6 @@ from reports.write_report import ReportContents, contents_of
 
 def report_on(incident: Incident, mask: Mask | None = None, chosen: Disruption | None = None) -> ReportContents:
     """Return the contents of a report, by default without secrets; the files of the incident must be open."""
-    findings = findings_of(incident)
+    findings = findings_of(incident, chosen)
     report = build_report(incident, findings, version=__version__, answers=answers_of(incident), chosen=chosen)
     return (mask or Mask(incident))(contents_of(incident, report))

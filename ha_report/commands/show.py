@@ -86,7 +86,7 @@ def show(
         ) as (incident, problems),
     ):
         chosen = None if choice is None else chosen_disruption(incident, choice, zone)
-        diagnosis, mask = diagnosis_of(incident), Mask(incident, secrets=redact)
+        diagnosis, mask = diagnosis_of(incident, chosen), Mask(incident, secrets=redact)
         if trace:
             text = _trace_text(incident, diagnosis, mask)
         elif brief or form != "text":

@@ -59,8 +59,9 @@ def findings_of(incident: Incident, chosen: Disruption | None = None) -> list[Fi
 
 
 def diagnosis_of(incident: Incident, chosen: Disruption | None = None) -> Diagnosis:
-    """Return the findings with all claims, edges and ranks; with `chosen`, only for the time of that incident."""
-    incident = _whole_for(incident, chosen)
+    """Return the findings with all claims, edges and ranks.  A `chosen` incident gets findings of its own."""
+    whole = incident.whole or incident
+    incident = _focused(whole, chosen)
     rules_by_id = {rule.id: rule for rule in rules()}
     claims: list[Finding] = []
     edges: list[Edge] = []
@@ -89,7 +90,7 @@ def diagnosis_of(incident: Incident, chosen: Disruption | None = None) -> Diagno
     for rule in rules():
         if rule.after_others:
             add(rule(incident, list(kept.values())))
-    kept = _in_window(incident, kept)
+    kept = _in_window(whole, kept)
     for merged, others in list(recurrences(incident, kept, rules_by_id)):
         kept[others[0].source] = merged
         drop(others)
@@ -106,9 +107,8 @@ def diagnosis_of(incident: Incident, chosen: Disruption | None = None) -> Diagno
     return Diagnosis([with_restoring_steps(incident, finding) for finding in findings], claims, edges, ranks)
 
 
-def _whole_for(incident: Incident, chosen: Disruption | None) -> Incident:
-    """Return the incident with all its events.  A chosen period is judged by itself, also amid many equal failures."""
-    whole = incident.whole or incident
+def _focused(whole: Incident, chosen: Disruption | None) -> Incident:
+    """Mark the chosen period, so that it is investigated even amid many equal failures."""
     return replace(whole, asked=Window(*chosen.span)) if chosen and chosen.begin.time_us else whole
 
 

@@ -22,7 +22,14 @@ def with_evidence_for_tabs(incident: Incident, findings: Sequence[Finding]) -> l
     """Return the findings, with evidence on each that leads a tab."""
     by_number = findings_by_number(incident, findings)
     leading = {id(leading_finding(by_number.get(each.number, ()))) for each in disruptions_of(incident)[-MAX_TABS:]}
-    return [with_evidence(incident, [finding])[0] if id(finding) in leading else finding for finding in findings]
+
+    def completed(finding: Finding) -> Finding:
+        claim = finding.claim._replace(repeats=tuple(map(completed, finding.claim.repeats)))
+        if id(finding) in leading:
+            finding = with_evidence(incident, [finding])[0]
+        return finding._replace(claim=claim)
+
+    return list(map(completed, findings))
 
 
 def other_tabs(incident: Incident, report: Report, story: Sequence[FactStep]) -> tuple[IncidentTab, ...]:

@@ -43,7 +43,9 @@ def incident_entries(
 ) -> tuple[IncidentEntry, ...]:
     """Return all incidents; with `latest`, only number `told` and, without their courses, so many of the last."""
     disruptions, by_number = disruptions_of(incident), findings_by_number(incident, findings)
-    positions = {id(finding): position for position, finding in enumerate(findings)}
+    positions = {
+        id(each): position for position, finding in enumerate(findings) for each in (finding, *finding.claim.repeats)
+    }
     entries = []
     for age, disruption in enumerate(reversed(disruptions)):
         is_told = disruption.number == told

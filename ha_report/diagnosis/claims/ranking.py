@@ -1,5 +1,6 @@
 """Ranks the claims (the rules' findings). Every output leads with the top-ranked claim."""
 
+from bisect import bisect_right
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from enum import IntEnum
@@ -72,11 +73,12 @@ class Rank(NamedTuple):
 
 def ranks_of(incident: Incident, claims: Mapping[int, Finding], rules: Mapping[str, Rule]) -> dict[int, Rank]:
     """Return the rank of each claim, in the order of the ranks."""
+    begins = sorted(disruption.span[0] for disruption in disruptions_of(incident))
     later_incident_counts = {
-        id(finding): len(disruptions_of(incident)) - disruption.number
+        id(finding): len(begins) - bisect_right(begins, disruption.span[1])
         for finding in claims.values()
         for disruption in disruptions_about(incident, finding)
-        if disruption.number and finding.severity == "error"
+        if finding.severity == "error"
     }
     latest = max(
         (finding.time for finding in claims.values() if finding.time and finding.severity == "error"), default=None

@@ -10,8 +10,9 @@ from ha_report.diagnosis.findings.equal_failures import cause_key
 from ha_report.diagnosis.findings.from_failures import cleanup_commands
 from ha_report.diagnosis.investigation.cause import CauseKind
 from ha_report.diagnosis.rule_definition import Rule
+from ha_report.disruptions.their_findings import is_asked_for
 from ha_report.incident.facts.all_facts import fact_with_id
-from ha_report.incident.incident import Incident
+from ha_report.incident.incident import ALL_TIMES, Incident
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.repeats import are_apart
@@ -38,7 +39,8 @@ def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -
     groups: dict[Hashable, list[int]] = defaultdict(list)
     for number in sorted(claims, key=lambda number: _sort_key(claims[number], number)):
         fault = _fault_key(incident, claims[number], failed[number], rules[claims[number].rule])
-        group = groups[fault] if fault else []
+        is_asked = incident.asked == ALL_TIMES or is_asked_for(incident, claims[number])
+        group = groups[fault, is_asked] if fault else []
         if not _is_kept_separate(incident, claims, failed, group, number):
             group.append(number)
     for *earlier, latest in groups.values():

@@ -14,6 +14,7 @@ from ha_report.incident.incident import ALL_TIMES, Window
 from ha_report.reading import read_incident
 from ha_report.reporting import report_on
 from ha_report.times import SECOND, microseconds
+from reports.write_report import write_report
 from tests.lab.truth.forms import Form, unpack
 from tests.lab.truth.store import STORED
 
@@ -86,9 +87,19 @@ def test_only_the_same_cause_again_is_flapping(tmp_path, errors, count):
 def test_a_chosen_incident_amid_many_equal_ones_is_investigated(tmp_path):
     crashes = [(NIGHT + timedelta(hours=3 * number), ERRORS[0]) for number in range(9)]
     with read(bundle_of(tmp_path, crashes)) as (incident, _):
-        finding = findings_of(incident, disruptions_of(incident)[4])[0]
+        finding = findings_by_number(incident, findings_of(incident, disruptions_of(incident)[4]))[5][0]
     assert ERRORS[0] in finding.title
     assert finding.time.replace(microsecond=0) == crashes[4][0]
+
+
+def test_each_tab_of_a_recurring_fault_has_its_own_lines(tmp_path):
+    crashes = [(NIGHT + timedelta(hours=3 * number), ERRORS[0]) for number in range(3)]
+    with read(bundle_of(tmp_path / "in", crashes)) as (incident, _):
+        contents = report_on(incident)
+        write_report(contents, tmp_path / "out")
+    said = [tab.verdict.finding.observed.said[0] for tab in contents.report.tabs]
+    assert [clue.time for clue in said] == [time for time, _ in crashes[:2]]
+    assert (tmp_path / "out/index.html").read_text().count('id="finding-1"') == 1
 
 
 @pytest.mark.long
