@@ -32,7 +32,8 @@ from ha_report.reading import read_incident
 from ha_report.times import named_zone, utc
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import seconds_entry
-from reports.incident_list.entries import IncidentEntry, incident_entries
+from reports.incident_list.entries import incident_entries
+from reports.incident_list.model import IncidentEntry
 from reports.text.control_characters import one_line
 
 _INTEGER_COLUMNS = ("interval_ms", "call", "rc")

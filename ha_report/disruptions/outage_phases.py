@@ -121,7 +121,7 @@ def _fencings(disruption: Disruption, end_us: int) -> Iterator[PhaseStretch]:
 
 def _operations(incident: Incident, outage: ServiceOutage, begin_us: int, end_us: int) -> Iterator[PhaseStretch]:
     """Yield the operations on the parts of a service.  One whose request no line shows has no length."""
-    for name in dict.fromkeys(fact.resource for fact in outage.facts):
+    for name in dict.fromkeys(fact.resource for fact in outage.facts if fact.resource):
         requested: dict[tuple[str | None, str | None], int] = {}
         for event in between(_operation_events(incident, name), begin_us - ROUNDING, end_us):
             key = event.node, event.operation

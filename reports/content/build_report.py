@@ -26,7 +26,8 @@ from reports.content.kernel_lines import kernel_lines
 from reports.content.node_cards import node_cards
 from reports.content.report_data import Excerpt, Placement, Report, Timeline
 from reports.findings.proof_lines import proofs_of
-from reports.incident_list.entries import IncidentEntry, incident_entries
+from reports.incident_list.entries import incident_entries
+from reports.incident_list.model import IncidentEntry
 from reports.summary.build_summary import base_summary, group_failures
 from reports.summary.headline import older_failures
 from reports.timeline.build_timeline import build_timeline

@@ -28,7 +28,7 @@ from ha_report.incident.results.placement_answers import ClusterAnswers
 from ha_report.incident.wording.statements import WordedFact
 from reports.content.event_table import EventRow, EventTable
 from reports.content.node_cards import NodeCard
-from reports.incident_list.entries import IncidentEntry
+from reports.incident_list.model import IncidentEntry
 from reports.summary.summary_data import FailureGroup, StateLine, Summary, Verdict
 
 

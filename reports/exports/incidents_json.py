@@ -9,7 +9,7 @@ from reports.exports.json_values import bounds_entry, iso_or_none, seconds_entry
 
 if TYPE_CHECKING:
     from ha_report.incident.wording.statements import Statement
-    from reports.incident_list.entries import IncidentEntry
+    from reports.incident_list.model import IncidentEntry
 
 
 def incident_entry(entry: IncidentEntry) -> dict[str, Any]:

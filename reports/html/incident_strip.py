@@ -7,7 +7,7 @@ from typing import NamedTuple
 from ha_report.incident.time_tolerances import AROUND_INCIDENT
 from ha_report.times import local, microseconds
 from reports.content.report_data import IncidentTab, Report
-from reports.incident_list.entries import IncidentEntry
+from reports.incident_list.model import IncidentEntry
 from reports.markdown import ticket
 
 _NARROWEST = 0.5  # per cent of the strip

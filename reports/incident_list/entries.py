@@ -1,41 +1,25 @@
-"""An incident or a piece of planned work as plain data, for all outputs."""
+"""Builds the entries of the list."""
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
 
 from ha_report.disruptions.all_disruptions import disruptions_of, planned_work_of
-from ha_report.disruptions.course import RecoveryCourse, course_of
+from ha_report.disruptions.course import course_of
 from ha_report.disruptions.model import Disruption
 from ha_report.disruptions.nowhere_to_run import change_at
 from ha_report.disruptions.their_findings import findings_by_number
 from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.lasting_facts import ids_of
 from ha_report.incident.facts.model import FactKind
-from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
 from ha_report.incident.results.finding import Finding
 from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.statements import describe_end, describe_start
 from ha_report.translation import Phrase
 from reports.findings.labelled_parts import short_title, title_without_recovery
+from reports.incident_list.model import IncidentEntry
 from reports.summary.told_incident import leading_finding, opening_statement
 
 MAX_COURSES = 100  # only the latest incidents are split into phases, and the one that a report tells
-
-
-class IncidentEntry(NamedTuple):
-    """One line of the list."""
-
-    number: int | None  # None for planned work
-    begin: Bounds
-    end_us: int | None
-    lasts: bool
-    downtimes: tuple[tuple[str, Bounds], ...]  # by service, the one that was hit hardest first
-    response: str  # what the cluster did; empty if the files show nothing
-    title: str
-    finding: int | None  # the position of the finding that has the title
-    facts: tuple[str, ...]
-    course: RecoveryCourse = RecoveryCourse()
 
 
 def incident_entries(

@@ -10,7 +10,7 @@ from ha_report.incident.time_tolerances import QUICK_RECOVERY
 from ha_report.incident.wording.times import duration_text
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
-from reports.incident_list.entries import IncidentEntry
+from reports.incident_list.model import IncidentEntry
 
 _MAX_OF_A_UNIT = 100
 _PHASE_NAMES = {

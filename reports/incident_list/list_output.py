@@ -11,8 +11,8 @@ from ha_report.translation import Phrase
 from reports.exports.incidents_json import incident_entry
 from reports.exports.json_values import iso_or_none, seconds_entry
 from reports.incident_list.availability import ServiceAvailability
-from reports.incident_list.entries import IncidentEntry
 from reports.incident_list.entry_texts import downtime_text, length_text, services_text
+from reports.incident_list.model import IncidentEntry
 from reports.terminal.style import Terminal, display_width, padded
 from reports.text.control_characters import one_line
 from reports.text.formatting import window_text
@@ -40,7 +40,7 @@ def as_json(listing: IncidentList) -> str:
         "period": {"from": iso_or_none(utc(begin_us)), "to": iso_or_none(utc(end_us))},
         "incidents": [incident_entry(entry) for entry in listing.incidents],
         "planned": [incident_entry(entry) for entry in listing.planned],
-        "services": listing.services and [_service_entry(row) for row in listing.services],
+        "services": None if listing.services is None else [_service_entry(row) for row in listing.services],
         "notes": listing.notes,
     }
     return json.dumps(document, indent=1)

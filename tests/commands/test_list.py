@@ -126,3 +126,18 @@ def test_services_stop_with_a_frozen_node_but_not_with_its_corosync(incidents, o
         *others,
     )
     assert (lost["services"][0]["seconds"]["least"] > 40) == is_frozen
+
+
+def test_a_stop_that_hung_is_named_with_its_timeout(incidents):
+    [hung] = incidents(
+        result(5, "monitor", "not running"),
+        line(5, "red", "Requesting local execution of stop operation for web on red"),
+        result(65, "stop", "Timed Out"),
+        fenced(68, "red", "blue"),
+        result(70, "start", node="blue"),
+    )
+    assert hung["reasons"][0]["text"] == "The stop operation of web ran into its timeout after 60 s"
+
+
+def test_an_outage_that_is_not_over_is_counted_up_to_the_end_of_the_files():
+    assert " so far " in run("list", demo.path("outage")).stdout

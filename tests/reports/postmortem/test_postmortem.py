@@ -98,19 +98,16 @@ def test_a_failover_has_its_duration_what_was_done_and_no_invented_cause(section
     assert re.findall(r"\| (\d\S+) \|", found["Timeline"]) == ["02:10:00", "02:10:02", "02:10:04", "02:11:00"]
     assert "To fence a server is" in found["Timeline"]
     assert found["Cause"].strip() == "The records do not establish the cause."
-    assert "web moved from node01 to node02" in found["What was done"]
+    assert "web moved from node01 to node02" in found["What the cluster did"]
     assert "What remains" not in found
 
 
 NO_PROGRAM = [re.sub("depth=0.*", "Setup problem: couldn't find command: fuser", text) for text in EXPIRED]
 
 
-def test_summary_and_cause_state_the_cause_and_no_section_an_earlier_incident(sections):
+def test_one_section_states_the_cause_and_no_section_an_earlier_incident(sections):
     found = sections(NO_PROGRAM)
-    assert [heading for heading, text in found.items() if re.search("(?m)^(?!>).*fuser", text)] == [
-        "Summary",
-        "Cause",
-    ]
+    assert [heading for heading, text in found.items() if re.search("(?m)^(?!>).*fuser", text)] == ["Cause"]
     assert re.search("(?m)^> .*fuser", found["Cause"])
     assert not [text for text in found.values() if "02:01:0" in text]
     assert "the cause has yet to be corrected" in found["What remains"]
@@ -152,7 +149,7 @@ def test_a_long_timeline_keeps_its_first_and_last_event_and_says_that_it_is_shor
 
 def test_the_summary_has_the_error_from_which_the_headline_followed():
     text = render(report_of(ROOT / "tests/data/units/back-before-the-token"))
-    assert "spool could not stop on node01" in text.partition("## Impact")[0]
+    assert "spool failed to stop on node01" in text.partition("## Impact")[0]
 
 
 def test_a_second_cause_on_another_node_follows_the_first():

@@ -1,0 +1,21 @@
+"""An incident or a piece of planned work as plain data, for all outputs."""
+
+from typing import NamedTuple
+
+from ha_report.disruptions.course import RecoveryCourse
+from ha_report.incident.history.time_bounds import Bounds
+
+
+class IncidentEntry(NamedTuple):
+    """One line of the list."""
+
+    number: int | None  # None for planned work
+    begin: Bounds
+    end_us: int | None
+    lasts: bool
+    downtimes: tuple[tuple[str, Bounds], ...]  # by service, the one that was hit hardest first
+    response: str  # what the cluster did; empty if the files show nothing
+    title: str
+    finding: int | None  # the position of the finding that has the title
+    facts: tuple[str, ...]
+    course: RecoveryCourse = RecoveryCourse()
