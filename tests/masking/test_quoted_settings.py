@@ -58,7 +58,7 @@ def test_a_redacted_bundle_still_shows_whether_the_nodes_have_one_password(tmp_p
     files = {f"{node}/service_config.txt": configuration(f"password = {value}") for node, value in values.items()}
     run("redact", bundle(tmp_path / "in", [], files), tmp_path / "out")
     shown = " ".join(run("show", tmp_path / "out").split())
-    assert bool(re.search(r"/etc/shop/shop.conf\S* has “password = \*{6}~", shown)) == differs
+    assert bool(re.search(r"/etc/shop/shop.conf\S* has “password = \*{6}\S*; on node02", shown)) == differs
     assert "sunflower" not in shown
 
 
