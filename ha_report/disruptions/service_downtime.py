@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.disruptions.client_services import service_of
 from ha_report.disruptions.model import ServiceOutage, total_length
+from ha_report.disruptions.trouble_pieces import onset_us
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.effects import INTENDED_DOWNTIME, OUTAGES
 from ha_report.incident.facts.interruptions import Interruption, interruptions
@@ -25,9 +26,22 @@ def service_outages(incident: Incident) -> list[ServiceOutage]:
     outages = (
         _service_outage(incident, name, interruption)
         for (name, _), facts in by_service.items()
-        for interruption in interruptions(facts)
+        for interruption in _joined(interruptions(facts))
     )
     return sorted(outages, key=lambda outage: order_of(outage.facts[0]))
+
+
+def _joined(parts: Sequence[Interruption]) -> list[Interruption]:
+    """Join an interruption with the next if that may have begun first, as when an address moves during a demotion."""
+    joined: list[Interruption] = []
+    for part in parts:
+        facts, whole = part
+        while joined and onset_us(whole.begin) < onset_us(joined[-1].combined.begin):
+            earlier = joined.pop()
+            facts = [*facts, *earlier.outages]
+            whole = whole._replace(begin=Bounds(whole.begin.earliest_us, earlier.combined.begin.latest_us))
+        joined.append(Interruption(sorted(facts, key=order_of), whole))
+    return joined
 
 
 def _interrupts_service(incident: Incident, outage: Fact) -> bool:

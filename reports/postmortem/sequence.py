@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from ha_report.incident.changes.model import CHANGED, COMMAND, CONFIGURATION_KINDS, NODE_KINDS
 from ha_report.incident.cluster_config.lookups import primitives_in
+from ha_report.incident.facts.all_facts import facts_following
 from ha_report.incident.facts.effects import FENCING_RESULTS, OUTAGES
 from ha_report.incident.facts.lasting_facts import facts_at_end
 from ha_report.incident.facts.model import Fact, FactKind
@@ -37,6 +38,8 @@ def relevant_steps(scope: PostmortemScope, story: Sequence[FactStep]) -> list[Fa
     shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_incomplete_rejoin(scope, step)]
     relevant_ids |= {fact.id for step in _trigger_steps(scope, shown) for fact in step.facts}
     relevant_ids |= _repair_fact_ids(scope)
+    for failure in scope.of_kind(FactKind.FAILED):
+        relevant_ids |= {fact.id for fact in facts_following(scope.incident, failure, FactKind.CLEANED_UP)[:1]}
     steps = [
         _reword_failed_retry(scope, step)
         for step in shown

@@ -141,3 +141,31 @@ def test_a_stop_that_hung_is_named_with_its_timeout(incidents):
 
 def test_an_outage_that_is_not_over_is_counted_up_to_the_end_of_the_files():
     assert " so far " in run("list", demo.path("outage")).stdout
+
+
+def test_an_address_that_moves_during_a_takeover_is_no_outage_of_its_own(incidents, tmp_path):
+    (tmp_path / "crm_configure.txt").write_text(
+        "node 1: red\nnode 2: blue\nprimitive web ocf:pacemaker:Stateful op monitor interval=20s\n"
+        "primitive vip ocf:heartbeat:IPaddr2\nclone ms_web web meta promotable=true\n"
+        "colocation with_web 4000: vip ms_web:Promoted\n"
+    )
+    address = result(2, "start"), result(101, "stop"), result(102, "start", node="blue")
+    [takeover] = incidents(
+        *(text.replace("web", "vip") for text in address),
+        result(0, "start", node="blue"),
+        result(1, "promote"),
+        result(100, "monitor", "error"),
+        result(104, "demote"),
+        result(108, "promote", node="blue"),
+    )
+    assert takeover["services"] == [{"service": "ms_web", "seconds": {"least": 5, "most": 29}}]
+    assert takeover["response"] == "promoted it on blue"
+
+
+def test_a_ban_that_is_gone_still_explains_the_wait():
+    assert "Why no failover: mweber banned" in run("show", MORNING).stdout
+
+
+def test_a_failure_without_a_time_is_listed(tmp_path):
+    (tmp_path / "messages").write_text(result(0, "start", "error").partition(" red ")[2])
+    assert run("list", tmp_path).stdout.splitlines()[1].startswith("1  not known")
