@@ -160,6 +160,7 @@ def test_an_address_that_moves_during_a_takeover_is_no_outage_of_its_own(inciden
     )
     assert takeover["services"] == [{"service": "ms_web", "seconds": {"least": 5, "most": 29}}]
     assert takeover["response"] == "promoted it on blue"
+    assert "4 s to promote" in " ".join(run("show", tmp_path).stdout.split())
 
 
 def test_a_ban_that_is_gone_still_explains_the_wait():
@@ -169,3 +170,36 @@ def test_a_ban_that_is_gone_still_explains_the_wait():
 def test_a_failure_without_a_time_is_listed(tmp_path):
     (tmp_path / "messages").write_text(result(0, "start", "error").partition(" red ")[2])
     assert run("list", tmp_path).stdout.splitlines()[1].startswith("1  not known")
+
+
+def test_a_wait_for_an_absent_node_ends_with_its_return(incidents):
+    ban = "web cannot run on red due to reaching migration threshold (clean up resource to allow again)"
+    *_, waited = incidents(
+        line(10, "red", "Node blue state is now lost"),
+        fenced(12, "blue", "red"),
+        result(400, "monitor", "not running"),
+        line(400, "red", ban, "pacemaker-schedulerd"),
+        result(401, "stop"),
+        line(470, "red", "Node blue state is now member"),
+        result(472, "start", node="blue"),
+    )
+    assert "blue was out of the cluster" in [reason["text"] for reason in waited["reasons"]]
+    assert waited["ended_by"]["text"].startswith("blue rejoined")
+
+
+def test_without_logged_timeouts_the_configured_token_is_named(incidents, tmp_path):
+    (tmp_path / "corosync.conf").write_text("totem {\n version: 2\n token: 30000\n}\n")
+    silence = line(90, "blue", "[TOTEM ] A processor failed, forming new configuration.", "corosync")
+    [lost] = incidents(
+        silence.replace(" notice:", ""),
+        line(120, "blue", "Node red state is now lost"),
+        fenced(122, "red", "blue"),
+        result(124, "start", node="blue"),
+    )
+    assert '"token: 30000"' in lost["reasons"][0]["text"]
+
+
+def test_an_outage_without_a_known_begin_has_only_a_lower_bound(tmp_path):
+    lines = result(10, "start", "error"), result(10, "stop"), result(40, "start")
+    (tmp_path / "messages").write_text("".join(lines))
+    assert "at least 30 s" in run("list", tmp_path).stdout
