@@ -137,8 +137,7 @@ def absence_at(incident: Incident, node: str | None, time_us: int) -> Absence | 
     index = bisect_right(node_absences, time_us, key=_end_us)
     if (
         index < len(node_absences)
-        and (first_of(node_absences[index].begin.earliest_us, node_absences[index].noticed_us) or 0) - CLOCK_SKEW
-        <= time_us
+        and (first_of(*node_absences[index].begin, node_absences[index].noticed_us) or 0) - CLOCK_SKEW <= time_us
     ):
         return node_absences[index]
     return None
