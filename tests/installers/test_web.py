@@ -128,6 +128,16 @@ def test_the_sample_has_working_links_files_to_save_and_an_audit(page):
     assert not page["save-postmortem"].is_enabled()
 
 
+def test_an_incident_can_be_chosen(page, tmp_path):
+    first = RED + RED.replace("10:00:00", "10:00:09").replace("error", "ok")
+    second = BLUE.replace("May  4", "May  6").replace("proxy", "mail")
+    page.drop(written(tmp_path / "messages", first + second))
+    assert report_of(page)["findings"][0]["resource"] == "mail"
+    assert "-05-04 10:00 UTC · proxy" in page["incident"].text
+    page.choose("incident", "1")
+    assert report_of(page)["findings"][0]["resource"] == "proxy"
+
+
 def test_a_redacted_copy_has_all_files_and_no_secret(page, tmp_path):
     login = "May  4 10:00:01 red proxy[7]: login with password=Hunter2Hunter2\n"
     page.drop(written(tmp_path / "red.log", RED + login), written(tmp_path / "blue.log", BLUE))
