@@ -5,11 +5,11 @@ from itertools import chain, islice
 from pathlib import PurePosixPath
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import between, results_of
+from ha_report.incident.event_lookups import between, failed_by_resource, results_of
 from ha_report.incident.evidence.voice import Voice, voice_of
 from ha_report.incident.incident import Incident, Window, per_incident
 from ha_report.incident.lines.gathered_sections import gathered_sections
-from ha_report.incident.model.core import Evidence, OcfRc, Source
+from ha_report.incident.model.core import Evidence, OcfRc, Source, base_name
 from ha_report.incident.nodes.node_paths import cluster_mounts, is_below
 from ha_report.incident.operations.failed_and_healthy_periods import good_periods
 from ha_report.incident.operations.folded_failures import agent_message
@@ -184,7 +184,7 @@ def undated_log_ends(incident: Incident, trouble: Trouble) -> list[LogMessage]:
     if not trouble.lasts or trouble.failure is None:
         return []
     ends = list(_undated_ends(incident, voice_of(incident, trouble)))
-    failed = {run.node for run in incident.failed_operations if run.resource == trouble.failure.first.resource}
+    failed = {run.node for run in failed_by_resource(incident).get(base_name(trouble.failure.first.resource), ())}
     usual = {message.shape for message in ends if message.node not in failed}
     return first_of_each_shape(end for end in ends if end.node == trouble.node and end.shape not in usual)
 
