@@ -100,12 +100,18 @@ def test_a_compressed_log_is_read(here):
 
 
 def test_show_tells_it_in_80_columns_without_colour(here):
-    done = run("show", bundle(here / "bundle"))
+    done = run("show", bundle(here / "bundle").name)
     assert done.exit_code == 0, done.output
     assert "r_ip" in done.output
     assert "\x1b" not in done.output
     assert max(len(line) for line in done.output.splitlines()) <= 80
     assert sorted(path.name for path in here.iterdir()) == ["bundle"]
+
+
+def test_a_command_with_a_long_path_stays_on_one_line_to_be_copied(here):
+    folder = bundle(here / ("bundle" * 10))
+    [wide] = [line for line in run("show", folder).output.splitlines() if len(line) > 80]
+    assert wide.startswith(f"$ ha-report lines {folder} --unusual --around ")
 
 
 def test_the_zone_of_the_user_counts_where_files_tell_none(here):

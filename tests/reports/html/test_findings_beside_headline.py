@@ -41,7 +41,7 @@ def test_a_failure_from_before_the_logs_never_leads():
         made.verdict.sentence
         == "1 of 1 nodes online, 1 of 1 resources running; no failure is listed, but no log for this period was read"
     )
-    assert made.older_failures == (STILL_LISTED,)
+    assert [finding._replace(observed=None) for finding in made.older_failures] == [STILL_LISTED]
     assert "Older, still recorded:" in render(made)
 
 

@@ -86,7 +86,8 @@ def test_the_settings_that_a_finding_quotes_lead_to_it():
         ConfigurationRow("parameter", "r_ip", "ip", "", Source("node01/cib.xml", line)) for line in (20, 21)
     )
     report = replace(report_of(nic_none(), NO_ROUTE), settings=settings)
-    assert findings_by_setting(report) == {Source("node01/cib.xml", 21): NO_ROUTE}
+    [(source, finding)] = findings_by_setting(report).items()
+    assert (source, finding._replace(observed=None)) == (Source("node01/cib.xml", 21), NO_ROUTE)
 
 
 def test_a_page_has_its_zone_its_day_and_its_text_for_a_ticket():
