@@ -363,3 +363,11 @@ def test_a_bundle_is_read_once(ask, place):
 def test_no_program_is_run_and_no_connection_made(ask, place):
     assert "a systemd journal file" in ask("files", bundle="nic", file="journal")
     assert (place / "watched").read_text() == ""
+
+
+def test_the_report_tells_the_incident_chosen_by_number_or_time():
+    with served(demo.path("morning")) as morning:
+        for choice, cause, other in ((1, "went silent", "SIGSEGV"), ("13:55:35", "SIGSEGV", "went silent")):
+            told, listed = morning("report", incident=choice, brief=True).split("The files hold 2 incidents")
+            assert (cause in told, cause in listed, other in listed) == (True, False, True)
+        assert "no incident 3" in morning.error("report", incident=3)

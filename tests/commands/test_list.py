@@ -70,6 +70,15 @@ def test_an_incident_is_chosen_by_number_or_time(choice):
     assert ("SIGSEGV" in told, "SIGSEGV" in others) == (False, True)
 
 
+@pytest.mark.parametrize(("number", "cause", "time"), [(1, "node01 went silent", "13:51"), (2, "SIGSEGV", "13:55")])
+def test_analyze_writes_the_report_on_the_chosen_incident(number, cause, time, tmp_path):
+    assert run("analyze", MORNING, "--incident", number, "-o", tmp_path).exit_code == 0
+    assert json.loads((tmp_path / "report.json").read_text())["incident"] == number
+    [headline] = [row for row in (tmp_path / "report.md").read_text().splitlines()[:3] if row.startswith("# ")]
+    assert cause in headline
+    assert time in (tmp_path / "postmortem.md").read_text().splitlines()[0]
+
+
 @pytest.mark.parametrize("choice", ["3", "04:00", "soon"])
 def test_a_wrong_choice_is_refused_in_one_line(choice):
     done = run("show", MORNING, "--incident", choice)
