@@ -5,7 +5,7 @@ The standard library would take 200 times as long, so that fallback caches its r
 digits).  All three find the same candidate lines.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import cache
 from itertools import accumulate
 from typing import Any
@@ -21,6 +21,7 @@ except ImportError:  # it is in the extra `fast`, as distributions do not packag
 _SMALL_INPUT_BYTES = 1 << 20  # bytes that a small automaton searches in less time than it takes to prepare a fast one
 _DIGITS = b"0123456789"
 _MAX_SHAPES, _MAX_SHAPE_BYTES = 50_000, 500  # limits of the shape cache: entries, and bytes per entry
+_MIN_SHAPE_BYTES = 3  # of an anchor; "432:" without its digits is in every line
 Finder = Callable[[Buffer], Hits]
 
 
@@ -83,18 +84,17 @@ def automaton_finder(anchors: list[bytes], *, is_small: bool = False) -> Finder:
 def shape_cache_finder(anchors: list[bytes]) -> Finder:
     """Return a finder that remembers which anchors a line can have by its shape: its text without digits.
 
-    Most lines of a log differ from an earlier one only in their numbers.
+    Most lines of a log differ from an earlier one only in their numbers.  An anchor that is little more than a number,
+    or that begins with a newline, is searched for in the whole block instead.
     """
-    anchor_shapes = [anchor.translate(None, _DIGITS) for anchor in anchors]
-    has_numeric_anchor = not all(anchor_shapes)  # a site's anchor may consist only of digits
-    search = literal_search.literal_finder([*filter(None, anchor_shapes)])
+    anchor_shapes, block_anchors = _split_anchors(anchors)
+    search = literal_search.literal_finder(list(anchor_shapes.values()))
     anchors_by_shape: dict[bytes, tuple[int, ...]] = {}
 
     def candidate_anchors(shape: bytes) -> tuple[int, ...]:
-        may_have_anchor = has_numeric_anchor or any(search(shape))
-        candidates = (
-            tuple(number for number, part in enumerate(anchor_shapes) if part in shape) if may_have_anchor else ()
-        )
+        candidates: tuple[int, ...] = ()
+        if any(search(shape)):
+            candidates = tuple(number for number, part in anchor_shapes.items() if part in shape)
         if len(anchors_by_shape) >= _MAX_SHAPES:
             anchors_by_shape.clear()
         if len(shape) <= _MAX_SHAPE_BYTES:
@@ -108,6 +108,31 @@ def shape_cache_finder(anchors: list[bytes]) -> Finder:
         for count, (line, shape, end) in enumerate(zip(lines, shapes, ends, strict=True)):
             if candidates := anchors_by_shape[shape] if shape in anchors_by_shape else candidate_anchors(shape):
                 hits += [(end + count, number) for number in candidates if anchors[number] in line]
-        return hits
+        for number, anchor in block_anchors.items():
+            hits += [(end, number) for end in _ends_of_lines_with(anchor, text)]
+        return sorted(hits)
 
     return find
+
+
+def _split_anchors(anchors: list[bytes]) -> tuple[dict[int, bytes], dict[int, bytes]]:
+    """Return the shapes of the anchors that have a usable one, and the other anchors; both by index."""
+    anchor_shapes: dict[int, bytes] = {}
+    block_anchors: dict[int, bytes] = {}
+    for number, anchor in enumerate(anchors):
+        part = anchor.translate(None, _DIGITS)
+        is_mostly_digits = part != anchor and len(part) < _MIN_SHAPE_BYTES
+        if is_mostly_digits or anchor.startswith(b"\n"):
+            block_anchors[number] = anchor
+        else:
+            anchor_shapes[number] = part
+    return anchor_shapes, block_anchors
+
+
+def _ends_of_lines_with(anchor: bytes, text: bytes) -> Iterator[int]:
+    end = 0
+    while (begin := text.find(anchor, end)) >= 0:
+        end = text.find(b"\n", begin + len(anchor))
+        if end < 0:
+            end = len(text)
+        yield end

@@ -161,3 +161,10 @@ def test_the_first_line_of_each_quarter_of_a_megabyte_is_remembered(first_length
     scanner = Scanner(ANCHORS)
     list(scanner.candidates([b"x" * (first_length - 1) + b"\n" + (b"x" * 63 + b"\n") * 4100]))
     assert scanner.checkpoints == [(0, 0), place]
+
+
+@FINDERS
+def test_anchors_of_ports_and_of_line_starts_are_found(find):
+    data = b"db:5432:x\n10:00:00 a user b\nuser b\nlost\ndb:6432:"
+    hits = find([b"lost", b"432:", b"\nuser "])(data)
+    assert [(data.count(b"\n", 0, end), anchor) for end, anchor in hits] == [(0, 1), (2, 2), (3, 0), (4, 1)]
