@@ -4,7 +4,8 @@
 
 Each round opens the page in a new browser, and measures by the page's own clock: until Python has started, and from the
 drop to the report in its frame.  The best round counts.  The page has one core and no compiled packages, so the command
-is also measured that way.  The exit status is 1 if the page misses a bar against that.
+is also measured that way.  The exit status is 1 if the page starts too slowly, or misses its bar against the ordinary
+run, which has all cores and `fast`.
 """
 
 import argparse
@@ -61,7 +62,7 @@ def main():
             ]
             ready_s, page_s, plain_s, fast_s = map(min, zip(*rounds, strict=True))
             print(f"| {name} | {ready_s:.1f} s | {page_s:.1f} s | {page_s / plain_s:.1f} | {page_s / fast_s:.1f} |")
-            is_missed |= ready_s > READY_BAR_S or page_s > RATIO_BAR * plain_s
+            is_missed |= ready_s > READY_BAR_S or page_s > RATIO_BAR * fast_s
     sys.exit(int(is_missed))
 
 
