@@ -13,6 +13,7 @@ from ha_report.incident.wording.times import for_how_long
 from ha_report.reading import read_incident
 from reports.content.build_report import build_report
 from reports.postmortem.as_markdown import render
+from reports.postmortem.blocks import MAX_ITEMS, bullets
 from reports.postmortem.build_postmortem import MAX_LINES
 from tests.reports.incidents import NO_ROUTE, VERSION, nic_none, quiet
 from tests.support.paths import ROOT
@@ -194,3 +195,23 @@ def test_a_clean_up_that_did_not_help_reads_as_a_failed_retry(sections):
         result("31:02", "start", "node01", "error"),
     )
     assert "The cluster was allowed to retry web, which failed again" in sections((*EXPIRED, *retry))["Timeline"]
+
+
+def test_a_ticket_in_the_timeline_is_explained(sections):
+    revoked = (
+        "Diff: --- 0.5.1 2",
+        "Diff: +++ 0.5.2 (null)",
+        "+  /cib/status/tickets/ticket_state[@id='east']:  @granted=false",
+        "Completed cib_modify operation for section status: OK (rc=0, origin=node01/crm_ticket/4, version=0.5.2)",
+    )
+    lines = [result("00:00", "start", "node01"), *(line("10:00", "node01", text, "based") for text in revoked)]
+    lines.append(result("10:01", "stop", "node01", "error"))
+    timeline = sections(lines, f"{CONFIGURATION}rsc_ticket web-east east: web\n")["Timeline"]
+    assert "The ticket east was revoked" in timeline
+    assert "A ticket is the permission for one site to run a service." in timeline
+
+
+def test_a_long_list_counts_the_entries_that_it_omits():
+    sentences = [f"web{number} was down." for number in range(MAX_ITEMS + 3)]
+    [block] = bullets(sentences)
+    assert [text for (text,) in block.rows] == [*sentences[: MAX_ITEMS - 1], "4 more entries are omitted."]
