@@ -6,6 +6,7 @@ A symptom explains a failure that may be long past, but its commands must fit th
 from collections.abc import Callable, Mapping
 
 from ha_report.incident.cluster_config.lookups import machine_facts
+from ha_report.incident.history.drbd_health import cluster_resource_of
 from ha_report.incident.history.last_state import resource_location
 from ha_report.incident.incident import Incident
 from ha_report.incident.nodes.drbd_status import drbd_connections
@@ -22,9 +23,15 @@ def _has_no_attached_disk(incident: Incident, names: _Names) -> bool:
     disks = (
         row.disk
         for node, row in drbd_connections(incident)
-        if (node, row.device) == (names.get("node"), names.get("drbd_resource"))
+        if node == names.get("node") and _drbd_name(incident, row.device) == names.get("drbd_resource")
     )
     return _is_not_running_there(incident, names) and all(disk in ("Diskless", None) for disk in disks)
+
+
+def _drbd_name(incident: Incident, device: str) -> str:
+    """Return the name of a device's DRBD resource, if it is known: /proc/drbd has only numbers."""
+    owner = cluster_resource_of(incident, device)
+    return owner.parameters.get("drbd_resource", device) if owner else device
 
 
 def _is_only_disk_and_unused(incident: Incident, names: _Names) -> bool:

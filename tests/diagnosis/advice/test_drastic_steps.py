@@ -67,6 +67,10 @@ UNTAGGED = failed("ocf:heartbeat:LVM", "start", 'vg is active without the cluste
 ONE_DISK = failed("stonith:fence_sbd", "start", "/dev/sdb is not initialized", "devices=/dev/sdb")
 TWO_DISKS = failed("stonith:fence_sbd", "start", "/dev/sdb is not initialized", "devices=/dev/sdb,/dev/sdc")
 GOOD_COPY = "[root@{} ~]# drbdadm status\nr0 role:Secondary\n  disk:UpToDate\n  peer connection:Connecting\n"
+NUMBERED_COPY = (
+    "[root@elm ~]# cat /proc/drbd\nversion: 8.4.11 (api:1/proto:86-101)\n"
+    " 0: cs:WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown C r-----\n"
+)
 PROMOTED_MEANWHILE = (
     "2026-09-14T03:05:00+00:00 oak pacemaker-controld[9]: notice: Result of promote operation for app on oak: ok\n"
 )
@@ -91,7 +95,12 @@ STATES = {
         OUTDATED("Slave elm", "Slave oak"),
         OUTDATED(),
     ],
-    "create-md": [BLANK("Master oak", "Stopped"), BLANK("Master elm"), BLANK("Stopped", drbd=GOOD_COPY.format("elm"))],
+    "create-md": [
+        BLANK("Master oak", "Stopped"),
+        BLANK("Master elm"),
+        BLANK("Stopped", drbd=GOOD_COPY.format("elm")),
+        BLANK("Stopped", drbd=NUMBERED_COPY),
+    ],
     "podman rm": [CONTAINER("Started oak"), CONTAINER("Started elm")],
     "vgchange": [UNTAGGED("Started oak"), UNTAGGED("Started elm")],
 }
@@ -133,6 +142,11 @@ def test_every_drastic_command_of_a_symptom_has_a_precondition():
 
 # A stored case in which each of the other drastic commands is right.
 CASES = {
+    "rules/agent-misconfigured/positive": ("r_ip set ip",),
+    "rules/ipaddr2-nic-missing/positive": ("r_ip delete nic",),
+    "rules/ipaddr2-no-route/positive": ("r_ip set nic",),
+    "symptoms/lvm-devices-missing/positive": ("set partial_activation",),
+    "symptoms/pgsql-monitor-account/positive": ("delete monitor_user",),
     "rules/fencing-failed/positive": ("--reboot", "--confirm", "systemctl stop"),
     "rules/fencing-failed/positive-heartbeat": ("clearstate", "heartbeat stop"),
     "rules/node-listed-twice/near-miss": ("--confirm",),
@@ -142,7 +156,7 @@ CASES = {
     "symptoms/filesystem-other-device/positive-composed": ("umount",),
     "symptoms/ipaddr2-label-missing/positive-composed": ("ip addr del",),
     "symptoms/virtual-domain-no-name/positive": ("dumpxml",),
-    "fence_devices: one device is disabled and the other is for another node": ("--confirm",),
+    "fence_devices: one device is disabled and the other is for another node": ("--confirm", "target-role"),
     "lasting_splits: a split brain of Heartbeat is ended without advice on corosync": ("heartbeat stop",),
     "stories_of_nodes: a fence device that stops answering after corosync was stopped has that as its cause": (
         "systemctl stop",
@@ -156,6 +170,27 @@ def test_a_drastic_command_is_absent_once_the_cluster_has_recovered(case):
         before = printed(folder)
         after = printed(write(folder, recovery_of(case.incident)))
     assert [command for command in CASES[case.name] if command not in before or command in after] == []
+
+
+def test_a_fence_device_is_not_enabled_twice():
+    with folder_of("fence_devices: one device is disabled and the other is for another node") as folder:
+        assert "target-role" in printed(folder)
+        enabled = (folder / "crm.txt").read_text().replace("target-role=Stopped", "target-role=Started")
+        assert "target-role" not in printed(write(folder, {"crm.txt": enabled}))
+
+
+@pytest.mark.parametrize(
+    "constraint", ["order vg-before-app Mandatory: vg:start app:start", "colocation app-with-vg inf: app vg"]
+)
+def test_a_constraint_is_not_added_once_it_exists(tmp_path, constraint):
+    reason = "Couldn't find device [/dev/data/lv]. Expected /dev/??? to exist"
+    files = failed("ocf:heartbeat:Filesystem", "start", reason, "device=/dev/data/lv")("Stopped")
+    files["crm.txt"] += "primitive vg ocf:heartbeat:LVM-activate params vgname=data\n"
+    files["crm.txt"] += "node 1: oak\nnode 2: elm\nproperty cib-bootstrap-options: dc-version=2.1.5\n"
+    assert constraint in printed(write(tmp_path / "without", files))
+    files["crm.txt"] += f"{constraint}\n"
+    findings = diagnosed(write(tmp_path / "with", files))
+    assert [line for finding in findings for line in finding.remedy if constraint in line] == []
 
 
 def test_a_hung_node_is_not_fenced_once_it_has_rebooted():
