@@ -202,7 +202,8 @@ note_secret() {
     case $public_program:$1 in
     *:[!-\<]*=* | *:/*) ;;
     ip:xfrm | ip:macsec | *:-X | *:--xml-text* | *:\<* | pcs:-p | zypper:-p | mount:-p) public_hides=yes ;;
-    nmcli:*psk* | nmcli:*cak* | nmcli:*.pin | nmcli:*.data | nmcli:*peers | sapcontrol:-user | sapcontrol:OSExecute) public_hides=yes ;;
+    nmcli:*psk* | nmcli:*cak* | nmcli:*.pin | nmcli:*.data | nmcli:*peers) public_hides=yes ;;
+    sapcontrol:-user | sapcontrol:OSExecute | sapcontrol:*Credential) public_hides=yes ;;
     *) ! names_secret "$1" || public_hides=yes ;;
     esac
 }

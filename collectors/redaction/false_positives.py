@@ -57,7 +57,7 @@ def _is_reason(text: bytes, begin: int, end: int) -> bool:
     plain = PLAIN_WORDS.match(text, colon.end())
     words = plain[0].replace(b"_", b" ").split() if plain else []
     if b"pass" in text[begin:end].lower():  # unlike a token, it may look like any word or code
-        return bool(words) and all(map(is_common, words))
+        return len(words) > 1 and all(map(is_common, words))
     return any(map(is_common, words)) or bool(ERROR_CODE.match(text, colon.end()))
 
 

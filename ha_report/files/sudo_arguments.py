@@ -31,7 +31,7 @@ _CHARACTER_CLASS_CHANGE = lazy_compile(r"[a-z](?=[A-Z+])|[0-9+](?=[A-Za-z])")
 _TAKES_KEYS = lazy_compile(
     r"(?:ip(?: -\S+){0,4} (?:xfrm|macsec|sr|l2tp)|systemctl(?: -\S+){0,4} set-environment"
     r"|nmcli(?: \S+)*? [\w.+-]{0,60}(?:pass|psk|key|secret|pin|cak|\.data|peers)[\w.-]{0,60}"
-    r"|ethtool(?: \S+)*? sopass|sapcontrol(?: \S+)*? (?:-user|OSExecute)) "
+    r"|ethtool(?: \S+)*? sopass|sapcontrol(?: \S+)*? (?:-user|OSExecute|[A-Za-z]{1,20}Credential)) "
 )
 # A shell up to the command line that it runs.  Newer versions of sudo put that in quotes.
 SHELL_CALL = lazy_compile(

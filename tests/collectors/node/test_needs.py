@@ -198,6 +198,7 @@ SUDO = {
     "/bin/sh -c 'CODE=hunter2 shop'": "/bin/sh ...",
     "/bin/sh unlock -c hunter2": "/bin/sh ...",
     "/usr/bin/sapcontrol -user ann hunter2": "/usr/bin/sapcontrol ...",
+    "/bin/sapcontrol -function CreatePSECredential a.pse hunter2": "/bin/sapcontrol -function CreatePSECredential ...",
     "/usr/bin/nmcli connection down bond0": "/usr/bin/nmcli connection down bond0",
     "/usr/bin/nmcli c mod air wifi-sec.psk hunter2": "/usr/bin/nmcli c mod air wifi-sec.psk ...",
     "/opt/ctl failover rsc_DB1 hunter2 stop": "/opt/ctl failover rsc_DB1 ...",

@@ -59,6 +59,7 @@ def test_what_follows_a_name_and_is_no_secret_stays(text):
         f"{HEAD}password: «admin» was refused",
         f"{HEAD}Failed to refresh token: «Kx7pQ2z:» it has expired",
         f"{HEAD}could not read secret: «swordfish»",
+        f"{HEAD}Failed to create user password: «welcome»",
         f"{HEAD}could not read password: «swordfish» is too short",
         f"{HEAD}failed to get orders with token: «swordfish» is wrong",
         f"{HEAD}dial shop:«Kx7:p@Q2z»@tcp(db1:3306)/shop and mysql://shop:«otter»@unix(/run/db)/shop",

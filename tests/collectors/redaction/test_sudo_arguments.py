@@ -28,6 +28,7 @@ COMMANDS = [
     "/usr/bin/nmcli connection down bond0",
     "/usr/bin/nmcli connection modify bond0 macsec.mka-cak «Kx7pQ2z»",
     "/usr/bin/sapcontrol -nr 00 -user «ha1adm Kx7pQ2z -function» Stop",
+    "/usr/bin/sapcontrol -nr 00 -function CreatePSECredential «a.pse Kx7pQ2z»",
     "/usr/bin/docker compose down",
     "/opt/shop/ctl add «ann upgrade»",
     "/usr/sbin/ip xfrm «state add proto esp enc aes 0xKx7pQ2z»",
