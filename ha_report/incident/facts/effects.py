@@ -1,5 +1,6 @@
 """Finds the facts that followed from others: the outages, bans and fencings of a failure, an absence or a split."""
 
+from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator
 
 from ha_report.incident.cluster_config.constraint_graph import constraint_edges, linked_resources
@@ -134,6 +135,10 @@ def _effects_of_fencing(incident: Incident, result: Fact) -> Iterator[Fact]:
 
 
 def _effects_of_split(incident: Incident, split: Fact) -> Iterator[Fact]:
+    """Yield what began during a split.  If its begin is unknown, it reaches back no further than the previous one."""
+    ends = _ends_of_splits(incident)
+    if split.begin.earliest_us is None and (ended := bisect_left(ends, order_of(split))):
+        split = split._replace(begin=split.begin._replace(earliest_us=ends[ended - 1]))
     yield from _facts_begun_during(incident, split, FactKind.NO_QUORUM, FactKind.RAN_TWICE, FactKind.FENCING_REQUESTED)
     yield from (
         fact for fact in _facts_begun_during(incident, split, FactKind.ABSENT) if fact.how == Onset.CUT_OFF.value
@@ -157,8 +162,10 @@ def _effects_of_standby(incident: Incident, standby: Fact) -> Iterator[Fact]:
         yield from (outage for outage in stopped if outage.node == standby.node and outage.follows is None)
 
 
-def _facts_begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> Iterator[Fact]:
-    return (fact for fact in facts_during(incident, cause.span, *kinds) if order_of(fact) >= cause.span[0] - CLOCK_SKEW)
+@per_incident  # many troubles lead to the same absence
+def _facts_begun_during(incident: Incident, cause: Fact, *kinds: FactKind) -> tuple[Fact, ...]:
+    overlapping = facts_during(incident, cause.span, *kinds)
+    return tuple(fact for fact in overlapping if order_of(fact) >= cause.span[0] - CLOCK_SKEW)
 
 
 def _outages_begun_between(incident: Incident, first_us: int, last_us: int) -> list[Fact]:
@@ -175,6 +182,11 @@ def _is_unblocked_stop(incident: Incident, failure: Fact) -> bool:
 def _blamed_for_fencing(incident: Incident) -> set[str]:
     """Return the ids of the failures for which the scheduler decided to fence; the request itself may be in no log."""
     return {fact.id for failure, fact in failed_facts(incident).items() if decision_to_fence(incident, failure)}
+
+
+@per_incident
+def _ends_of_splits(incident: Incident) -> list[int]:
+    return sorted(split.span[1] for split in facts_of(incident, FactKind.SPLIT))
 
 
 @per_incident
