@@ -94,3 +94,10 @@ def test_a_stop_that_hangs_takes_the_confirmed_cause_of_the_monitor_before_it(tm
     log += result(10, "monitor", "not running") + result(50, "stop", "Timed Out after 40s")
     finding = first_of(opener(tmp_path)(log, paths_txt=paths("/opt/a")))
     assert "it had just failed its monitor, as the directory /opt/a is missing" in finding.title
+
+
+def test_the_output_of_a_configuration_test_is_quoted_as_the_report_of_the_service(tmp_path):
+    opened = opener(tmp_path)(failed_start())
+    (tmp_path / "node02/service_logs.txt").write_text("$ books -t\nerror: the ledger is corrupt\n")
+    finding = first_of(opened)
+    assert "On node02, the service reports: error: the ledger is corrupt." in [part.sentence for part in finding.parts]

@@ -215,3 +215,14 @@ def test_a_long_list_counts_the_entries_that_it_omits():
     sentences = [f"web{number} was down." for number in range(MAX_ITEMS + 3)]
     [block] = bullets(sentences)
     assert [text for (text,) in block.rows] == [*sentences[: MAX_ITEMS - 1], "4 more entries are omitted."]
+
+
+def test_an_outage_of_unknown_length_is_told_by_its_end(sections):
+    found = sections(
+        [
+            result("10:00", "start", "node01", "error"),
+            result("10:00", "stop", "node01"),
+            result("10:01", "start", "node02").replace("01.000000", "00.500000"),
+        ]
+    )
+    assert "Service became available at 02:10:00" in found["Summary"]
