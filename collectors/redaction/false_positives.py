@@ -31,6 +31,7 @@ NOT_OBTAINED = lazy_compile(
 LONGEST_FAILURE = 100  # bytes before the name
 # AADSTS7000222, ORA-01017, AccessDenied, invalid_grant
 ERROR_CODE = lazy_compile(rb"(?:[A-Z]{2,8}-?\d{3,8}|E[A-Z]{2,14}|(?:[A-Z][a-z]{1,15}){1,6}|[a-z_]{3,30}): [A-Za-z]")
+REFUSAL = lazy_compile(rb"(?:invalid|unauthorized|unsupported|expired|missing)_[a-z_]{1,48}")
 PLAIN_WORDS = lazy_compile(rb"[A-Z]?[a-z]{1,15}(?:[ _][a-z]{1,15}){0,3}(?=[.,]?(?:\s|$))")
 
 
@@ -58,6 +59,8 @@ def _is_reason(text: bytes, begin: int, end: int) -> bool:
     words = plain[0].replace(b"_", b" ").split() if plain else []
     if b"pass" in text[begin:end].lower():  # unlike a token, it may look like any word or code
         return len(words) > 1 and all(map(is_common, words))
+    if plain and b"_" in plain[0].partition(b" ")[0]:  # one common word does not make my_secret_word an error
+        return all(map(is_common, words)) or bool(REFUSAL.fullmatch(plain[0].partition(b" ")[0]))
     return any(map(is_common, words)) or bool(ERROR_CODE.match(text, colon.end()))
 
 

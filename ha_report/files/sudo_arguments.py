@@ -20,6 +20,7 @@ SUBCOMMANDS = _ACTIONS | frozenset(
     " failover flush import install list migrate mount move offline online prune purge reboot remove reset restore rm"
     " rollback run service set show standby switchover system takeover umount undefine unmount up update upgrade volume".split()
 )
+_MANAGERS = ("docker", "podman", "virsh")  # in a shell's command line, only their actions keep a target
 _OPTIONS_FOR_NAMES = ("--node", "--host", "--resource", "--name", "--service")
 _WORD = lazy_compile(r"[^ \t\r]+")
 _OPTION = lazy_compile(r"-[A-Za-z0-9]?$|--[a-z][a-z-]{0,40}(?:=|$)")
@@ -124,20 +125,23 @@ def _spans_of_script(line: str, first: int) -> Iterator[Span]:
         command = line[begin:end]
         word = command.partition(" ")[0]
         is_plain_name = _PROGRAM_NAME.fullmatch(word) and (begin == first or _is_safe_program(word))
-        spans = _spans_of_program(command) if is_plain_name or _is_path(word) else _private_spans(command, 0)
+        if is_plain_name or _is_path(word):
+            spans = _spans_of_program(command, keeps_targets=word.rpartition("/")[2] in _MANAGERS)
+        else:
+            spans = tuple(_private_spans(command, 0, keeps_targets=False))
         yield from ((begin + start, begin + stop) for start, stop in spans)
 
 
-def _spans_of_program(command: str) -> tuple[Span, ...]:
+def _spans_of_program(command: str, *, keeps_targets: bool = True) -> tuple[Span, ...]:
     begin = wrapper.end() if (wrapper := _WRAPPER.match(command)) else 0
     path, _, arguments = command[begin:].partition(" ")
     program, first = path.rpartition("/")[2], begin + len(path) + 1
     if key_command := _TAKES_KEYS.match(f"{program} {arguments}"):
-        return tuple(_private_spans(command, first - 1 - len(program) + key_command.end()))
+        return tuple(_private_spans(command, first - 1 - len(program) + key_command.end(), keeps_targets=keeps_targets))
     if _is_safe_program(program):
         values = _VALUE.finditer(command, first)
         return tuple(match.span(match.lastindex or 0) for match in values if _is_private_value(match["any"]))
-    return tuple(_private_spans(command, first))
+    return tuple(_private_spans(command, first, keeps_targets=keeps_targets))
 
 
 def has_safe_arguments(command: str) -> bool:
@@ -155,10 +159,10 @@ def _is_safe_program(program: str) -> bool:
     return program in FILE_UTILITIES or any(fnmatchcase(program, pattern) for pattern in PROGRAMS_WITH_SAFE_ARGUMENTS)
 
 
-def _private_spans(command: str, first: int) -> Iterator[Span]:
+def _private_spans(command: str, first: int, *, keeps_targets: bool) -> Iterator[Span]:
     """Yield the spans from offset `first` on, except subcommands, paths, option names, and actions with their targets."""
     words = list(_WORD.finditer(command, first))
-    kept = _kept_lengths([word[0] for word in words])
+    kept = _kept_lengths([word[0] for word in words], keeps_targets=keeps_targets)
     begin = end = 0
     for word, length in zip(words, kept, strict=True):
         if length and end:
@@ -170,7 +174,7 @@ def _private_spans(command: str, first: int) -> Iterator[Span]:
         yield begin, end
 
 
-def _kept_lengths(words: Sequence[str]) -> Iterator[int]:
+def _kept_lengths(words: Sequence[str], *, keeps_targets: bool) -> Iterator[int]:
     """Yield how many of the first characters of each word are not private."""
     is_subcommand = True
     for before, word in zip(("", *words), words, strict=False):
@@ -180,7 +184,11 @@ def _kept_lengths(words: Sequence[str]) -> Iterator[int]:
         elif option := _OPTION.match(word):
             value = word[option.end() :]
             yield len(word) if _is_path(value) else option.end()
-        elif word.lower() in _ACTIONS or _is_path(word) or (before in _ACTIONS and _NAME.fullmatch(word)):
+        elif (
+            word.lower() in _ACTIONS
+            or _is_path(word)
+            or (keeps_targets and before in _ACTIONS and _NAME.fullmatch(word))
+        ):
             yield len(word)
         else:
             yield 0

@@ -59,6 +59,7 @@ def test_what_follows_a_name_and_is_no_secret_stays(text):
         f"{HEAD}password: «admin» was refused",
         f"{HEAD}Failed to refresh token: «Kx7pQ2z:» it has expired",
         f"{HEAD}could not read secret: «swordfish»",
+        f"{HEAD}could not find token: «my_secret_sunny»",
         f"{HEAD}Failed to create user password: «welcome»",
         f"{HEAD}could not read password: «swordfish» is too short",
         f"{HEAD}failed to get orders with token: «swordfish» is wrong",
