@@ -128,9 +128,8 @@ def stale_copies(incident: Incident) -> Iterator[DrbdCopy]:
 
 def logged_suspensions(incident: Incident) -> list[Event]:
     """Return the lines that suspended I/O, and that no line or status has superseded."""
-    if drbd_statuses(incident):  # DRBD 8 logs a name, and its status may have only a number
-        return []
-    return [event for event in _last_changes(incident, "drbd-suspended") if event.value not in ("0", "no")]
+    changes = _last_changes(incident, "drbd-suspended")
+    return [event for event in changes if event.value not in ("0", "no")]
 
 
 def quorum_losses(incident: Incident) -> list[tuple[Event, Event | None]]:
@@ -161,9 +160,19 @@ def _last_changes(incident: Incident, kind: str) -> list[Event]:
     return [event for by_peer in last.values() for event in by_peer.values() if _still_holds(incident, event)]
 
 
+def _is_shown_by_status(incident: Incident, change: Event) -> bool:
+    """Say whether a status may show the state that a line has changed. Only a node's own status shows its frozen I/O."""
+    by_device = drbd_statuses(incident)
+    if change.kind != "drbd-suspended" or not by_device:
+        return change.reason in by_device
+    # Any device counts: DRBD 8 logs a name, and its status may have only a number.
+    nodes = {status.node for statuses in by_device.values() for status in statuses}
+    return change.writer is None or not nodes or not nodes.isdisjoint((None, change.writer))
+
+
 def _still_holds(incident: Incident, change: Event) -> bool:
     """Say whether no status shows the device, and its node has not gone down since."""
-    if change.reason in drbd_statuses(incident):
+    if _is_shown_by_status(incident, change):
         return False
     if change.writer is None:
         return True

@@ -105,6 +105,13 @@ def test_any_state_but_a_healthy_one_raises_an_alarm(tmp_path, text, level, word
     assert words in output
 
 
+@pytest.mark.parametrize(("host", "peer", "is_frozen"), [("elm", "oak", True), ("oak", "elm", False)])
+def test_only_a_node_s_own_status_ends_its_logged_freeze(tmp_path, host, peer, is_frozen):
+    log = "2026-11-23T14:20:00+00:00 oak kernel: drbd r0: susp-io( no -> user )\n"
+    write(tmp_path, {"crm_mon.txt": CLUSTER, "messages": log, "drbd.txt": status(host, "Secondary", **{peer: UP})})
+    assert any("frozen" in finding.title for finding in diagnosed(tmp_path)) == is_frozen
+
+
 def test_waiting_for_a_node_in_standby_is_no_fault(tmp_path):
     standby = CLUSTER.replace("Online: [ oak elm ]", "Node elm: standby\nOnline: [ oak ]").replace("Slaves", "Stopped")
     findings = diagnosed(write(tmp_path, {"crm_mon.txt": standby, "drbd.txt": status("oak", "Primary", elm=WAITING)}))
