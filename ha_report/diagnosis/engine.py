@@ -70,7 +70,7 @@ def diagnosis_of(incident: Incident, chosen: Disruption | None = None) -> Diagno
     def add(drafts: Iterable[Finding]) -> None:
         for draft in list(drafts):
             finding = without_needless_repair(incident, with_recovery_time(incident, draft))
-            finding = with_outages(incident, adjust_if_over(finding))
+            finding = with_outages(incident, adjust_if_over(incident, finding))
             kept[len(claims)] = finding
             claims.append(finding)
 

@@ -30,7 +30,7 @@ def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Com
         incident,
         f"crm configure colocation {name} inf: {quote(resource)} {quote(primary + crm_role)}",
         f"pcs constraint colocation add {quote(resource)} with {pcs_role}{quote(primary)}",  # the score defaults to INFINITY
-        Phrase("This moves {resource} if it runs elsewhere.", resource=resource),
+        Phrase("This interrupts {resource} if it has to move.", resource=resource),
     )
 
 

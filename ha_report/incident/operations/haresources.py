@@ -60,6 +60,19 @@ def failed_scripts(incident: Incident) -> list[FailedScript]:
     ]
 
 
+def is_started_again(incident: Incident, failed: FailedScript) -> bool:
+    """Say whether a script was asked to start on its node after it had failed, and not to stop since."""
+    requests = [
+        event
+        for event in events_of(incident, "resource-script")
+        if event.writer == failed.node
+        and event.operation in ("start", "stop")
+        and (event.value or "").partition(" ")[0] == failed.name
+    ]
+    last = max([failed.first, *requests], key=lambda event: (event.time_us or 0, event.file, event.line))
+    return last is not failed.first and last.operation == "start"
+
+
 def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | None:
     if event.kind == "agent-error":
         return event.program

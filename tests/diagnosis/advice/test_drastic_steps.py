@@ -189,8 +189,35 @@ def test_a_constraint_is_not_added_once_it_exists(tmp_path, constraint):
     files["crm.txt"] += "node 1: oak\nnode 2: elm\nproperty cib-bootstrap-options: dc-version=2.1.5\n"
     assert constraint in printed(write(tmp_path / "without", files))
     files["crm.txt"] += f"{constraint}\n"
-    findings = diagnosed(write(tmp_path / "with", files))
-    assert [line for finding in findings for line in finding.remedy if constraint in line] == []
+    assert constraint not in printed(write(tmp_path / "with", files))
+
+
+CORRECTIONS = {
+    "symptoms/filesystem-device-unset/positive": ("fs_data ocf:heartbeat:Filesystem", "device", "", "device=/dev/sdb1"),
+    "symptoms/ipaddr2-bad-mac/positive": ("r_ip ocf:heartbeat:IPaddr2", "mac", "mac=zz", ""),
+    "symptoms/glue-ipmi-parameter/positive-composed": ("st_node02 stonith:external/ipmi", "ipaddr", "", "ipaddr=bmc"),
+}
+
+
+@each_case(CORRECTIONS)
+def test_a_corrected_parameter_of_a_running_resource_is_left_alone(case):
+    resource, name, wrong, right = CORRECTIONS[case.name]
+    with case.copy() as folder:
+        for path in (*folder.rglob("cib.xml"), *folder.rglob("crm_configure.txt")):
+            path.unlink()
+        write(folder, recovery_of(case.incident))
+        for setting in (wrong, right):
+            text = printed(write(folder, {"crm.txt": f"primitive {resource} params a=b {setting}\n"}))
+            assert bool(re.search(f"(set|delete) {name}| {name}=", text)) == (setting == wrong)
+
+
+def test_a_script_is_not_stopped_for_a_test_while_its_service_runs():
+    name = "haresources_scripts: a script that fails to stop what is stopped is tested under the path that the log has"
+    with folder_of(name) as folder:
+        log = (folder / "ha-log.txt").read_text()
+        for minute, operation in enumerate(("start", "stop"), 15):
+            log += f"ResourceManager[2101]:\t2026/11/23_02:{minute}:00 info: Running /etc/init.d/mysql  {operation}\n"
+            assert ("mysql stop" in printed(write(folder, {"ha-log.txt": log}))) == (operation == "stop")
 
 
 def test_a_hung_node_is_not_fenced_once_it_has_rebooted():

@@ -12,7 +12,7 @@ from ha_report.incident.event_lookups import quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.message_clarity import clarity, clearest_message
 from ha_report.incident.model.core import Source
-from ha_report.incident.operations.haresources import FailedScript, failed_scripts
+from ha_report.incident.operations.haresources import FailedScript, failed_scripts, is_started_again
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import TroubleKind
@@ -104,7 +104,7 @@ def _conclusion(incident: Incident, failed: FailedScript, node: str) -> Finding:
             ),
         )
     if any(event.kind == "resource-script-not-compliant" for event in failed.results):
-        return _non_lsb_stop_finding(failed, node)
+        return _non_lsb_stop_finding(incident, failed, node)
     return _generic_finding(incident, failed, node)
 
 
@@ -115,9 +115,9 @@ def _script_output(incident: Incident, failed: FailedScript) -> list[str]:
     return [line.text.strip() for line in lines if clarity(line.text) or "usage" in line.text.lower()][::-1]
 
 
-def _non_lsb_stop_finding(failed: FailedScript, node: str) -> Finding:
+def _non_lsb_stop_finding(incident: Incident, failed: FailedScript, node: str) -> Finding:
     """Return the finding for a script that fails to stop an already stopped service, which LSB forbids."""
-    return Finding(
+    finding = Finding(
         confidence=CERTAIN,
         title=Phrase(
             "The script {script} on {node} returned an error when it was asked to stop, though {script} was already stopped",
@@ -139,6 +139,11 @@ def _non_lsb_stop_finding(failed: FailedScript, node: str) -> Finding:
             cluster_daemons.HEARTBEAT_SCRIPT_STOP.fill(file=_script_path(failed)),
         ),
     )
+    if is_started_again(incident, failed):
+        return finding._replace(
+            remedy=(Phrase("Correct the script so that a stop returns 0 when nothing is running."),)
+        )
+    return finding
 
 
 def _script_path(failed: FailedScript) -> str:
