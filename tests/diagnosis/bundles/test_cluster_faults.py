@@ -43,7 +43,9 @@ def test_missing_capacity_leads_to_the_resource_that_took_it():
     text = shown(BUNDLES / "capacity-taken.tar.xz")
     assert "radio-test has a higher priority, and takes 2 of gsmr_lines on node03" in text
     assert text.count("--show-utilization") == 1
-    assert "lost its connection to the ping target" not in text
+    answer, others = text.split("Other incidents")
+    assert "lost its connection to the ping target" not in answer
+    assert "lost its connection to the ping target" in others
 
 
 @pytest.mark.parametrize(("heading", "ended"), [("x sbd.service - SBD", ["sbd.service"]), ("sbd, cut off", [])])
