@@ -8,7 +8,8 @@ from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.evidence.said import MAX_LINES_READ, end_of_moment, usual_shapes
 from ha_report.incident.evidence.used_things import UsedThings
 from ha_report.incident.evidence.voice import all_voices, is_outside_cluster, voice_of
-from ha_report.incident.incident import Incident, Window
+from ha_report.incident.grouping import grouped
+from ha_report.incident.incident import Incident, Window, per_incident
 from ha_report.incident.operations.folded_failures import failures_at
 from ha_report.incident.reader.log_text import LineFilter, few_repeats
 from ha_report.incident.reader.merged_logs import log_reader
@@ -43,9 +44,20 @@ def messages_before(incident: Incident, trouble: Trouble, period: TimeRange) -> 
     window = Window(min(period.begin_us, period.end_us - TROUBLE_ONSET), end_of_moment(period.end_us))
     nodes = [trouble.node] if trouble.node else []
     latest = log_reader(incident).messages(
-        window, nodes, wanted=_fair_share(), backwards=True, most_lines=MAX_LINES_READ
+        window, nodes, files=_distinct_logs(incident), wanted=_fair_share(), backwards=True, most_lines=MAX_LINES_READ
     )
     return [message for message in islice(latest, _MAX_MESSAGES) if not _is_of_cluster(message)][::-1]
+
+
+@per_incident
+def _distinct_logs(incident: Incident) -> set[str]:
+    """Return the logs without their copies, which would use up a program's share.  A copy has the same size and times."""
+    logs = log_reader(incident).logs
+    dated = (entry for entry in incident.inputs if entry.path in logs and entry.first_time_us is not None)
+    alike = grouped(
+        dated, lambda entry: (logs[entry.path].writers, entry.bytes, entry.first_time_us, entry.last_time_us)
+    )
+    return logs.keys() - {copy.path for entries in alike.values() for copy in entries[1:]}
 
 
 def _is_of_cluster(message: LogMessage) -> bool:
