@@ -1,6 +1,7 @@
 """Chooses the steps of the story that belong to the incident of a postmortem."""
 
 from collections.abc import Sequence
+from operator import attrgetter
 
 from ha_report.incident.changes.model import CHANGED, COMMAND, CONFIGURATION_KINDS, NODE_KINDS
 from ha_report.incident.cluster_config.lookups import primitives_in
@@ -35,19 +36,20 @@ def relevant_steps(scope: PostmortemScope, story: Sequence[FactStep]) -> list[Fa
     relevant_ids = {fact.id for fact in scope.facts}
     hidden = (*_INTERNAL_KINDS, FactKind.FENCING_REQUESTED) if scope.of_kind(*FENCING_RESULTS) else _INTERNAL_KINDS
     timed = [step for step in story if step.time_us and step.facts[0].kind not in hidden]
-    shown = [step for step in timed if step.facts[0].how != COMMAND and not _is_incomplete_rejoin(scope, step)]
+    shown = [step for step in timed if step.facts[0].how != COMMAND]
     relevant_ids |= {fact.id for step in _trigger_steps(scope, shown) for fact in step.facts}
     relevant_ids |= _repair_fact_ids(scope)
     for failure in scope.of_kind(FactKind.FAILED):
         relevant_ids |= {fact.id for fact in facts_following(scope.incident, failure, FactKind.CLEANED_UP)[:1]}
-    steps = [
-        _reword_failed_retry(scope, step)
-        for step in shown
-        if any(
-            fact.id in relevant_ids or (scope.covers(step.time_us) and _is_in_scope(scope, fact)) for fact in step.facts
-        )
-    ]
+    id_of = attrgetter("id")
+    chosen = [step for step in shown if relevant_ids.intersection(map(id_of, step.facts)) or _is_related(scope, step)]
+    steps = [_reword_failed_retry(scope, step) for step in chosen if not _is_incomplete_rejoin(scope, step)]
     return sorted([*_missing_cause_steps(scope, steps), *steps], key=lambda step: step.time_us or 0)
+
+
+def _is_related(scope: PostmortemScope, step: FactStep) -> bool:
+    """Return whether a step falls within the incident and is about its services or nodes."""
+    return scope.covers(step.time_us) and any(_is_in_scope(scope, fact) for fact in step.facts)
 
 
 def _missing_cause_steps(scope: PostmortemScope, steps: Sequence[FactStep]) -> list[FactStep]:

@@ -10,7 +10,8 @@ from dataclasses import dataclass
 from ha_report.incident.evidence.clues import ranked
 from ha_report.incident.evidence.done import since_last_start
 from ha_report.incident.evidence.used_things import UsedThings
-from ha_report.incident.incident import Incident
+from ha_report.incident.grouping import grouped
+from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.model.node_system import PathStatus
 from ha_report.incident.nodes.access_results import DIRECTORY, NOT_EMPTY, need_tests_on
@@ -190,7 +191,7 @@ class _Comparison:
     def _differing_lines(self, path: str) -> list[LineDifference]:
         if self.peer is None:
             return []
-        return [line for line in differing_lines(self.incident, self.node, self.peer) if line.path == path]
+        return _differing_lines_by_path(self.incident, self.node, self.peer).get(path, [])
 
     def _has_other_content(self, own: PathStatus, other: PathStatus) -> bool:
         if self.peer is None or own.kind != "file" or None in (own.size, other.size) or is_log_path(own.path):
@@ -299,3 +300,8 @@ def _change_sentence(own: PathStatus) -> Phrase:
     if own.size == 0:
         return Phrase("{path} was emptied", path=own.path)
     return Phrase("{subject} was modified", subject=own.path)
+
+
+@per_incident
+def _differing_lines_by_path(incident: Incident, node: str, peer: str) -> dict[str, list[LineDifference]]:
+    return grouped(differing_lines(incident, node, peer), lambda line: line.path)
