@@ -262,3 +262,16 @@ def test_the_return_code_of_a_plugin_of_cluster_glue_is_explained(code, meaning)
         for log in filter(Path.is_file, folder.rglob("*")):
             log.write_text(log.read_text().replace("failed: node01 5", f"failed: node01 {code}"))
         assert meaning in diagnosed(folder)[0].title
+
+
+def test_a_failed_fencing_names_the_devices_that_had_failed_before(first, tmp_path):
+    (tmp_path / "crm.txt").write_text(
+        "".join(
+            f"primitive st-{node} stonith:fence_ipmilan params pcmk_host_list={node}\n" for node in ("alpha", "beta")
+        )
+    )
+    start = "Nov 23 02:04:00 beta pacemaker-controld[97]: notice: Result of start operation for {} on beta: error\n"
+    fencing = f"{AT} pacemaker-fenced[95]: notice: Operation 'reboot' targeting alpha by beta for pacemaker-controld.97@beta: Timer expired"
+    finding = first(start.format("st-alpha") + start.format("st-beta") + fencing)
+    assert "the start of its fence device st-alpha had already failed" in finding.title
+    assert "These fence devices also failed: st-beta." in finding.cause
