@@ -12,6 +12,7 @@ def words_of(text):
 
 def stands_in(quotation, text):
     """Each clause is there word for word; a quotation joins lines with punctuation, and leaves out with "…"."""
+    quotation = re.sub(r"&#?\w{2,4};", " ", quotation)  # the semicolon of an entity ends no clause
     clauses = re.split(r"…|[;:,.] |\n|\*{6}\S*", quotation)
     return all("".join(words_of(clause)) in "".join(words_of(text)) for clause in clauses)
 
