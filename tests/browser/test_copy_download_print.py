@@ -65,6 +65,11 @@ def test_each_finding_can_be_copied_with_its_proof_and_commands(browser, pages):
     buttons = seen(browser, ".opens .end [data-copy]")
     for button in buttons:
         button.click()
+    browser.execute_script("scrollTo(0, 0)")
+    found(browser, ".incidents a")[0].click()  # the earlier incident has its finding on its own tab
+    [earlier] = seen(browser, "#incident-1 .opens .end [data-copy]")
+    earlier.click()
+    buttons.append(earlier)
     copied = browser.execute_script("return window.copied")
     report = json.loads(file_next_to(pages["demo heartbeat"], "report.json"))
     findings = [report["findings"][int(button.get_attribute("data-copy").split("-")[1]) - 1] for button in buttons]
