@@ -12,7 +12,8 @@ from ha_report.files.rotation import file_order
 from ha_report.incident.grouping import Row, grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
-from ha_report.incident.model.timed_event import AnyEvent, TimedEvent
+from ha_report.incident.model.timed_event import AnyEvent, NodeEvent, TimedEvent, WriterEvent
+from ha_report.incident.time_order import MaybeTimed
 from ha_report.times import SECOND
 
 MAX_TEXT_LENGTH = 4096  # rules see no more characters, as some regexes take quadratic time
@@ -31,6 +32,12 @@ def events_of(incident: Incident, *kinds: str) -> list[Event]:
     """Return the events of `kinds` in order of time, those without a time last."""
     indexes = sorted(chain.from_iterable(_indexes_by_kind(incident).get(kind, ()) for kind in set(kinds)))
     return list(map(_truncated_events(incident).__getitem__, indexes))
+
+
+@per_incident
+def timed_events_of(incident: Incident, *kinds: str) -> list[TimedEvent]:
+    """Return the events of `kinds` that have a time, in order of time."""
+    return timed_between(events_of(incident, *kinds), -END_OF_TIME, END_OF_TIME)
 
 
 @per_incident
@@ -132,14 +139,24 @@ def _events_by_log_rank(
     return [by_rank[rank] for rank in sorted(by_rank)]
 
 
-def time_or_end(event: Event) -> int:
-    """Return the sort key of an event: its time, or the end of time if it has none."""
-    return END_OF_TIME if event.time_us is None else event.time_us
+def time_or_end(row: MaybeTimed) -> int:
+    """Return the sort key of an event or another row: its time, or the end of time if it has none."""
+    return END_OF_TIME if row.time_us is None else row.time_us
 
 
 def has_time(event: Event) -> TypeGuard[TimedEvent]:
     """Say whether the line of an event has a time."""
     return event.time_us is not None
+
+
+def has_time_and_node(event: Event) -> TypeGuard[NodeEvent]:
+    """Say whether an event has a time, and the node that it is about is known."""
+    return event.time_us is not None and bool(event.node)
+
+
+def has_time_and_writer(event: Event) -> TypeGuard[WriterEvent]:
+    """Say whether an event has a time, and the node that logged it is known."""
+    return event.time_us is not None and bool(event.writer)
 
 
 def between(events: list[AnyEvent], begin_us: int, end_us: int) -> list[AnyEvent]:

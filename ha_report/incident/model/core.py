@@ -12,6 +12,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.model.file_formats import is_log_format
 
 _FENCE_DEVICE_NAME = lazy_compile(r"fence|fencing|stonith|(?:^|[_-])st[_-]", re.IGNORECASE)
 
@@ -90,6 +91,16 @@ class Event(NamedTuple):
     def base_resource(self) -> str:
         """The resource without its instance number; empty if the line names none."""
         return base_name(self.resource or "")
+
+    @property
+    def value_text(self) -> str:
+        """The value as a text to search or split; empty if the line has none."""
+        return self.value or ""
+
+    @property
+    def reason_text(self) -> str:
+        """The reason as a text to search or split; empty if the line gives none."""
+        return self.reason or ""
 
 
 class OperationRecord(NamedTuple):
@@ -319,24 +330,6 @@ SAME_FILE_AS, UNPACKED_AS = "the same file as", "an archive: its files follow as
 HARMLESS_SKIPS = (EMPTY_FILE, NO_CONTENT, WRITTEN_BY_HA_REPORT, OUTSIDE_WINDOW, SAME_FILE_AS, UNPACKED_AS)
 GATHERED_BY = ": gathered by "  # in the note that names the collector of a bundle
 PARTLY_READ = "not read to its end"  # begins the reason why only part of a file was read
-_NON_LOG_FORMATS = (
-    "cib",
-    "crm_mon",
-    "crm-configure",
-    "pcs",
-    "ip-",
-    "ifconfig",
-    "ping",
-    "versions",
-    "date",
-    "quorum",
-    "cfgtool",
-    "corosync.conf",
-    "drbd.conf",
-    "hosts",
-    "system-",
-    "firewall",
-)
 
 
 @dataclass
@@ -365,7 +358,7 @@ class InputFile:
     @property
     def is_log(self) -> bool:
         """Say whether the file is a log; a status can have events, too: its failed operations."""
-        return self.format is not None and not self.format.startswith(_NON_LOG_FORMATS)
+        return self.format is not None and is_log_format(self.format)
 
     def logs(self, begin_us: int | None, end_us: int | None = None) -> bool:
         """Say whether the file has a cluster log that covers `begin_us`, or any time from then to `end_us`."""

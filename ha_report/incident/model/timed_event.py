@@ -1,4 +1,7 @@
-"""The type of the events that have a time."""
+"""The types of the events that are known to have a time, and perhaps a node or a writer as well.
+
+For annotations only: the lookups of `event_lookups` narrow events to these types without copying them.
+"""
 
 from typing import TypeVar
 
@@ -6,13 +9,24 @@ from ha_report.incident.model.core import Event
 
 
 class TimedEvent(Event):
-    """An event that is known to have a time.
-
-    For annotations only: `has_time` and `timed_between` narrow events to it without copying them.
-    """
+    """An event that has a time."""
 
     __slots__ = ()
     time_us: int
+
+
+class NodeEvent(TimedEvent):
+    """An event that has a time, and is about a known node."""
+
+    __slots__ = ()
+    node: str
+
+
+class WriterEvent(TimedEvent):
+    """An event that has a time, and is from the log of a known node."""
+
+    __slots__ = ()
+    writer: str
 
 
 AnyEvent = TypeVar("AnyEvent", bound=Event)

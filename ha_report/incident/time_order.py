@@ -1,0 +1,48 @@
+"""Sorts and compares rows whose time may be unknown: events, snapshots, failures, facts and the like."""
+
+from collections.abc import Iterable
+from typing import Protocol, TypeVar
+
+_BEYOND_ANY_TIME = 1 << 62
+
+
+class MaybeTimed(Protocol):
+    """A row that may have a time."""
+
+    @property
+    def time_us(self) -> int | None:
+        """Its time, if that is known."""
+
+
+Row = TypeVar("Row", bound=MaybeTimed)
+
+
+def untimed_first(row: MaybeTimed) -> int:
+    """Sort key: by time, the rows without a time first.  Not a time to calculate with."""
+    time_us = row.time_us
+    return -_BEYOND_ANY_TIME if time_us is None else time_us
+
+
+def known_times(rows: Iterable[MaybeTimed]) -> list[int]:
+    """Return the times of the rows that have one."""
+    return [row.time_us for row in rows if row.time_us is not None]
+
+
+def with_times(rows: Iterable[Row]) -> list[tuple[int, Row]]:
+    """Return the time and the row, for each row that has a time."""
+    return [(row.time_us, row) for row in rows if row.time_us is not None]
+
+
+def is_after(row: MaybeTimed, time_us: int) -> bool:
+    """Say whether a row is known to be later than `time_us`."""
+    return row.time_us is not None and row.time_us > time_us
+
+
+def follows_within(earlier: MaybeTimed, later: MaybeTimed, limit_us: int) -> bool:
+    """Say whether `later` is at most `limit_us` after `earlier`, so that the two belong together.
+
+    A row without a time belongs to whatever precedes it; a row with a time never belongs to one without.
+    """
+    if later.time_us is None:
+        return True
+    return earlier.time_us is not None and later.time_us - earlier.time_us <= limit_us
