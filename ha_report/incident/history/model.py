@@ -1,7 +1,7 @@
 """The rows of the history: what a line or a status shows at one moment, and the periods that follow from that."""
 
 from enum import Enum
-from typing import NamedTuple
+from typing import NamedTuple, TypeGuard
 
 from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.model.core import Source
@@ -67,6 +67,23 @@ class ResourcePeriod(NamedTuple):
     confirmed_by: Source | None = None  # the last line that confirms it
 
 
+class TimedResourcePeriod(ResourcePeriod):
+    """A period whose begin has a time.  For annotations only: `has_begin` and `has_exact_begin` narrow to it."""
+
+    __slots__ = ()
+    begin_us: int
+
+
+def has_begin(period: ResourcePeriod) -> TypeGuard[TimedResourcePeriod]:
+    """Say whether the line or status that began a period has a time."""
+    return period.begin_us is not None
+
+
+def has_exact_begin(period: ResourcePeriod) -> TypeGuard[TimedResourcePeriod]:
+    """Say whether a line shows when a period began."""
+    return period.is_exact and period.begin_us is not None
+
+
 class Membership(Enum):
     """The state of a node."""
 
@@ -96,6 +113,11 @@ class NodePeriod(NamedTuple):
     end_us: int | None  # None: it lasts at the end of the files
     is_exact: bool  # False: it began at some time before `begin_us`
     source: Source | None
+
+
+def begin_order(period: ResourcePeriod | NodePeriod) -> int:
+    """Return the sort key for periods: one without a time counts as the oldest."""
+    return period.begin_us or 0
 
 
 class Span(NamedTuple):

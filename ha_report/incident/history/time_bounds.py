@@ -1,6 +1,6 @@
 """`Bounds`: an uncertain time, given as its earliest and latest possible values."""
 
-from typing import NamedTuple
+from typing import NamedTuple, overload
 
 
 class Bounds(NamedTuple):
@@ -37,8 +37,22 @@ def within(earliest_us: int | None, latest_us: int | None) -> Bounds:
     return Bounds(earliest_us, latest_us)
 
 
+def is_after(time_us: int | None, limit_us: int) -> bool:
+    """Say whether a time is known, and later than a limit."""
+    return time_us is not None and time_us > limit_us
+
+
+def is_at_or_after(time_us: int | None, limit_us: int) -> bool:
+    """Say whether a time is known, and not earlier than a limit."""
+    return time_us is not None and time_us >= limit_us
+
+
+@overload
+def last_of(known_us: int, /, *times_us: int | None) -> int: ...
+@overload
+def last_of(*times_us: int | None) -> int | None: ...
 def last_of(*times_us: int | None) -> int | None:
-    """Return the last of the times that are known."""
+    """Return the last of the times that are known.  If one is always known, pass it first."""
     last = None
     for time_us in times_us:
         if time_us is not None and (last is None or time_us > last):
