@@ -116,11 +116,6 @@ def order_of(fact: Fact) -> int:
     return fact.begin.latest_us or fact.begin.earliest_us or END_OF_TIME
 
 
-def undated_first(fact: Fact) -> int:
-    """Return the sort key for facts where one without a time counts as the oldest."""
-    return fact.time_us or 0
-
-
 def distinct_sources(*lines: Source | Event | None) -> tuple[Source, ...]:
     """Return the sources of the given lines and events, without duplicates."""
     return tuple({Source(line.file, line.line): None for line in lines if line is not None})

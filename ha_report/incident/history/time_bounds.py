@@ -37,12 +37,12 @@ def within(earliest_us: int | None, latest_us: int | None) -> Bounds:
     return Bounds(earliest_us, latest_us)
 
 
-def is_after(time_us: int | None, limit_us: int) -> bool:
+def is_later(time_us: int | None, limit_us: int) -> bool:
     """Say whether a time is known, and later than a limit."""
     return time_us is not None and time_us > limit_us
 
 
-def is_at_or_after(time_us: int | None, limit_us: int) -> bool:
+def is_same_or_later(time_us: int | None, limit_us: int) -> bool:
     """Say whether a time is known, and not earlier than a limit."""
     return time_us is not None and time_us >= limit_us
 
