@@ -9,6 +9,7 @@ from itertools import chain, pairwise
 
 from ha_report.incident.incident import Readings
 from ha_report.incident.model.core import Event
+from ha_report.incident.time_order import known_times
 from ha_report.incident.time_tolerances import CLOCK_STEPPED_BACK
 from ha_report.times import SECOND, instant
 from ha_report.translation import Phrase
@@ -199,8 +200,9 @@ class BundleDates:
     def _shift_zones(self) -> None:
         """Update the zone of the shifted nodes' files, so that their statuses are shifted too."""
         for dated in self.files:
-            if shift_us := self._shifts.get(dated.file.input.node or ""):
-                offset = instant(self._last_time(dated.file.input.node)).astimezone(dated.zone).utcoffset()
+            node = dated.file.input.node
+            if node and (shift_us := self._shifts.get(node)):
+                offset = instant(self._last_time(node)).astimezone(dated.zone).utcoffset()
                 seconds = int((offset or timedelta(0)).total_seconds()) - shift_us // SECOND
                 dated.zone = fixed_zone(seconds) if abs(seconds) * SECOND < DAY else dated.zone
 
@@ -222,7 +224,7 @@ class BundleDates:
 
     def _last_time(self, node: str | None) -> int:
         last_events = (dated.events[-1] for dated in self._logs if dated.events and dated.file.input.node == node)
-        return max((event.time_us or 0 for event in last_events), default=0)
+        return max(known_times(last_events), default=0)
 
     def _note_guessed_year(self, readings: Readings) -> None:
         if not self._bundle_clues.dates and any(

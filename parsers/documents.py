@@ -119,7 +119,7 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
     if has_status:
         document.snapshots += crm_mon_text.read_all([line[:MAX_STATUS_LINE] for line in lines], file, zone)
         document.undecoded += document.snapshots[-1].undecoded
-    known_format = kind if kind in READERS else text_format(body) or ""
+    known_format = kind if kind in READERS else text_format(body)
     facts = reader_of(known_format)(lines, file) if known_format in READERS else None
     if isinstance(facts, Snapshot):
         document.snapshots.append(facts)

@@ -170,6 +170,6 @@ def _guess_layout(folder: str, name: str, *, is_top: bool) -> Layout | None:
     `Layout.early_folders` count only at the top of an archive, since directories named sys are common.
     """
     candidates = [row for row in LAYOUTS if row.folder]
-    by_folder = (row for row in candidates if re.fullmatch(row.folder or "", folder))
+    by_folder = (row for row in LAYOUTS if row.folder and re.fullmatch(row.folder, folder))
     by_name = (row for row in candidates if (is_top and name in row.early_folders) or re.fullmatch(row.marker, name))
     return next(by_folder, None) or next(by_name, None)

@@ -43,7 +43,7 @@ class Conversation:
     def run(self, program: str) -> str | None:
         """Return what went wrong and what to do about it, None if nothing did; raises UserError if there is no ssh."""
         problem, status, errors = self._attempt(program, is_slow=False)
-        address = self.access.addresses.get(self.node or "", "")
+        address = self.access.addresses.get(self.node, "") if self.node else ""
         if self.greeting is None and "Could not resolve hostname" in errors and ssh.NODE_NAME.fullmatch(address):
             self.access = replace(self.access, options=(*self.access.options, f"-o HostName={address}"))
             problem, status, errors = self._attempt(program, is_slow=False)
@@ -54,9 +54,11 @@ class Conversation:
         if not problem and self.greeting:
             is_silent = "not responding" in errors  # ssh has noticed it first
             problem = self._timeout_message() if is_silent else f"the connection was lost at {_now()}"
-        return escape_controls(
-            problem or ssh.explain_failure(errors, status, self.node or "", self.access if self.node else None)
-        )
+        if problem:
+            return escape_controls(problem)
+        if self.node:
+            return escape_controls(ssh.explain_failure(errors, status, self.node, self.access))
+        return escape_controls(ssh.explain_failure(errors, status, node=""))
 
     def _attempt(self, program: str, *, is_slow: bool) -> tuple[str | None, int, str]:
         session = ssh.start(self.access, self.node, is_slow=is_slow)

@@ -52,12 +52,10 @@ def _describe_file(bundle: OpenBundle, file: TextFile) -> str:
         parts.append(f"of {file.node}")
     if times := bundle.logs.get(file):
         first_us, last_us = times.time_of_line(1), times.time_of_line(file.length)
-        has_time_span = first_us and last_us and first_us <= last_us
-        parts.append(
-            f"log, {bundle.format_time(first_us or 0)} to {bundle.format_time(last_us or 0)}"
-            if has_time_span
-            else "log"
-        )
+        if first_us and last_us and first_us <= last_us:
+            parts.append(f"log, {bundle.format_time(first_us)} to {bundle.format_time(last_us)}")
+        else:
+            parts.append("log")
     return f"{file.name}: {', '.join((*parts, *file.remarks))}"
 
 

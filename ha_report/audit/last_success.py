@@ -1,7 +1,7 @@
 """Finds when a service last ran on its spare node, and when a fence device last worked."""
 
 from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.event_lookups import events_of, results_of
+from ha_report.incident.event_lookups import results_of, timed_events_of
 from ha_report.incident.history.model import State
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import run_intervals_of
@@ -42,8 +42,8 @@ def _last_run_time(incident: Incident, name: str, node: str) -> int | None:
 
 def device_success_sentences(incident: Incident, device: str) -> str:
     """Return when a fence device last fenced a node, and when it last passed its start or monitor."""
-    results = (row for row in events_of(incident, "fencing-device-result") if row.value == device and row.time_us)
-    fencing_times = [row.time_us or 0 for row in results if row.rc == 0 or (row.rc is None and fencing_succeeded(row))]
+    results = (row for row in timed_events_of(incident, "fencing-device-result") if row.value == device)
+    fencing_times = [row.time_us for row in results if row.rc == 0 or (row.rc is None and fencing_succeeded(row))]
     words = {"device": device}
     fenced = (
         Phrase("{device} last fenced a node {when}.", when=_age_text(incident, fencing_times[-1]), **words)

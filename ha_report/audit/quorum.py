@@ -4,6 +4,7 @@ Source: `are_we_quorate()` and `calculate_quorum()` in exec/votequorum.c of coro
 """
 
 from collections.abc import Iterator
+from operator import attrgetter
 from typing import NamedTuple
 
 from ha_report.audit.failover_obstacle import FailoverObstacle
@@ -41,8 +42,12 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
         ), []
     votes, nodes = _vote_settings(incident), [node for node in baseline.cluster.nodes if not node.is_remote]
     survivors = [node for node in baseline.members if node is not lost]
-    remaining_votes = sum(_votes_of(incident, node) for node in survivors) + (votes.device_votes or 0)
-    expected = votes.expected or sum(_votes_of(incident, node) for node in corosync_node_list(incident) or nodes) + (votes.device_votes or 0)  # fmt: skip
+    remaining_votes = sum(_votes_of(incident, node) for node in survivors)
+    configured_votes = sum(_votes_of(incident, node) for node in corosync_node_list(incident) or nodes)
+    if votes.device_votes is not None:
+        remaining_votes += votes.device_votes
+        configured_votes += votes.device_votes
+    expected = votes.expected or configured_votes
     needed = 1 if votes.two_node and expected <= _TWO_NODES else expected // 2 + 1
     words = {"left": str(remaining_votes), "expected": str(expected), "needed": str(needed)}
     count_sentence = Phrase("{left} of {expected} votes remain, and quorum needs {needed}.", **words)
@@ -76,7 +81,7 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
 def _vote_settings(incident: Incident) -> Votes:
     stacks = stack_facts(incident)[::-1]
     runtime_facts = [stack for stack in stacks if stack.total_votes is not None and stack.expected_votes]
-    runtime_facts.sort(key=lambda stack: -(stack.total_votes or 0))
+    runtime_facts.sort(key=attrgetter("total_votes"), reverse=True)
     settings = {row.name: row for stack in reversed(stacks) for row in (*stack.settings, *stack.loaded)}
     provider, model = settings.get("quorum.provider"), settings.get("quorum.device.model")
     expected_votes_facts = next(iter(runtime_facts or [stack for stack in stacks if stack.expected_votes]), None)
@@ -85,22 +90,28 @@ def _vote_settings(incident: Incident) -> Votes:
     breaks_ties = (row := settings.get("quorum.auto_tie_breaker")) is not None and row.value == "1"
     tie_breaker_setting = settings.get("quorum.auto_tie_breaker_node")
     tie_breaker = tie_breaker_setting.value if tie_breaker_setting else "lowest"
-    sources = [expected_votes_facts.sources.get("expected_votes") if expected_votes_facts else None]
-    sources += [
-        runtime_facts[0].sources.get("device_votes") if runtime_facts else None,
-        provider.source if provider else None,
-    ]
+    sources: list[Source | None] = []
+    expected = None
+    if expected_votes_facts:
+        sources.append(expected_votes_facts.sources.get("expected_votes"))
+        if runtime_facts or not corosync_node_list(incident):
+            expected = expected_votes_facts.expected_votes
+    if runtime_facts:
+        sources.append(runtime_facts[0].sources.get("device_votes"))
+    if provider:
+        sources.append(provider.source)
     if row and breaks_ties:
         sources.append(row.source)
+    device_votes = device
+    if device is None and (model is None or runtime_facts):  # there is no device, or it is known not to vote
+        device_votes = 0
     return Votes(
         uses_votequorum=bool(runtime_facts) or (provider is not None and provider.value == "corosync_votequorum"),
-        expected=expected_votes_facts.expected_votes
-        if expected_votes_facts and (runtime_facts or not corosync_node_list(incident))
-        else None,
+        expected=expected,
         two_node=bool(two_node_facts and two_node_facts.two_node)
         and model is None
         and not breaks_ties,  # corosync then turns it off
-        device_votes=None if model is not None and not runtime_facts else device or 0,
+        device_votes=device_votes,
         has_device=model is not None or device is not None,
         tie_breaker=tie_breaker if breaks_ties else None,
         sources=tuple(sources),

@@ -38,9 +38,13 @@ def has_recorded_needs(incident: Incident) -> bool:
 @per_incident
 def _takeovers(incident: Incident) -> list[Inquiry]:
     """Return each pair of a running service and a spare node that could take it over."""
-    with_needs = (row for row in services(incident) if not _AGENTS_WITHOUT_NEEDS.match(row.configured.agent or ""))
+    with_needs = (row for row in services(incident) if _may_have_needs(row.configured.agent))
     inquiries = (inquiry_into(incident, row.configured.id, node) for row in with_needs for node in row.spares)
     return [inquiry for inquiry in inquiries if inquiry and runs_elsewhere(inquiry)]
+
+
+def _may_have_needs(agent: str | None) -> bool:
+    return agent is None or not _AGENTS_WITHOUT_NEEDS.match(agent)
 
 
 @per_incident

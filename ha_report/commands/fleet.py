@@ -209,13 +209,17 @@ def query(
     from ha_report.fleet.query_output import format_answer  # noqa: PLC0415 - loads duckdb
     from ha_report.fleet.run_query import Filters, ready_queries  # noqa: PLC0415 - loads duckdb
 
-    if (question is None) == (sql is None):
-        if sql is not None:
-            raise click.UsageError("Give a QUESTION or --sql, not both.")
+    if question is not None and sql is not None:
+        raise click.UsageError("Give a QUESTION or --sql, not both.")
+    if question is not None:
+        if question not in ready_queries():
+            raise click.BadParameter(
+                f"{question!r} is not one of: {', '.join(ready_queries())}.", param_hint="QUESTION"
+            )
+        sql = ready_queries()[question].sql
+    elif sql is None:
         click.echo("\n".join(f"{query.name:<14}{query.about}" for query in ready_queries().values()))
         return
-    if question is not None and question not in ready_queries():
-        raise click.BadParameter(f"{question!r} is not one of: {', '.join(ready_queries())}.", param_hint="QUESTION")
     if (question == "similar") != (bundle is not None):
         raise click.UsageError("The question 'similar' needs a BUNDLE; no other question takes one.")
     answer = _run_question(folder, question, bundle, sql, Filters(cluster, agent, operation, begin, end))
@@ -223,15 +227,14 @@ def query(
     click.echo(format_answer(answer._replace(rows=rows), form, screen.terminal_width()), nl=False)
 
 
-def _run_question(
-    folder: Path, question: str | None, bundle: str | None, sql: str | None, filters: Filters
-) -> QueryResult:
-    from ha_report.fleet.run_query import open_index, ready_queries, run_query  # noqa: PLC0415 - loads duckdb
+def _run_question(folder: Path, question: str | None, bundle: str | None, sql: str, filters: Filters) -> QueryResult:
+    from ha_report.fleet.run_query import open_index, run_query  # noqa: PLC0415 - loads duckdb
 
-    text = sql or "" if question is None else ready_queries()[question].sql
-    with open_index(folder, filters, text) as connection:
+    with open_index(folder, filters, sql) as connection:
+        if question is None:
+            return run_query(connection, sql, None)
         parameters = _bundle_parameters(connection, bundle) if bundle is not None else {}
-        return run_query(connection, text, {**parameters, "failing": True} if question is not None else None)
+        return run_query(connection, sql, {**parameters, "failing": True})
 
 
 def _bundle_parameters(connection: Any, bundle: str) -> dict[str, Any]:

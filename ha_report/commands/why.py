@@ -17,6 +17,7 @@ from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.why.failure_causes import with_failure_causes
 from ha_report.diagnosis.why.placement_answers import up_to_date_answers
 from ha_report.errors import UserError
+from ha_report.incident.history.time_bounds import last_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.wording.phrases import listed
@@ -190,7 +191,7 @@ def _evaluated_cib_at(incident: Incident, at: str | None, zone: tzinfo | None) -
             "--at needs scheduler inputs, and these files contain none.\n"
             "Give a bundle with its pengine or scheduler folder (pe-input-*.bz2), or leave out --at."
         )
-    last_us = max(inputs[-1][0], incident.window_us[1] or 0)
+    last_us = last_of(inputs[-1][0], incident.window_us[1])
     state = state_at(incident, options.parse_time_option("--at", at, zone, instant(last_us)))
     if state is None:
         first = f"{instant(inputs[0][0]):%Y-%m-%d %H:%M:%S} UTC"

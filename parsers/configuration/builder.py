@@ -23,14 +23,18 @@ _OPERATION_FIELDS = ("name", "interval", "timeout", "on-fail", "role", "id")
 
 def milliseconds(text: str | None) -> int | None:
     """Return the milliseconds of a time as the cluster reads it, in seconds by default; None for other text."""
-    bare = (text or "").strip().removeprefix("+")
+    if not text:
+        return None
+    bare = text.strip().removeprefix("+")
     return values.milliseconds(bare) if _TIME.fullmatch(bare) else None
 
 
 def normalised_score(text: str | None) -> str | None:
     """Return a score with INFINITY spelled out, which the shell may shorten."""
-    match = _INFINITY.fullmatch(text or "")
-    return f"{match['sign'].replace('+', '')}INFINITY" if match else text or None
+    if not text:
+        return None
+    match = _INFINITY.fullmatch(text)
+    return f"{match['sign'].replace('+', '')}INFINITY" if match else text
 
 
 def build_operation(name: str, attributes: dict[str, str], source: Source) -> ConfiguredOperation:

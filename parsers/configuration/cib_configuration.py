@@ -102,13 +102,13 @@ def _add_operations(element: XmlElement, draft: ResourceDraft, document: CibDocu
             }
             for tag in ("instance_attributes", "meta_attributes"):
                 attributes = _settings(entry, tag, document).values | attributes
-            draft.operations.append(build_operation(entry.get("name") or "", attributes, document.source(entry)))
+            draft.operations.append(build_operation(entry.attrib.get("name", ""), attributes, document.source(entry)))
 
 
 def _read_properties(element: XmlElement, document: CibDocument) -> None:
     settings = Settings()
     _add_set(document.resolve(element), settings, document)
-    document.builder.property_sets.append((element.get("id") or "", settings))
+    document.builder.property_sets.append((element.attrib.get("id", ""), settings))
 
 
 def _read_defaults(element: XmlElement, document: CibDocument) -> None:

@@ -59,7 +59,7 @@ def _format_expression(element: XmlElement) -> str:
     if element.tag == "expression":
         parts = [part for name in ("attribute", "operation", "value") if (part := element.get(name))]
         return " ".join(parts if element.get("value") else reversed(parts))
-    operation = element.get("operation") or ""
+    operation = element.attrib.get("operation", "")
     pairs = [
         value if operation in ("lt", "gt") else f"{name}={value}"
         for part in (element, *element.children)
@@ -92,7 +92,7 @@ def read_ticket(element: XmlElement, document: CibDocument) -> None:
     """Read which resources may run only while this cluster has a ticket."""
     options = _format_option(element, "loss-policy")
     words = [
-        f"{element.get('ticket') or ''}:",
+        f"{element.attrib.get('ticket', '')}:",
         _id_and_role(element, "rsc", "rsc-role"),
         *_format_sets(element),
         *options,
@@ -115,7 +115,7 @@ def _format_sets(element: XmlElement) -> list[str]:
     for resource_set in element.findall("resource_set"):
         suffix = resource_set.get("role") or resource_set.get("action")
         members = [f"{name}:{suffix}" if suffix else name for name in _members(resource_set)]
-        unordered = (resource_set.get("sequential") or "").lower() in ("false", "no", "off", "0")
+        unordered = resource_set.attrib.get("sequential", "").lower() in ("false", "no", "off", "0")
         parts += ["(", *members, ")"] if unordered else members
     return parts
 
@@ -125,7 +125,7 @@ def _members(resource_set: XmlElement) -> Iterator[str]:
 
 
 def _resource_ids(element: XmlElement) -> list[str]:
-    named = [element.get(name) or "" for name in ("rsc", "with-rsc", "first", "then")]
+    named = [element.get(name) for name in ("rsc", "with-rsc", "first", "then")]
     in_sets = [name for resource_set in element.findall("resource_set") for name in _members(resource_set)]
     return [name for name in (*named, *in_sets) if name]
 
@@ -133,7 +133,7 @@ def _resource_ids(element: XmlElement) -> list[str]:
 def _add_constraint(
     element: XmlElement, document: CibDocument, kind: str, words: list[str], score: str | None, node: str | None = None
 ) -> None:
-    words = ["rsc_ticket" if kind == "ticket" else kind, element.get("id") or "", *words]
+    words = ["rsc_ticket" if kind == "ticket" else kind, element.attrib.get("id", ""), *words]
     text = " ".join(word for word in words if word)
     resources = tuple(_resource_ids(element))
     document.builder.constraints.append(

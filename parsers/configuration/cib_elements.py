@@ -20,7 +20,7 @@ class CibDocument:
 
     def resolve(self, element: XmlElement) -> XmlElement:
         """Return the element that `element` refers to; the element itself if it refers to none."""
-        return self.by_id.get(element.get("id-ref") or "", element)
+        return self.by_id.get(element.attrib.get("id-ref", ""), element)
 
 
 def agent_of(element: cib_tree.Element) -> str | None:

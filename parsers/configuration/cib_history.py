@@ -55,7 +55,7 @@ def _sum_of_counts(values: list[str]) -> str:
 def _history_entries(root: XmlElement, names: Mapping[str, str]) -> Iterator[tuple[XmlElement, XmlElement, str | None]]:
     """Yield each entry of the history with its resource and node; `names` has the nodes' names by their ids."""
     for state in root.iter("node_state"):
-        node = state.get("uname") or names.get(state.get("id") or "")
+        node = state.get("uname") or names.get(state.attrib.get("id", ""))
         for resource in state.iter("lrm_resource"):
             yield from ((entry, resource, node) for entry in resource.findall("lrm_rsc_op"))
 
@@ -69,7 +69,7 @@ def last_actions(root: XmlElement, names: Mapping[str, str], file: str) -> dict[
     """Return the last start, stop or change of role that succeeded, for each resource and node in the history."""
     actions: dict[tuple[str, str], LastAction | None] = {}
     for entry, resource, node in _history_entries(root, names):
-        key, operation = (base_name(resource.get("id") or ""), node or ""), entry.get("operation") or ""
+        key, operation = (base_name(resource.attrib.get("id", "")), node or ""), entry.attrib.get("operation", "")
         previous = actions.setdefault(key, None)
         if operation in _ACTIONS and integer(entry.get("rc-code")) == OcfRc.OK:
             time_us = epoch_us(entry.get("last-rc-change"))
@@ -82,7 +82,8 @@ def last_actions(root: XmlElement, names: Mapping[str, str], file: str) -> dict[
 
 def last_operation_us(root: XmlElement) -> int | None:
     """Return the time of the latest entry in the history."""
-    latest = max((integer(entry.get("last-rc-change")) or 0 for entry in root.iter("lrm_rsc_op")), default=0)
+    times = (integer(entry.get("last-rc-change")) for entry in root.iter("lrm_rsc_op"))
+    latest = max(filter(None, times), default=0)
     return epoch_us(str(latest))
 
 
@@ -116,7 +117,7 @@ def _failure_record(entry: XmlElement, resource: XmlElement, node: str | None, f
 
 def _expected_rc(entry: XmlElement) -> int | None:
     """Return the result that the transition expected."""
-    key = entry.get("transition-key") or (entry.get("transition-magic") or "").partition(";")[2]
+    key = entry.get("transition-key") or entry.attrib.get("transition-magic", "").partition(";")[2]
     match = _TRANSITION_KEY.fullmatch(key)
     return int(match["expected"]) if match and int(match["expected"]) >= 0 else None
 
@@ -129,4 +130,4 @@ def _operation_key(entry: XmlElement, resource: XmlElement) -> tuple[str, str, i
     interval = integer(entry.get("interval"))
     if interval is None:
         interval = duration_ms(entry.get("interval")) or 0
-    return resource.get("id") or "", entry.get("operation") or "", interval
+    return resource.attrib.get("id", ""), entry.attrib.get("operation", ""), interval

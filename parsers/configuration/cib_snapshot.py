@@ -114,7 +114,7 @@ def _tickets(root: XmlElement, file: str) -> Iterator[TicketState]:
         return
     for ticket in tickets.findall("ticket_state"):
         granted, standby = (is_true(ticket.get(name)) for name in ("granted", "standby"))
-        yield TicketState(ticket.get("id") or "", granted, standby, Source(file, ticket.line))
+        yield TicketState(ticket.attrib.get("id", ""), granted, standby, Source(file, ticket.line))
 
 
 def _restrict_to_nodes(nodes: set[str | None], snapshot: Snapshot) -> Snapshot:
@@ -219,10 +219,12 @@ def _resource_states(resource: Resource) -> Iterator[ResourceState]:
 def _role(resource: Resource) -> str:
     if not resource.active_on:
         return "Stopped"
+    if resource.pending_action in _PENDING_ROLES:
+        return _PENDING_ROLES[resource.pending_action]
     role = max(resource.role, Role.STARTED)
     if role == Role.STARTED and resource.top.promotable:
         role = Role.UNPROMOTED
-    return _PENDING_ROLES.get(resource.pending_action or "", role.name.capitalize())
+    return role.name.capitalize()
 
 
 def _thresholds(primitives: list[Resource]) -> dict[str, str]:

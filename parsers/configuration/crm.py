@@ -171,8 +171,8 @@ def _add_section(part: CrmSection, draft: ResourceDraft, document: _CrmDocument)
 def _add_operations(parts: Sequence[CrmSection], draft: ResourceDraft, document: _CrmDocument) -> None:
     """Add the operations, including those of another resource to which the statement refers."""
     for part in parts:
-        if part.name == "operations":
-            _add_op_sections(document.operations.get(_id_value(part.words, "$id-ref") or "", []), draft, document)
+        if part.name == "operations" and (reference := _id_value(part.words, "$id-ref")):
+            _add_op_sections(document.operations.get(reference, []), draft, document)
     _add_op_sections(parts, draft, document)
 
 

@@ -110,7 +110,8 @@ def _unquoted(word: str) -> str:
     match = _QUOTED.fullmatch(word) if '"' in word or "'" in word else None
     if match is None:
         return word
-    return (match["name"] or "") + (match["single"] or (match["double"] or "").replace('\\"', '"'))
+    name, double, single = match.groups(default="")
+    return name + (single or double.replace('\\"', '"'))
 
 
 def statements(lines: Sequence[str], unknown_lines: list[int]) -> list[CrmStatement]:

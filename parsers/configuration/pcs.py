@@ -154,7 +154,7 @@ def _read_resource(line: PcsLine, reader: _PcsReader) -> bool:
     while reader.open_resources and reader.open_resources[-1][0] >= line.indent:
         reader.open_resources.pop()
     draft = reader.builder.add(ResourceDraft(match["id"], _KINDS[match["kind"]], reader.builder.source(line.number)))
-    draft.agent = agent_of(match["more"] or "")
+    draft.agent = agent_of(match["more"]) if match["more"] else None
     if reader.open_resources:
         reader.open_resources[-1][1].children.append(draft.id)
     reader.open_resources.append((line.indent, draft))

@@ -97,7 +97,10 @@ def _address(text: str, source: Source, name: str) -> Iterator[Address]:
             source=source,
         )
     elif found := _NEW_INET6.fullmatch(text) or _OLD_INET6.fullmatch(text):
-        scope = (found["scope"] or "").lower() or None
+        scope = None
+        if found["scope"]:
+            word = found["scope"].lower()
+            scope = _SCOPES.get(word, word)
         prefix = int(found["prefix"]) if found["prefix"] else None
         yield Address(
             interface=base,
@@ -105,7 +108,7 @@ def _address(text: str, source: Source, name: str) -> Iterator[Address]:
             prefix=prefix,
             family=6,
             secondary=None,
-            scope=_SCOPES.get(scope or "", scope),
+            scope=scope,
             label=None,
             source=source,
         )

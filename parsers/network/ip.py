@@ -119,7 +119,9 @@ class IpReader:
         if match is None or not (scope or match["prefix"]):
             return None
         label = None if match["six"] else _label(scope)
-        name = match["name"] or self._name or (label or "").partition(":")[0]
+        name = match["name"] or self._name
+        if not name and label:
+            name = label.partition(":")[0]
         if not name:
             return None
         prefix_text = match["peer_prefix"] or match["prefix"]

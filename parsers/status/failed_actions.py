@@ -93,8 +93,9 @@ class FailedAction(NamedTuple):
     def completeness(self) -> int:
         """The number of valid fields; the correct way to join an entry's lines gives the highest."""
         present = sum(value is not None for value in self) + self.is_complete
-        valid = ((self.status or "").lower() in STATUS_WORDS, read_time(self.time, timezone.utc) is not None)
-        return present + sum(valid)
+        has_status = self.status is not None and self.status.lower() in STATUS_WORDS
+        has_time = read_time(self.time, timezone.utc) is not None
+        return present + has_status + has_time
 
     def record(self, zone: tzinfo, source: Source) -> OperationRecord:
         """Return the operation record; times without a zone are in `zone`."""
@@ -130,7 +131,9 @@ def read_failure(text: str) -> FailedAction | None:
 
 def reason_of(text: str | None) -> str | None:
     """Return an exit reason; None for an empty one and for the word "none"."""
-    bare = " ".join((text or "").split())
+    if text is None:
+        return None
+    bare = " ".join(text.split())
     return None if bare in ("", "none") else bare
 
 
@@ -203,7 +206,7 @@ def _parse_friendly_format(match: re.Match[str]) -> FailedAction | None:
         exit_reason=reason,
         time=ending.groupdict().get("time"),
         exec_ms=duration_ms(ending["after"]),
-        is_complete=(ending["after"] or "").endswith("s"),
+        is_complete=ending["after"] is not None and ending["after"].endswith("s"),
     )
 
 

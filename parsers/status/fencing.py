@@ -55,7 +55,7 @@ def fencing_events(history: XmlElement | None, file: str, zone: tzinfo) -> Itera
     if not history:
         return
     for element in history.findall("fence_event"):
-        outcome, node = element.get("status") or element.get("state") or "", element.get("target")
+        outcome, node = element.get("status") or element.get("state"), element.get("target")
         if outcome in _STATUS_BY_OUTCOME and node:
             action = element.get("action")
             yield _fencing_event(

@@ -8,7 +8,7 @@ from ha_report.incident.model.core import ClusterFacts
 from parsers.status.printed_times import read_time
 
 _FIELD = lazy_compile(
-    r"(?P<name>Stack|Current DC|Version|Last updated|Cluster name|Using the original execution date of)\s?:(?:\s+(?P<value>.*))?"
+    r"(?P<name>Stack|Current DC|Version|Last updated|Cluster name|Using the original execution date of)\s?:(?P<value>(?:\s+.*)?)"
 )
 # Pacemaker 3.0 adds pacemakerd's state to the stack.  In "classic openais (with plugin)" the brackets belong to the name.
 _DAEMON_STATE = lazy_compile(
@@ -52,7 +52,7 @@ class StatusHeader:
             if "onfigured" in bare and (counted := _RESOURCE_COUNT.search(bare)):
                 self.instances = int(counted[1])
             return _IGNORED_LINE.fullmatch(bare) is not None
-        value = (match["value"] or "").strip()
+        value = match["value"].strip()
         if match["name"] == "Current DC":
             self._read_dc(value)
         elif match["name"] in ("Last updated", "Using the original execution date of"):

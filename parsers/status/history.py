@@ -36,7 +36,10 @@ _RESULT = lazy_compile(r"\brc=(?P<rc>-?\d{1,6}) \((?P<rc_text>.*)\)")
 def read_attribute(bare: str) -> tuple[str, str] | None:
     """Read `name    : value`, without the remark on connectivity."""
     match = _ATTRIBUTE.fullmatch(bare)
-    return (match["name"], (match["value"] or "").strip()) if match else None
+    if match is None:
+        return None
+    name, value = match.groups(default="")
+    return name, value.strip()
 
 
 def read_summary(bare: str, node: str) -> tuple[str, list[FailCount]] | None:

@@ -98,10 +98,12 @@ def read_node(bare: str) -> NodeState | None:
         return None
     roles = _ROLES[match["kind"]]
     name = _without_host(match["name"], roles)
-    state = _STATE.fullmatch(match["state"] or "")
-    if state is None and match["state"]:
+    if not match["state"]:
+        return NodeState(name, None, roles)
+    state = _STATE.fullmatch(match["state"])
+    if state is None:
         return None  # other text
-    return NodeState(name, state["state"].replace("OFFLINE", "offline") if state else None, roles)
+    return NodeState(name, state["state"].replace("OFFLINE", "offline"), roles)
 
 
 def read_heading(bare: str, guests: set[str]) -> str | None:

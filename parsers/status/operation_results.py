@@ -55,7 +55,9 @@ KEY = lazy_compile(r"(?P<resource>\S+)_(?P<operation>[a-z]+(?:-[a-z]+)*)_(?P<int
 
 def rc_of(text: str | None) -> int | None:
     """Return the return code for the name of a result: 1 for "unknown error", "error", "Error occurred"."""
-    bare = " ".join((text or "").lower().split())
+    if text is None:
+        return None
+    bare = " ".join(text.lower().split())
     return RC_OF_TEXT.get(bare, _RC_OF_RARE_TEXT.get(bare))
 
 
@@ -70,7 +72,9 @@ def split_key(key: str | None) -> tuple[str, str, int] | None:
 
     None for the ids of history entries (r_ip_last_0, r_ip_last_failure_0), which name no operation.
     """
-    match = KEY.fullmatch(key or "")
+    if key is None:
+        return None
+    match = KEY.fullmatch(key)
     if match is None or match["operation"] in ("last", "failure"):
         return None
     resource, operation = match["resource"], match["operation"]

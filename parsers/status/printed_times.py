@@ -26,7 +26,9 @@ DURATION = lazy_compile(r"(\d{1,9}(?:\.\d{1,9})?)\s*(ms|min|[dhms])(?![a-z])")
 
 def read_time(text: str | None, zone: tzinfo) -> int | None:
     """Return microseconds since 1970, or None if `text` is not a time; `zone` is for a time that names none."""
-    match = ANY_TIME.match(text or "")
+    if text is None:
+        return None
+    match = ANY_TIME.match(text)
     if match is None:
         return None
     try:

@@ -77,7 +77,9 @@ def read_members(bare: str, parent: Parent) -> list[ResourceState] | None:
     if match is None:
         return None
     role = _ROLE.get(match["role"], match["role"])
-    flags = parent.flags | _flags(f"({match['flags'] or ''})")
+    flags = parent.flags
+    if match["flags"]:
+        flags = flags | _flags(f"({match['flags']})")
     members = (_member(name, role, parent, not UNMANAGED & flags) for name in match["names"].split())
     return [member._replace(disabled="disabled" in flags or None) for member in members]
 

@@ -10,6 +10,7 @@ from datetime import tzinfo
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.model.core import NodeState, OperationRecord, Snapshot, Source
+from ha_report.incident.time_order import is_after
 from parsers.status import fencing, nodes, resources
 from parsers.status import history as crm_mon_history
 from parsers.status.failed_action_lines import read_entry
@@ -87,10 +88,12 @@ class SnapshotReader:
             or self._listing == "part"
         ):
             return False
+        if self.header.instances is None:
+            return False
         listed_count = len(snapshot.resources) + sum(
             "guest" in node.roles for node in snapshot.nodes
         )  # each guest has a hidden connection resource
-        return (self._listing == "all" or not snapshot.resources) and listed_count < (self.header.instances or 0)
+        return (self._listing == "all" or not snapshot.resources) and listed_count < self.header.instances
 
     def lacks_resources(self) -> bool:
         """Return whether the output neither lists a resource nor says that there is none."""
@@ -103,6 +106,10 @@ class SnapshotReader:
         if self._section is StatusSection.WARNINGS:
             self._section = StatusSection.HEADER
 
+    def has_output_after(self, time_us: int) -> bool:
+        """Return whether one of the earlier outputs has a later timestamp."""
+        return self.newest is not None and is_after(self.newest, time_us)
+
     def _begin_snapshot(self) -> None:
         """Set the state read so far aside, as another output follows."""
         self._section = StatusSection.HEADER
@@ -112,7 +119,7 @@ class SnapshotReader:
             self.earlier_snapshots.append(
                 Snapshot(snapshot.file, FORMAT, self.header.time_us, self.header.facts(), nodes=snapshot.nodes)
             )
-            if self.header.time_us and self.header.time_us >= (self.newest.time_us or 0 if self.newest else 0):
+            if self.header.time_us and not self.has_output_after(self.header.time_us):
                 self.newest = _finish_snapshot(self)
             self.snapshot = Snapshot(
                 snapshot.file, FORMAT, operations=snapshot.operations, undecoded=snapshot.undecoded
@@ -268,7 +275,7 @@ def read_all(lines: Sequence[str], file: str, zone: tzinfo) -> list[Snapshot]:
     last = _finish_snapshot(reader)
     last.is_cut_off = reader.is_cut_off()
     last.lacks_resources = reader.lacks_resources()
-    if reader.newest and last.time_us and last.time_us < (reader.newest.time_us or 0):
+    if reader.newest and last.time_us and reader.has_output_after(last.time_us):
         reader.earlier_snapshots.append(Snapshot(file, FORMAT, last.time_us, last.cluster, nodes=last.nodes))
         last = reader.newest
     last.resources = resources.without_duplicates(last.resources)

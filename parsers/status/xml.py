@@ -126,10 +126,10 @@ def _resource_states(element: XmlElement, parent: str | None, node: str | None) 
     removed = _flag(element, "removed")
     for name in [child.get("name") for child in element.findall("node")] or [node]:
         yield ResourceState(
-            id=element.attrib.get("id", ""), agent=(element.get("resource_agent") or "").replace("::", ":") or None,
+            id=element.attrib.get("id", ""), agent=element.attrib.get("resource_agent", "").replace("::", ":") or None,
             role=element.get("role"), node=name, parent=parent, managed=_flag(element, "managed"), failed=_flag(element, "failed"),
             blocked=_flag(element, "blocked"), orphaned=_flag(element, "orphaned") if removed is None else removed,
-            disabled=(element.get("target_role") or "").lower() == "stopped" or None,
+            disabled=element.attrib.get("target_role", "").lower() == "stopped" or None,
         )  # fmt: skip
 
 
@@ -183,7 +183,7 @@ def _reason(element: XmlElement) -> str | None:
 
 def _key_from_task(element: XmlElement) -> tuple[str, str, int] | None:
     """Return resource, operation and interval from `task` and the id of a history entry."""
-    name, task = element.get("op_key") or element.get("id") or "", element.get("task")
+    name, task = element.get("op_key") or element.attrib.get("id", ""), element.get("task")
     resource = name.removesuffix("_last_failure_0").removesuffix("_last_0")
     if task and resource:
         return resource, task, integer(element.get("interval")) or 0

@@ -31,10 +31,11 @@ def accounts(lines: Sequence[str], file: str) -> SystemFacts:
     parsed_accounts = []
     for number, line in enumerate(lines, start=1):
         if row := _ID.fullmatch(line[:_MAX_LENGTH]):
-            groups = tuple(dict.fromkeys(_GROUP.findall(row[3] or "")))
-            uid, gid = (int(text) if text else None for text in (row[2], row[4]))
+            name, uid_text, group_list, gid_text = row.groups(default="")
+            groups = tuple(dict.fromkeys(_GROUP.findall(group_list)))
+            uid, gid = (int(text) if text else None for text in (uid_text, gid_text))
             parsed_accounts.append(
-                Account(name=row[1], exists=bool(row[2]), source=Source(file, number), uid=uid, groups=groups, gid=gid)
+                Account(name=name, exists=bool(uid_text), source=Source(file, number), uid=uid, groups=groups, gid=gid)
             )
     return SystemFacts(accounts=tuple(parsed_accounts))
 

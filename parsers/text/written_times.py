@@ -32,7 +32,7 @@ _LEAP_YEAR = 2000  # of times without a year, as in parsers.logs.timestamps_and_
 _ENGLISH_MONTHS = ("", "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 _AREAS = ("Europe", "Asia", "America", "Australia", "Africa", "Pacific")  # of the tz database
 
-_Parts = dict[str, str | None]
+_Parts = dict[str, str]  # the groups of a format; empty for a part that the timestamp lacks
 
 
 class WrittenTime(NamedTuple):
@@ -55,7 +55,7 @@ def interpretations_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ..
         return ()
     for pattern in _FORMATS:
         if (match := pattern.fullmatch(text.rstrip())) and (
-            readings := _interpretations(match.groupdict(), zone_label)
+            readings := _interpretations(match.groupdict(default=""), zone_label)
         ):
             return readings
     return ()
@@ -64,7 +64,7 @@ def interpretations_of(text: str, zone_label: str = "") -> tuple[WrittenTime, ..
 def split_time(text: str) -> tuple[str, str] | None:
     """Return the time with which a text begins, and the rest."""
     for pattern in _FORMATS:
-        if (match := pattern.match(text)) and _possible_dates(match.groupdict()):
+        if (match := pattern.match(text)) and _possible_dates(match.groupdict(default="")):
             return match[0], text[match.end() :]
     return None
 
@@ -77,12 +77,12 @@ def _interpretations(groups: _Parts, zone_label: str) -> tuple[WrittenTime, ...]
 def _possible_dates(groups: _Parts) -> list[tuple[int, int, bool | None]]:
     """Return month, day and whether the day comes first, for each way in which the date can be read."""
     if "name" in groups:
-        name = groups["name"] or ""
+        name = groups["name"]
         month = MONTHS.get(name) or MONTHS.get(name[:3])
-        return [(month, int(groups["day"] or 0), None)] if month else []
+        return [(month, int(groups["day"]), None)] if month else []
     if "first" not in groups:
-        return [(int(groups["month"] or 0), int(groups["day"] or 0), None)]
-    first, other = int(groups["first"] or 0), int(groups["other"] or 0)
+        return [(int(groups["month"]), int(groups["day"]), None)]
+    first, other = int(groups["first"]), int(groups["other"])
     if groups["mark"] == "." or first == other:  # no country puts the month first with dots
         return [(other, first, None)]
     dates: list[tuple[int, int, bool | None]] = [(other, first, True), (first, other, False)]
@@ -93,7 +93,7 @@ def _possible_dates(groups: _Parts) -> list[tuple[int, int, bool | None]]:
 def _build_written_time(
     groups: _Parts, month: int, day: int, day_first: bool | None, zone: tzinfo | None
 ) -> WrittenTime | None:
-    hour, minute, second = (int(groups[name] or 0) for name in ("hour", "minute", "second"))
+    hour, minute, second = (int(groups[name]) for name in ("hour", "minute", "second"))
     if groups["half"]:
         hour = hour % _NOON + (_NOON if groups["half"] in "pP" else 0)
     fraction, year = groups["fraction"] or groups["millisecond"], groups["year"] or groups["late_year"]
@@ -103,10 +103,12 @@ def _build_written_time(
         return None
     time_us = (int((naive - datetime(1970, 1, 1)).total_seconds()) + second) * SECOND + microseconds(fraction)  # noqa: DTZ001
     clock = f"{hour:02}:{minute:02}:{second:02}" + (f".{fraction}" if fraction else "")
-    if year is None:
+    if not year:
         return WrittenTime(f"{_ENGLISH_MONTHS[month]} {day:2} {clock}", LineTime(time_us, absolute=False, dated=False))
     offset = (groups["zone"] or f"{naive.replace(tzinfo=zone):%z}"[:5]).replace("UTC", "Z").replace("GMT", "Z")
-    moment = LineTime(time_us - (offset_s(offset) or 0) * SECOND, absolute=bool(offset), dated=True)
+    if east_s := offset_s(offset):
+        time_us -= east_s * SECOND
+    moment = LineTime(time_us, absolute=bool(offset), dated=True)
     return WrittenTime(f"{year}-{month:02}-{day:02}T{clock}{offset}", moment, day_first)
 
 

@@ -106,7 +106,7 @@ def _with_steps_and_proof(lines: list[str], steps: list[list[str]], problem: Pro
 
 def _step_lines(step: RemedyStep, terminal: Terminal) -> list[str]:
     """Return the lines of a step, with each command's machine and effect in a shell comment."""
-    lines = terminal.wrapped(step.sentence or "", "  ")
+    lines = terminal.wrapped(step.sentence, "  ")
     shared_comment = ""  # printed on a separate line; it applies to all commands below it
     for command in step.commands:
         shell = [Phrase("with {shell}", shell=command.shell)] if command.shell else []

@@ -17,9 +17,11 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.files.vendor_traces import is_vendor_trace
+from ha_report.incident.event_lookups import has_time
 from ha_report.incident.incident import Incident
 from ha_report.incident.lines.quotes import CONTEXT_LINES
-from ha_report.incident.model.core import Event, Evidence
+from ha_report.incident.model.core import Evidence
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.reader.merged_logs import log_reader
 from ha_report.incident.time_tolerances import ROUNDING
 from ha_report.times import instant
@@ -59,9 +61,9 @@ class ContextReader:
         self._quotes = incident.quotes
         self._inputs = {entry.path: entry for entry in incident.inputs}
         self._bytes_left = MAX_SCANNED_BYTES
-        self._events: dict[str, list[Event]] = defaultdict(list)  # those with a time, by file
+        self._events: dict[str, list[TimedEvent]] = defaultdict(list)  # those with a time, by file
         for event in incident.event_rows:
-            if event.time_us is not None:
+            if has_time(event):
                 self._events[event.file].append(event)
         # The events of a file: in file order, by line number, and in order of time.
         self.events_in_file = cache(lambda file: sorted(self._events.get(file, ()), key=attrgetter("line")))
@@ -137,14 +139,14 @@ class ContextReader:
         )
         anchor_clock = next((clock_time(line.text) for line in lines if line.line == anchor.line), None)
         entry = self._inputs.get(lines[0].file)
-        previous, node = anchor.time_us or 0, (entry and entry.node) or anchor.writer or "?"
+        previous, node = anchor.time_us, (entry and entry.node) or anchor.writer or "?"
         for line in lines:
             event, clock = by_number.get(line.line), clock_time(line.text)
             time_us = previous
             if event:
-                time_us, node, anchor, anchor_clock = event.time_us or 0, event.writer or node, event, clock
+                time_us, node, anchor, anchor_clock = event.time_us, event.writer or node, event, clock
             elif clock is not None and anchor_clock is not None:
-                time_us = (anchor.time_us or 0) + clock_difference(clock, anchor_clock)
+                time_us = anchor.time_us + clock_difference(clock, anchor_clock)
             previous = monotonic_time(time_us, previous)
             if line.line == quoted or line.text.strip():
                 yield TimedLine(previous, node, context_line(line, quoted=line.line == quoted))
@@ -163,18 +165,18 @@ def range_around(line: Evidence) -> LineRange:
     return LineRange(line.file, max(line.line - CONTEXT_LINES, 1), line.line + CONTEXT_LINES)
 
 
-def nearest_by_line(events: list[Event], line: int) -> Event:
+def nearest_by_line(events: list[TimedEvent], line: int) -> TimedEvent:
     """Return the event closest to line number `line`; `events` are in file order."""
     after = bisect_left(events, line, key=lambda candidate: candidate.line)
     return min(events[max(after - 1, 0) : after + 1], key=lambda candidate: abs(candidate.line - line))
 
 
-def nearest_by_time(events: list[Event], moment: int) -> list[Event]:
+def nearest_by_time(events: list[TimedEvent], moment: int) -> list[TimedEvent]:
     """Return a few events at about the time `moment`, the closest first."""
     begin, end = (
         bisect_left(events, moment + offset, key=attrgetter("time_us")) for offset in (-ROUNDING, ROUNDING + 1)
     )
-    return sorted(events[begin:end], key=lambda line: abs((line.time_us or 0) - moment))[:MAX_LINES_OF_OTHER_NODE]
+    return sorted(events[begin:end], key=lambda line: abs(line.time_us - moment))[:MAX_LINES_OF_OTHER_NODE]
 
 
 def monotonic_time(time_us: int, previous: int) -> int:

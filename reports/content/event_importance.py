@@ -169,7 +169,8 @@ def duplicate_groups(events: EventTable) -> list[tuple[int, ...]]:
             groups.setdefault(first, [first]).append(number)
 
     def precision(number: int) -> tuple[bool, int]:
-        return (events.time_us[number] or 0) % SECOND > 0, len(events.text[number])
+        time_us = events.time_us[number]
+        return time_us is not None and time_us % SECOND > 0, len(events.text[number])
 
     return [tuple(dict.fromkeys((max(group, key=precision), *group))) for group in groups.values()]
 

@@ -88,9 +88,11 @@ def badness(section: str, change: ChangedValue, value: str | None) -> float | No
 
 def leading_number(value: str | None) -> float:
     """Return the number with which a value begins: "3 times", "INFINITY"; 0 for None."""
-    if value and value.upper().startswith("INFINITY"):
+    if value is None:
+        return 0.0
+    if value.upper().startswith("INFINITY"):
         return math.inf
-    digits = re.match(r"[\d,]+", value or "")
+    digits = re.match(r"[\d,]+", value)
     return float(digits[0].replace(",", "")) if digits else 0.0
 
 
@@ -278,13 +280,13 @@ def failure_values(incident: Incident) -> Values:
 
 def version_values(incident: Incident) -> Values:
     """Return the version of each package, with the nodes where they differ."""
-    nodes: dict[str, dict[str, list[str]]] = defaultdict(lambda: defaultdict(list))
+    nodes: dict[str, dict[str, list[str | None]]] = defaultdict(lambda: defaultdict(list))
     for name, version, node, _ in versions_of(incident):
-        nodes[name][version].append(node or "")
+        nodes[name][version].append(node)
     return {(name, "version"): version_text(by_version) for name, by_version in sorted(nodes.items())}
 
 
-def version_text(nodes_by_version: Mapping[str, Sequence[str]]) -> str:
+def version_text(nodes_by_version: Mapping[str, Sequence[str | None]]) -> str:
     """Return "2.1.5", or "2.1.5 (node01), 2.1.6 (node02)"."""
     if len(nodes_by_version) == 1:
         return next(iter(nodes_by_version))

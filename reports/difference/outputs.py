@@ -31,7 +31,9 @@ def lines(difference: IncidentDiff, *, colour: bool) -> Iterator[str]:
         yield ""
         yield f"\x1b[1m{part.title}\x1b[0m" if colour else part.title
         for change in part.changes:
-            yield from change_lines(change, COLOURS.get(part.direction(change) or "") if colour else None)
+            direction = part.direction(change)
+            change_colour = COLOURS.get(direction) if colour and direction else None
+            yield from change_lines(change, change_colour)
     if difference.common_findings:
         yield ""
         yield from (line for title in ("Still found:", *difference.common_findings) for line in wrapped(title, "  "))

@@ -43,7 +43,12 @@ def labelled_parts(subject: Finding | Verdict) -> list[LabelledParts]:
     finding = subject.finding if isinstance(subject, Verdict) else subject
     if isinstance(subject, Verdict) and subject.is_healthy and finding is None and subject.cause:
         return [LabelledParts(Aspect.CAUSE, Phrase("Details"), (Part(Aspect.CAUSE, subject.cause),))]
-    parts = finding.parts if finding and finding.parts else (Part(Aspect.CAUSE, subject.cause or ""),)
+    if finding and finding.parts:
+        parts = finding.parts
+    elif subject.cause:
+        parts = (Part(Aspect.CAUSE, subject.cause),)
+    else:
+        return []
     runs = groupby((part for part in parts if part.sentence), lambda part: (part.aspect, _label(part, finding)))
     return [LabelledParts(aspect, label, tuple(run)) for (aspect, label), run in runs]
 

@@ -44,9 +44,10 @@ def proofs_of(incident: Incident, findings: Sequence[Finding], verdict: Verdict)
         verdict.evidence: _build_proof(verdict.evidence, _exit_reason_candidates(verdict.evidence, reasons), events)
     }
     for finding in reversed(findings):
+        symptom = symptoms_by_id.get(finding.symptom) if finding.symptom else None
         candidates = (
-            *_quotation_candidates(finding, symptoms_by_id.get(finding.symptom or "")),
-            *_symptom_candidates(finding.evidence, symptoms_by_id.get(finding.symptom or "")),
+            *_quotation_candidates(finding, symptom),
+            *_symptom_candidates(finding.evidence, symptom),
             *_exit_reason_candidates(finding.evidence, reasons),
             *((line, match[0]) for line in finding.evidence if (match := _DECISIVE_MESSAGE.search(line.text))),
             *_setting_candidates(finding, events),

@@ -94,7 +94,9 @@ class StepCommand(NamedTuple):
     @property
     def labels(self) -> tuple[str, ...]:
         """What to fill in, where to run it and what it does, as far as that is known."""
-        effect = self.side_effect or EFFECTS.get(self.effect or "")
+        effect = self.side_effect
+        if not effect and self.effect:
+            effect = EFFECTS.get(self.effect)
         names = list(dict.fromkeys(self.pieces[1::2]))
         fill_in = Phrase("replace {names} first", names=list_text(names)) if names else None
         return tuple(mark for mark in (fill_in, self.machine, effect) if mark)
@@ -122,7 +124,7 @@ class StepCommand(NamedTuple):
 class RemedyStep(NamedTuple):
     """A sentence and the commands that belong to it."""
 
-    sentence: str | None
+    sentence: str
     commands: tuple[StepCommand, ...]
     kind: str = "fix"  # a key of HEADINGS
     number: int = 0

@@ -36,7 +36,9 @@ def time_element(time: datetime | None, day: date | None) -> str:
 
 def prose(text: str | None, say: Language = ENGLISH) -> Markup:
     """Return sentences, their `quoted` words as code; parts without a translation are marked as English."""
-    return with_time_elements(text or "", lambda marked: translated_markup(marked, say, with_code))
+    if not text:
+        return Markup()
+    return with_time_elements(text, lambda marked: translated_markup(marked, say, with_code))
 
 
 def phrase(text: str, say: Language = ENGLISH) -> Markup:
@@ -80,7 +82,9 @@ def message_html(text: str) -> Markup:
 @lru_cache(maxsize=1024)
 def breakable(text: str | None) -> Markup:
     """Return a path or a host name that may break after a folder, or after a part of the domain."""
-    shown = visible(text or "")
+    if not text:
+        return Markup()
+    shown = visible(text)
     parts = re.split("(?<=/)" if "/" in shown else r"(?<=\.)", shown)
     return Markup("<wbr>".join(escape(part) for part in parts))  # noqa: S704 -- each part is escaped
 

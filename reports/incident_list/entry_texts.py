@@ -50,7 +50,7 @@ def downtime_text(entry: IncidentEntry) -> str:
 
 def for_length(length: Bounds) -> str:
     """Return "for 34 s" and the like, as exactly as the list has it; nothing for an unknown length."""
-    if length.latest_us is None and (length.earliest_us or 0) < SECOND:
+    if length.latest_us is None and (length.earliest_us is None or length.earliest_us < SECOND):
         return ""
     if length.latest_us is not None and length.latest_us < SECOND:
         return Phrase("for less than 1 s")

@@ -2,11 +2,13 @@
 
 from collections.abc import Collection, Iterator
 from itertools import groupby
+from operator import itemgetter
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.model.core import Evidence, base_name
 from ha_report.incident.results.finding import Aspect, Finding, Topic
+from ha_report.incident.time_order import MaybeTimed, untimed_first
 from ha_report.incident.time_tolerances import LOG_REACHES_FAILURE
 from ha_report.times import SECOND, local, microseconds
 from ha_report.translation import Phrase
@@ -128,9 +130,11 @@ def changes_section(report: Report, say: Language) -> MarkdownSection:
     """Return the changes before the failure, then those after it, each with the latest first."""
     finding, day = report.verdict.finding, common_day(report.window)
     limit_us = microseconds(finding.time) + SECOND if finding and finding.time else None
-    sorted_changes = sorted(
-        report.changes, key=lambda change: ((change.time_us or 0) > (limit_us or 0), -(change.time_us or 0))
-    )
+
+    def is_after_failure(change: MaybeTimed) -> bool:
+        return change.time_us is not None and (limit_us is None or change.time_us > limit_us)
+
+    sorted_changes = sorted(report.changes, key=lambda change: (is_after_failure(change), -untimed_first(change)))
     lines = []
     for change in sorted_changes[:MAX_CHANGES]:
         when = say.text(clock_text(local(change.time_us, report.zone), day))
@@ -167,9 +171,8 @@ def configuration_section(report: Report, say: Language) -> MarkdownSection:
             return 1
         return 3 if describes_sibling else None
 
-    chosen = sorted(
-        (setting for setting in report.settings if rank(setting) is not None), key=lambda setting: rank(setting) or 0
-    )
+    ranked = [(place, setting) for setting in report.settings if (place := rank(setting)) is not None]
+    chosen = [setting for _, setting in sorted(ranked, key=itemgetter(0))]
     lines = [
         f"- {escaped(subject or say('Cluster'))}: {', '.join(code(shortened(_setting_text(setting), LONGEST_NEIGHBOUR)) for setting in run)}"
         for subject, run in groupby(chosen, lambda setting: setting.subject)

@@ -107,7 +107,7 @@ def remedy_blocks(finding: Finding, nodes: Collection[str], say: Language, print
 
 def step_lines(step: RemedyStep, number: int, say: Language, printed: set[str]) -> list[str]:
     """Return a step: its sentence, and its commands in fences, as they are typed; nothing if all is in `printed`."""
-    text = prose(step.sentence or "", say)
+    text = prose(step.sentence, say)
     has_risk = any(command.effect not in MILD_EFFECTS for command in step.commands)
     sentence = text if has_risk else take_new_sentences(text, printed)
     commands = [line for command in step.commands for line in command_lines(command, say)]

@@ -10,6 +10,7 @@ from ha_report.incident.facts.lasting_facts import facts_at_end, ongoing_facts_o
 from ha_report.incident.facts.model import FactKind, order_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.story.model import FactStep
+from ha_report.incident.time_order import known_times
 from ha_report.incident.wording.statements import (
     Statement,
     describe_facts,
@@ -183,10 +184,9 @@ def _remaining_problems(scope: PostmortemScope, steps: Sequence[FactStep]) -> It
         incident, [*certain, *holds, *bans, *links, *facts_at_end(incident, *_UNRESOLVED_KINDS)], None
     )
     yield from _lost_redundancy(scope)
-    last_us = max((fact.span[1] for fact in scope.of_kind(FactKind.FAILED)), default=scope.onset_us or 0)
-    was_changed = any(
-        step.facts[0].kind is FactKind.CHANGED and step.time_us and step.time_us > last_us for step in steps
-    )
+    last_us = max((fact.span[1] for fact in scope.of_kind(FactKind.FAILED)), default=scope.onset_us)
+    change_times = known_times(step for step in steps if step.facts[0].kind is FactKind.CHANGED)
+    was_changed = any(last_us is None or time_us > last_us for time_us in change_times)
     if (troubles or bans or scope.report.state.flapping) and has_cause(finding) and not was_changed:
         yield UNKNOWN_REPAIR
 

@@ -46,9 +46,12 @@ def verdict_of(
 
 def is_old_notice(incident: Incident, finding: Finding) -> bool:
     """Return whether a finding is a mere notice on a node that is up, from long before the end of the files."""
-    if finding.severity != "notice" or finding.time is None or not is_node_up(incident, finding.node or ""):
+    end_us = incident.window_us[1]
+    if finding.severity != "notice" or finding.time is None or end_us is None:
         return False
-    return instant(incident.window_us[1] or 0) - finding.time > timedelta(microseconds=LONG_AGO)
+    if not finding.node or not is_node_up(incident, finding.node):
+        return False
+    return instant(end_us) - finding.time > timedelta(microseconds=LONG_AGO)
 
 
 def finding_verdict(finding: Finding) -> Verdict:

@@ -78,7 +78,7 @@ def _fencing_risk_lines(incident: Incident, state: ServiceState) -> Iterator[Sta
         else []
     )
     if failed:
-        nodes = list_text(sorted({fact.node or "" for fact in failed}))
+        nodes = list_text(sorted(down & {fact.node for fact in failed}))
         yield StateLine("doubtful", Phrase("Cannot fence"), nodes, tuple(fact.id for fact in failed))
     elif state.is_fencing_down:
         yield StateLine("doubtful", Phrase("Fencing may not work"), Phrase("no fence device is running"))
@@ -107,7 +107,7 @@ def _lacks_replica(incident: Incident, name: str) -> bool:
 def _quorum_risk_lines(incident: Incident) -> Iterator[StateLine]:
     """Yield a warning if votes are missing and the loss of one more would cost quorum."""
     for facts in [stack for stack in stack_facts(incident) if stack.quorate and stack.total_votes][-1:]:
-        votes, expected = facts.total_votes or 0, facts.expected_votes or 0
-        if votes < expected and votes == expected // 2 + 1:
+        votes, expected = facts.total_votes, facts.expected_votes
+        if votes and expected and votes < expected and votes == expected // 2 + 1:
             text = Phrase("{votes} of {expected} votes, none to spare", votes=str(votes), expected=str(expected))
             yield StateLine("doubtful", Phrase("Quorum at risk"), text)

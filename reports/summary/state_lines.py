@@ -1,6 +1,7 @@
 """Builds the state lines above the headline: what is down and since when, what recovered, and node counts."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from operator import attrgetter
 
 from ha_report.disruptions.model import Disruption
 from ha_report.incident.facts.all_facts import facts_of, facts_of_node
@@ -18,6 +19,7 @@ from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.history.time_bounds import Bounds
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
+from ha_report.incident.time_order import known_times
 from ha_report.incident.time_tolerances import APPROXIMATE_TIME, ONE_GATHERING
 from ha_report.incident.wording.times import (
     common_since_phrase,
@@ -148,7 +150,8 @@ def degraded_lines(incident: Incident, state: ServiceState) -> Iterator[StateLin
 def _line_with_start_times(incident: Incident, kind: str, label: str, facts: Mapping[str, Sequence[Fact]]) -> StateLine:
     """Return a line that lists the names in `facts` with their start times; a common time is given once."""
     begins = {name: begin for name, name_facts in facts.items() if (begin := _begin_of(incident, name_facts))}
-    times = sorted(begin.latest_us or 0 for begin in begins.values())
+    by_time = sorted(begins.values(), key=attrgetter("latest_us"))
+    times = [begin.latest_us for begin in by_time if begin.latest_us is not None]
     names, clock = list_text(list(facts)), time_formatter(incident)
     if not begins:
         text = names
@@ -161,8 +164,7 @@ def _line_with_start_times(incident: Incident, kind: str, label: str, facts: Map
         )
         text = Phrase.joined(names_with_times, ", ")
     else:
-        first = min(begins.values(), key=lambda begin: begin.latest_us or 0)
-        text = Phrase("{names}, some {since}", names=names, since=since_phrase(first, clock))
+        text = Phrase("{names}, some {since}", names=names, since=since_phrase(by_time[0], clock))
     if begins and any(planned_stop_before(incident, fact) for name_facts in facts.values() for fact in name_facts):
         text = Phrase("{time} (including a planned stop)", time=text)
     return StateLine(kind, label, text, ids_of(fact for name_facts in facts.values() for fact in name_facts))
@@ -173,12 +175,10 @@ def _begin_of(incident: Incident, facts: Sequence[Fact]) -> Bounds | None:
     first = min(facts, key=order_of, default=None)
     if first is None or first.time_us is None:
         return None
-    is_time_of_status = any(
-        abs((snapshot.time_us or 0) - first.time_us) < SECOND
-        for snapshot in incident.snapshots
-        if snapshot.format != "cib"
-    )
-    is_at_end_of_files = (incident.window_us[1] or 0) - first.time_us <= ONE_GATHERING
+    status_times = known_times(snapshot for snapshot in incident.snapshots if snapshot.format != "cib")
+    is_time_of_status = any(abs(time_us - first.time_us) < SECOND for time_us in status_times)
+    end_us = incident.window_us[1]
+    is_at_end_of_files = end_us is None or end_us - first.time_us <= ONE_GATHERING
     if first.begin.earliest_us is None and first.follows is None and is_time_of_status and is_at_end_of_files:
         return None
     return Bounds(first.begin.earliest_us or 0, first.time_us)

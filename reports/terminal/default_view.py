@@ -139,7 +139,9 @@ def _healthy_lines(report: Report, optional_steps: int, terminal: Terminal) -> l
     foot = [*_other_finding_lines(report, terminal), *_note_lines(report, terminal), *_footer(optional_steps, terminal)]
     if reminder := report.verdict.reminder:
         return [*head, *terminal.wrapped(reminder.title), *foot]
-    details = terminal.wrapped(report.verdict.cause or "")
+    if not report.verdict.cause:
+        return [*head, *foot]
+    details = terminal.wrapped(report.verdict.cause)
     if len(head) + len(details) + len(foot) > MAX_LINES_IF_HEALTHY:
         return [*head, *foot]
     return [*head, *details, *foot]

@@ -68,9 +68,10 @@ def verdict_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
     rule = say("rule {rule}", rule=headline.finding.rule) if headline.finding else ""
     yield from terminal.wrapped(", ".join(filter(None, [confidence_of(headline, terminal), rule])), style="soft")
     yield ""
-    yield from (
-        explanation_lines(headline.finding, terminal) if headline.finding else terminal.wrapped(headline.cause or "")
-    )
+    if headline.finding:
+        yield from explanation_lines(headline.finding, terminal)
+    elif headline.cause:
+        yield from terminal.wrapped(headline.cause)
     if finding := headline.finding or headline.reminder:
         yield from plan_lines(numbered_steps(finding, report.node_names), terminal)
     if headline.evidence:
@@ -195,7 +196,7 @@ def plan_lines(plan: Iterable[RemedyStep], terminal: Terminal, *, spaced: bool =
 
 def step_lines(step: RemedyStep, terminal: Terminal) -> Iterator[str]:
     """Yield a step; commands that follow each other with the same machine and effect have one label."""
-    yield from terminal.wrapped(f"{step.number}. {terminal.say.text(step.sentence or '')}", "  ", COMMAND_INDENT)
+    yield from terminal.wrapped(f"{step.number}. {terminal.say.text(step.sentence)}", "  ", COMMAND_INDENT)
     shells = [command.shell for command in step.commands if command.shell]
     previous_label = ""
     for command in step.commands:

@@ -117,12 +117,9 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
 def other_findings_section(report: Report, terminal: Terminal) -> Iterator[str]:
     """Yield title and cause of the other findings, and the titles of mere advice."""
     say = terminal.say
-    already_shown = (report.verdict.cause or "") if report.verdict.is_healthy else ""
-    findings = [
-        finding
-        for finding in report.other_findings
-        if not finding.claim.is_about_future and finding.title not in already_shown
-    ]
+    findings = [finding for finding in report.other_findings if not finding.claim.is_about_future]
+    if report.verdict.is_healthy and (already_shown := report.verdict.cause):
+        findings = [finding for finding in findings if finding.title not in already_shown]
     if findings:
         yield from terminal.heading(say("Also found"))
     for finding in findings[:MAX_ROWS]:

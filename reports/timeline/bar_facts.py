@@ -71,7 +71,7 @@ def _bar_with_facts(bar: Bar, index: TimeIndex[Fact]) -> Bar:
     if bar.state == "unclean" and begin_us < end_us:  # a node is unclean before it first joins, too
         near = [fact for fact in near if fact.span[0] < end_us]
     on_node = [fact for fact in near if bar.node is None or fact.node in (None, bar.node)]
-    facts = [fact for fact in on_node if (fact.time_us or 0) < end_us] or on_node
+    facts = [fact for fact in on_node if fact.time_us is None or fact.time_us < end_us] or on_node
     if bar.state == "down" and all(fact.kind is FactKind.UNSEEN for fact in facts):
         facts = on_node  # only a later status may confirm the outage
     bar = bar._replace(facts=tuple(fact.id for fact in facts))

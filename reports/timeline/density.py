@@ -10,8 +10,10 @@ from datetime import datetime
 from itertools import accumulate, compress, count
 from operator import add, sub
 
+from ha_report.incident.event_lookups import has_time
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event, InputFile
+from ha_report.incident.model.core import InputFile
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.interpolation import counts_before, interpolate
 from ha_report.times import microseconds
 from reports.content.report_data import Density
@@ -54,9 +56,9 @@ def _lines_before(incident: Incident, borders: Sequence[int]) -> Iterator[Sequen
     line_counts = {log.path: incident.counters[log.path](sampled) for log in logs}
     counted = {path: lines for path, lines in line_counts.items() if lines}
     yield from (lines if sampled is borders else interpolate(borders, sampled, lines) for lines in counted.values())
-    uncounted: dict[str, list[Event]] = defaultdict(list)
+    uncounted: dict[str, list[TimedEvent]] = defaultdict(list)
     for event in incident.event_rows:
-        if event.file not in counted and event.time_us is not None:
+        if event.file not in counted and has_time(event):
             uncounted[event.file].append(event)
     inputs = {entry.path: entry for entry in incident.inputs}
     for path, events in uncounted.items():
@@ -69,9 +71,9 @@ def _overlaps(log: InputFile, borders: Sequence[int]) -> bool:
     return first is not None and last is not None and first <= borders[-1] and last >= borders[0]
 
 
-def _lines_by_events(events: list[Event], log: InputFile | None, borders: Sequence[int]) -> Sequence[float]:
+def _lines_by_events(events: list[TimedEvent], log: InputFile | None, borders: Sequence[int]) -> Sequence[float]:
     """Return the approximate number of lines before each border, from the line numbers of events: for compressed logs."""
-    points = [(event.time_us or 0, event.line - 1) for event in events]
+    points = [(event.time_us, event.line - 1) for event in events]
     if log is None or log.first_time_us is None or log.last_time_us is None:
         times = [time_us for time_us, _ in points]
         return [bisect_left(times, border) for border in borders]

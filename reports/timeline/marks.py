@@ -9,7 +9,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, distinct_events, events_at, events_of, file_rank
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    TimeIndex,
+    distinct_events,
+    events_at,
+    events_of,
+    file_rank,
+    has_time,
+)
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.effects import is_recovery
 from ha_report.incident.facts.model import Fact, FactKind
@@ -18,7 +26,9 @@ from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, FailedOperation, Source, base_name
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.story.changes import change_steps
+from ha_report.incident.time_order import with_times
 from ha_report.incident.time_tolerances import PLAN_REPEATED
 from ha_report.incident.wording.statements import Statement, describe_end, describe_start
 from ha_report.times import instant, microseconds, utc
@@ -105,59 +115,59 @@ def _exact_time(time: datetime, sources: Iterable[Source], events: EventsBySourc
 def cleanup_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of clean-ups by resource."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for fact, evidence in _facts_with_evidence(incident, FactKind.CLEANED_UP):
-        marks[fact.resource or ""].append(_fact_mark(incident, fact, "cleaned", evidence))
+    for time_us, fact, evidence in _facts_with_evidence(incident, FactKind.CLEANED_UP):
+        if fact.resource:
+            marks[fact.resource].append(_fact_mark(incident, time_us, fact, "cleaned", evidence))
     return marks
 
 
 def node_marks(incident: Incident) -> dict[str, list[Mark]]:
     """Return the marks of lost nodes, fencing and quorum by node, in order of time."""
     marks: dict[str, list[Mark]] = defaultdict(list)
-    for fact, evidence in _facts_with_evidence(incident, *_MARK_KINDS):
+    for time_us, fact, evidence in _facts_with_evidence(incident, *_MARK_KINDS):
         if fact.node and fact.how not in _ONSETS_WITHOUT_LOSS:
-            marks[fact.node].append(_fact_mark(incident, fact, _MARK_KINDS[fact.kind], evidence))
-    for fact, evidence in _facts_with_evidence(incident, FactKind.NO_QUORUM):
+            marks[fact.node].append(_fact_mark(incident, time_us, fact, _MARK_KINDS[fact.kind], evidence))
+    for time_us, fact, evidence in _facts_with_evidence(incident, FactKind.NO_QUORUM):
         for node in fact.others:
-            marks[node] += _quorum_marks(incident, fact, evidence)
+            marks[node] += _quorum_marks(incident, time_us, fact, evidence)
     return {name: sorted(of_node, key=lambda mark: mark.time) for name, of_node in marks.items()}
 
 
-def _quorum_marks(incident: Incident, loss: Fact, evidence: tuple[Evidence, ...]) -> Iterator[Mark]:
-    yield _fact_mark(incident, loss, "quorum-lost", evidence[:1])
+def _quorum_marks(incident: Incident, time_us: int, loss: Fact, evidence: tuple[Evidence, ...]) -> Iterator[Mark]:
+    yield _fact_mark(incident, time_us, loss, "quorum-lost", evidence[:1])
     if loss.end and loss.end.latest_us and is_recovery(incident, loss) and (end := describe_end([loss], None)):
         yield Mark(instant(loss.end.latest_us), "quorum", (("sentence", end.text),), evidence[1:], facts=end.facts)
 
 
-def _facts_with_evidence(incident: Incident, *kinds: FactKind) -> Iterator[tuple[Fact, tuple[Evidence, ...]]]:
-    """Yield the facts of some kinds that have a time, each with its lines."""
-    facts = [fact for fact in facts_of(incident, *kinds) if fact.time_us is not None]
-    events = events_at(incident, {source for fact in facts for source in fact.sources}) if facts else {}
-    for fact in facts:
-        yield fact, tuple(_evidence_at(source, events) for source in fact.sources[:MAX_EVIDENCE])
+def _facts_with_evidence(incident: Incident, *kinds: FactKind) -> Iterator[tuple[int, Fact, tuple[Evidence, ...]]]:
+    """Yield the facts of some kinds that have a time, each with that time and its lines."""
+    facts = with_times(facts_of(incident, *kinds))
+    events = events_at(incident, {source for _, fact in facts for source in fact.sources}) if facts else {}
+    for time_us, fact in facts:
+        yield time_us, fact, tuple(_evidence_at(source, events) for source in fact.sources[:MAX_EVIDENCE])
 
 
-def _fact_mark(incident: Incident, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
+def _fact_mark(incident: Incident, time_us: int, fact: Fact, kind: str, evidence: tuple[Evidence, ...]) -> Mark:
     words = ("node", fact.node or ""), ("sentence", describe_start(incident, [fact], None).text)
-    return Mark(instant(fact.time_us or 0), kind, words, evidence, facts=(fact.id,))
+    return Mark(instant(time_us), kind, words, evidence, facts=(fact.id,))
 
 
 def transition_marks(incident: Incident) -> list[Mark]:
     """Return a mark at the end of each transition; if there are too many, merge close ones with the same status."""
-    ended = [event for event in distinct_events(events_of(incident, "transition-ended")) if event.time_us is not None]
+    ended = [event for event in distinct_events(events_of(incident, "transition-ended")) if has_time(event)]
     if len(ended) <= MAX_TRANSITIONS:
         return [*map(_transition_mark, ended)]
-    times = [event.time_us or 0 for event in ended]
-    bin_width_us = (times[-1] - times[0]) // MAX_TRANSITIONS + 1
-    groups: dict[tuple[int, str | None], list[Event]] = defaultdict(list)
-    for event, time_us in zip(ended, times, strict=True):
-        groups[time_us // bin_width_us, event.status].append(event)
+    bin_width_us = (ended[-1].time_us - ended[0].time_us) // MAX_TRANSITIONS + 1
+    groups: dict[tuple[int, str | None], list[TimedEvent]] = defaultdict(list)
+    for event in ended:
+        groups[event.time_us // bin_width_us, event.status].append(event)
     return [
         _transition_mark(run[0])._replace(occurrences=len(run), last_time=utc(run[-1].time_us))
         for run in groups.values()
     ]
 
 
-def _transition_mark(event: Event) -> Mark:
+def _transition_mark(event: TimedEvent) -> Mark:
     words = {"number": event.value or "?", "status": event.status or "", "node": event.writer or ""}
     return _event_mark(event, "transition" if event.status == "Complete" else "stopped", words)
 
@@ -170,13 +180,13 @@ def change_marks(incident: Incident) -> list[Mark]:
     }
     return [
         Mark(
-            instant(step.time_us or 0),
+            instant(time_us),
             "change",
             (("sentence", step.sentence),),
             quoted.get(step.source, ()) if step.source else (),
             facts=step.statement.facts,
         )
-        for step in steps
+        for time_us, step in with_times(steps)
     ]
 
 
@@ -189,9 +199,9 @@ def _message_evidence(incident: Incident, source: Source) -> tuple[Evidence, ...
     return (Evidence(*source, text if len(text) <= LONGEST_QUOTE else ""),)
 
 
-def _event_mark(event: Event, kind: str, words: dict[str, str]) -> Mark:
+def _event_mark(event: TimedEvent, kind: str, words: dict[str, str]) -> Mark:
     line = Evidence(event.file, event.line, event.text[:LONGEST_QUOTE])
-    return Mark(instant(event.time_us or 0), kind, tuple(words.items()), (line,))
+    return Mark(instant(event.time_us), kind, tuple(words.items()), (line,))
 
 
 def merge_marks(marks: Sequence[Mark], resolution: timedelta) -> list[Mark]:
@@ -228,7 +238,7 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
         runs[run.resource].append(run)
     running = {name: TimeIndex(intervals, _run_span) for name, intervals in runs.items()}
     for event in distinct_events(events_of(incident, "action-planned")):
-        if event.resource is None or event.time_us is None or "#" in event.resource:  # "#011" is a tab in old syslogs
+        if event.resource is None or not has_time(event) or "#" in event.resource:  # "#011" is a tab in old syslogs
             continue
         name, plan = base_name(event.resource), (event.operation, event.value)
         previous_plan, time_us = last_plans.get(name, (None, 0))
@@ -239,7 +249,7 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
             continue
         if event.operation == "Stop" and not (name in running and running[name].touches(event.time_us, event.time_us)):
             continue  # it makes sure that nothing is left on a node that was lost
-        places = _ROLE.sub("", event.value or "").removeprefix("-> ").replace(" -> ", " → ")
+        places = _ROLE.sub("", event.value_text).removeprefix("-> ").replace(" -> ", " → ")
         words = {"resource": name, "node": event.writer or "?", "how": event.operation or "", "places": places}
         marks[name].append(_event_mark(event, "decided", words))
     return marks

@@ -6,7 +6,7 @@ from itertools import pairwise
 
 from ha_report.incident.changes.revisions import saved_configurations
 from ha_report.incident.cluster_config.lookups import TRUE
-from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_of, written_by
+from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, between, events_of, timed_between, written_by
 from ha_report.incident.facts.all_facts import facts_of_node
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.absences import Onset, absences_of
@@ -64,7 +64,7 @@ def dated_periods(incident: Incident, name: str) -> list[NodePeriod]:
         begin_us = absence.begin.latest_us if absence else None
         if absence and absence.onset is Onset.LEFT:  # not fenced, if it only heard of an earlier fencing
             periods[index] = period._replace(state=Membership.LEFT)
-        elif begin_us and (before.begin_us or END_OF_TIME) < begin_us < (period.begin_us or 0):
+        elif begin_us and before.begin_us and period.begin_us and before.begin_us < begin_us < period.begin_us:
             periods[index - 1 : index + 1] = before._replace(end_us=begin_us), period._replace(begin_us=begin_us)
     return periods
 
@@ -110,12 +110,12 @@ def log_gap_bars(incident: Incident) -> dict[str, list[Bar]]:
 
 def _was_active(incident: Incident, node: str, begin: int, end: int) -> bool:
     """Return whether other nodes logged activity of `node` in a period in which its own logs have none."""
-    reports = between(events_of(incident, *_ACTIVITY_KINDS), begin + LOSS_REPORTED, end - LOSS_REPORTED)
+    reports = timed_between(events_of(incident, *_ACTIVITY_KINDS), begin + LOSS_REPORTED, end - LOSS_REPORTED)
     return any(
         event.node == node
         and event.writer not in (node, None)
         and (event.kind != "node-state" or event.value in _MEMBER_STATES)
-        and not _events_near(written_by(incident, node), event.time_us or 0)
+        and not _events_near(written_by(incident, node), event.time_us)
         for event in reports
     )
 

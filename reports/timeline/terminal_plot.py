@@ -151,7 +151,9 @@ def _row(lane: Lane, timeline: Timeline, columns: int) -> PlotRow:
 
 def _letter(node: str | None, letters: Mapping[str, str]) -> str:
     """Return the letter of a node; "*" from the 27th on."""
-    letter = letters.get(node or "", "*")
+    if node is None:
+        return "*"
+    letter = letters.get(node, "*")
     return letter if len(letter) == 1 else "*"
 
 

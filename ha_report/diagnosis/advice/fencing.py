@@ -149,8 +149,9 @@ def _arguments(program: str, parameters: Mapping[str, str], target: str | None) 
             yield f"--{name.replace('_', '-')}"
     if any(name in parameters for name in _PASSWORDS):
         yield "--password-script=SCRIPT"
-    plug = parameters.get("plug") or parameters.get("port") or host_map(parameters).get(target or "", target)
-    if target and plug and program not in SINGLE_MACHINE_AGENTS:
+    if not target or program in SINGLE_MACHINE_AGENTS:
+        return
+    if plug := parameters.get("plug") or parameters.get("port") or host_map(parameters).get(target, target):
         yield f"--plug={quote(plug)}"
 
 
@@ -210,7 +211,7 @@ def is_online(incident: Incident, name: str) -> bool:
 
     Callers check this because crm_mon keeps listing a failed fencing after the node has returned.
     """
-    states = (node.state or "" for node in incident.nodes if node.name == name)
+    states = (node.state for node in incident.nodes if node.name == name)
     return any(state and not re.search("offline|UNCLEAN|pending", state, re.IGNORECASE) for state in states)
 
 

@@ -64,7 +64,9 @@ def _is_monitor_read_only(incident: Incident, resource: str) -> bool:
 
     For an init script, that is the "status" action.
     """
-    agent = agent_of(incident, resource) or ""
+    agent = agent_of(incident, resource)
+    if not agent:
+        return False
     if agent.startswith("lsb:"):
         return True
     is_upstream = ":" not in agent or agent.startswith(("ocf:heartbeat:", "ocf:pacemaker:"))
@@ -106,11 +108,13 @@ def diagnostic_steps(incident: Incident, resource: str, node: str | None, time_u
 
 def has_log(incident: Incident, node: str | None, time_us: int | None, *names: str) -> bool:
     """Say whether the files include a node's log for the time of an operation. `names` restricts the file names."""
+    if time_us is None:
+        return False
     logs = (entry for entry in incident.inputs if entry.node == node and entry.logs(time_us))
     return any(
-        entry.path in incident.gathered or entry.logs((time_us or 0) - WHOLE_RUN_LOGGED)
+        entry.path in incident.gathered or entry.logs(time_us - WHOLE_RUN_LOGGED)
         for entry in logs
-        if entry.path.endswith(names or "")
+        if not names or entry.path.endswith(names)
     )
 
 

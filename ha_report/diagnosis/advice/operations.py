@@ -110,13 +110,13 @@ def move_monitor(incident: Incident, resource: str, monitor: ConfiguredOperation
     if "pcs" in shells(incident) and not _PCS_OPTIONS.issuperset(monitor.more):
         yield Phrase("Give one of the monitors a different interval:")
         yield Command(_PCS_EDITOR, "changes")
-    elif "pcs" in shells(incident):
+    elif "pcs" in shells(incident) and monitor.interval_ms is not None:
         # pcs finds an operation by its id, or by all its options as in the CIB.
         yield Phrase("Look up the id of that monitor:")
         yield show_resource(incident, resource)
         yield Phrase("Replace it with one that has a different interval:")
         yield Command(pcs_command_prefix(incident, "op remove", resource, "ID"), "changes")
-        new_options = _options(monitor) | {"interval": f"{(monitor.interval_ms or 0) // 1000 + 1}s"}
+        new_options = _options(monitor) | {"interval": f"{monitor.interval_ms // 1000 + 1}s"}
         yield Command(
             f"{pcs_command_prefix(incident, 'op add', resource)} monitor {format_options(new_options)}", "changes"
         )

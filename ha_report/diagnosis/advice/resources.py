@@ -255,11 +255,12 @@ def set_failure_timeout(incident: Incident, resource: str | None = None) -> tupl
 def _longest_timeout_s(incident: Incident, resource: str | None) -> int:
     return max(
         (
-            (operation.timeout_ms or 0) // 1000
+            operation.timeout_ms // 1000
             for configuration in configurations(incident)
             for configured in configuration.resources
             if resource in (None, configured.id)
             for operation in configured.operations
+            if operation.timeout_ms
         ),
         default=0,
     )

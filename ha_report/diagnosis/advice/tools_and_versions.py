@@ -68,7 +68,7 @@ def _distribution_hints(incident: Incident) -> str:
         for version in (facts.distribution, facts.packages.get("pacemaker"), facts.packages.get("corosync"))
     ]
     return "; ".join(
-        [*(version.version for version in versions if version), incident.cluster.versions.get("pacemaker") or ""]
+        [*(version.version for version in versions if version), incident.cluster.versions.get("pacemaker", "")]
     )
 
 
@@ -91,7 +91,7 @@ def package_manager(incident: Incident) -> str | None:
 @per_incident
 def has_systemd(incident: Incident) -> bool:
     """Say whether the nodes run systemd; True unless the distribution or the cluster's software is older than that."""
-    corosync = _parse_version(incident.cluster.versions.get("corosync") or "") or package_version(incident, "corosync")
+    corosync = _parse_version(incident.cluster.versions.get("corosync", "")) or package_version(incident, "corosync")
     stack = (incident.cluster.stack or "").lower()
     return not (
         is_heartbeat(incident)
@@ -112,12 +112,12 @@ def runs_pacemaker(incident: Incident) -> bool | None:
     if pacemaker_version(incident) or incident.snapshots or incident.failed_operations or any(configurations(incident)):
         return True
     programs = _programs(incident)
-    if not all((program or "").startswith(_NON_PACEMAKER_PROGRAMS) for program in programs):
+    if not all(program and program.startswith(_NON_PACEMAKER_PROGRAMS) for program in programs):
         return True
     # Pacemaker is not installed, or this is Proxmox VE.
     if package_version(incident, "corosync") or "pmxcfs" in programs:
         return False
-    if any((program or "").startswith("corosync") for program in programs):
+    if any(program and program.startswith("corosync") for program in programs):
         return None
     return True
 
@@ -136,7 +136,7 @@ def package_version(incident: Incident, package: str) -> tuple[int, ...]:
 
 def pacemaker_version(incident: Incident) -> tuple[int, ...]:
     """Return the version of Pacemaker as numbers, such as (2, 1, 5); empty if it is not known."""
-    return _parse_version(incident.cluster.versions.get("pacemaker") or "") or package_version(incident, "pacemaker")
+    return _parse_version(incident.cluster.versions.get("pacemaker", "")) or package_version(incident, "pacemaker")
 
 
 def has_pacemaker(incident: Incident, *version: int) -> bool:
@@ -165,7 +165,8 @@ def is_pacemaker_1_0(incident: Incident) -> bool:
 
 def is_heartbeat(incident: Incident) -> bool:
     """Say whether the cluster stack is Heartbeat."""
-    return (incident.cluster.stack or "").lower() == "heartbeat"
+    stack = incident.cluster.stack
+    return stack is not None and stack.lower() == "heartbeat"
 
 
 def _parse_version(version: str) -> tuple[int, ...]:

@@ -79,7 +79,7 @@ def _all_primitives(incident: Incident) -> list[ConfiguredResource]:
 
 
 def _is_device(resource: ConfiguredResource) -> bool:
-    return (resource.agent or "").startswith("stonith:")
+    return resource.has_agent_of("stonith")
 
 
 def resources_with_agent(incident: Incident, *agents: str) -> list[ConfiguredResource]:

@@ -43,7 +43,7 @@ from ha_report.placement.model import Resource, ResourceKind
 def _check_leftover_constraints(incident: Incident) -> Verdicts:
     yield PASSED if is_configuration_complete(incident) else NO_CIB
     for constraint in configuration_of(incident).constraints:
-        if (constraint.id or "").startswith(MOVE_CONSTRAINT_PREFIXES) and constraint.resources:
+        if constraint.id and constraint.id.startswith(MOVE_CONSTRAINT_PREFIXES) and constraint.resources:
             yield from _leftover_verdicts(incident, constraint, constraint.resources[0])
 
 
@@ -54,14 +54,14 @@ def _leftover_verdicts(incident: Incident, constraint: Constraint, name: str) ->
         return  # its lifetime has ended
     nodes = len(allowed_nodes(incident, resource)) if resource else None
     is_permanent = "date" not in constraint.text.split()  # one with a lifetime ends by itself
-    if (constraint.id or "").startswith("cli-prefer-"):
+    if constraint.id and constraint.id.startswith("cli-prefer-"):
         kind, is_proven = "preference", False
     elif is_for_promoted_role(constraint):
         kind, is_proven = "promotion", nodes == TWO_NODES
     else:
-        is_proven = resource is not None and (nodes or 0) < TWO_NODES <= len(
-            allowed_nodes(incident, resource, MOVE_CONSTRAINT_PREFIXES)
-        )
+        is_proven = False
+        if resource is not None and nodes is not None and nodes < TWO_NODES:
+            is_proven = len(allowed_nodes(incident, resource, MOVE_CONSTRAINT_PREFIXES)) >= TWO_NODES
         kind = "last-node" if is_proven else "ban"
     yield Violation(
         kind,

@@ -9,6 +9,7 @@ from ha_report.diagnosis.advice import (
     set_timeout,
     show_resource,
 )
+from ha_report.diagnosis.checks.agent_metadata import advised_ms
 from ha_report.diagnosis.checks.cluster import (
     clone_of,
     format_seconds,
@@ -18,7 +19,6 @@ from ha_report.diagnosis.checks.cluster import (
     resources_with_agent,
     timeout_ms,
 )
-from ha_report.diagnosis.checks.resources import advised_ms
 from ha_report.diagnosis.checks.sap_lookups import (
     DATABASE,
     NO_SETTINGS,
@@ -121,7 +121,8 @@ def _timeouts_of(incident: Incident, resource: ConfiguredResource, seconds: dict
         sources = {row.interval_ms or 0: row.source for row in resource.operations if row.name == name}
         if not sources and name != "monitor":
             sources = {0: resource.source}
-        if timeout_ms(incident, resource, name) < (advised_ms(incident, resource, name) or 0):
+        by_agent_ms = advised_ms(incident, resource, name)
+        if by_agent_ms is not None and timeout_ms(incident, resource, name) < by_agent_ms:
             continue  # the check "advised-timeouts" reports it
         for interval_ms, source in sources.items():
             timeout = timeout_ms(incident, resource, name, interval_ms)

@@ -112,10 +112,10 @@ def _mount_of(folder: str, mounts: set[str]) -> str | None:
 def _check_started_at_boot(incident: Incident) -> Verdicts:
     usual_units = check_texts("machines")["started-at-boot"].values
     for resource in primitives(incident):
-        names = (
-            usual_units.get(agent_type(resource.agent) or "", []) if (resource.agent or "").startswith("ocf:") else []
-        )
-        if names or (resource.agent or "").startswith(("systemd:", "service:", "lsb:")):
+        agent = agent_type(resource.agent)
+        if resource.has_agent_of("systemd", "service", "lsb"):
+            yield from _enabled_unit_verdicts(incident, resource, [])
+        elif agent and resource.has_agent_of("ocf") and (names := usual_units.get(agent)):
             yield from _enabled_unit_verdicts(incident, resource, names)
 
 

@@ -223,7 +223,7 @@ def _check_pauses_near_token(incident: Incident) -> Verdicts:
     table = pauses_of(incident)
     logs = (entry.path.rpartition("/")[2] for entry in incident.inputs if entry.is_log)
     has_log = any(name.startswith(_COROSYNC_LOGS) for name in logs) or any(
-        (event.program or "").startswith(("corosync", "heartbeat")) for event in incident.event_rows
+        event.program.startswith(("corosync", "heartbeat")) for event in incident.event_rows if event.program
     )
     if len(table) < len(_pauses(incident)):
         yield MissingInput("corosync.conf")

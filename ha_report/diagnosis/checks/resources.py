@@ -12,13 +12,13 @@ from ha_report.diagnosis.advice import (
     set_timeout,
     show_resource,
 )
+from ha_report.diagnosis.checks.agent_metadata import advised_ms, agent_metadata, is_short_timeout
 from ha_report.diagnosis.checks.cluster import (
     REMOTE_AGENT,
     allowed_nodes,
     clone_of,
     configuration_of,
     format_seconds,
-    full_nodes,
     instances_of,
     is_configuration_complete,
     is_configuration_truncated,
@@ -26,7 +26,6 @@ from ha_report.diagnosis.checks.cluster import (
     needs_configuration,
     primitives,
     resources_with_agent,
-    system_facts_by_name,
     timeout_ms,
 )
 from ha_report.diagnosis.checks.verdicts import NO_CIB, PASSED, MissingInput, Verdicts, Violation, Words, check
@@ -44,17 +43,14 @@ from ha_report.incident.cluster_config.lookups import (
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredOperation, ConfiguredResource, Constraint
 from ha_report.incident.model.core import PROMOTED
-from ha_report.incident.model.node_system import Agent
 from ha_report.incident.results.check_result import CheckLevel
 from ha_report.incident.wording.phrases import alternatives, listed
 from ha_report.knowledge.checks import check_texts
 from ha_report.placement.cib.values import INFINITY, boolean, milliseconds, score_of, total_score
 from ha_report.translation import Phrase
 
-_SHORT_MS = 20_000  # Pacemaker's own default; most agents of resource-agents advise as much or more
 # ocf_suse_SAPStartSrv(7) forbids a monitor, as its failure would restart the SAP instance.
 _NEVER_MONITORED = ("pingd", "SysInfo", "ClusterMon", "MailTo", "SAPStartSrv")
-_CHECKED_OPERATIONS = ("start", "stop", "monitor", "promote", "demote")
 _NEVER_REACHED = 1000  # a migration-threshold this high means that the resource should never move
 _STORAGE_AGENTS = ("Filesystem", "LVM", "LVM-activate", "drbd", "Raid1", "mdraid", "ZFS", "crypt", "iscsi")
 _ADDRESS_AGENTS = ("IPaddr2", "IPaddr", "IPv6addr")
@@ -96,14 +92,11 @@ def _check_monitor_intervals(incident: Incident) -> Verdicts:
     for resource in primitives(incident):
         monitors = _monitors_of(resource)
         first = {row.interval_ms: row for row in reversed(monitors)}
-        if duplicate := next((row for row in monitors if first[row.interval_ms] is not row), None):
-            sources, steps = (
-                [first[duplicate.interval_ms].source, duplicate.source],
-                move_monitor(incident, resource.id, duplicate),
-            )
-            yield Violation(
-                "same", sources, steps, resource=resource.id, seconds=format_seconds(duplicate.interval_ms or 0)
-            )
+        duplicate = next((row for row in monitors if first[row.interval_ms] is not row), None)
+        if duplicate and (interval_ms := duplicate.interval_ms):
+            sources = [first[interval_ms].source, duplicate.source]
+            steps = move_monitor(incident, resource.id, duplicate)
+            yield Violation("same", sources, steps, resource=resource.id, seconds=format_seconds(interval_ms))
         elif monitors:
             yield PASSED
 
@@ -123,24 +116,13 @@ def _check_monitors_of_roles(incident: Incident) -> Verdicts:
             yield Violation(kind, sources, steps, resource=resource.id) if kind else PASSED
 
 
-@per_incident
-def _agent_metadata(incident: Incident, agent: str) -> list[Agent]:
-    """Return an agent's meta-data from each node where it was collected."""
-    rows = (system_facts_by_name(incident, node, "agents").get(agent) for node in full_nodes(incident))
-    return [row for row in rows if row and row.parameters is not None]
-
-
-def advised_ms(incident: Incident, resource: ConfiguredResource, operation: str) -> int | None:
-    """Return the shortest timeout that the agent's meta-data advises for an operation."""
-    actions = (action for agent in _agent_metadata(incident, resource.agent or "") for action in agent.actions)
-    return min((row.timeout_ms for row in actions if row.name == operation and row.timeout_ms), default=None)
-
-
 @check("short-timeouts", needs_configuration)
 def _check_short_timeouts(incident: Incident) -> Verdicts:
     operations = [(resource, operation) for resource in primitives(incident) for operation in resource.operations]
     short = [
-        (resource, operation) for resource, operation in operations if _is_short_timeout(incident, resource, operation)
+        (resource, operation, operation.timeout_ms)
+        for resource, operation in operations
+        if operation.timeout_ms and is_short_timeout(incident, resource, operation)
     ]
     if short:
         descriptions = listed(
@@ -148,56 +130,40 @@ def _check_short_timeouts(incident: Incident) -> Verdicts:
                 "{resource} {operation} ({seconds} s)",
                 operation=operation.name,
                 resource=resource.id,
-                seconds=format_seconds(operation.timeout_ms or 0),
+                seconds=format_seconds(short_ms),
             )
-            for resource, operation in short[:_MAX_NAMED]
+            for resource, operation, short_ms in short[:_MAX_NAMED]
         )
         yield Violation(
-            "short", [operation.source for _, operation in short[:3]], resource=short[0][0].id, told=descriptions
+            "short", [operation.source for _, operation, _ in short[:3]], resource=short[0][0].id, told=descriptions
         )
     elif operations:
         yield PASSED
 
 
-def _is_short_timeout(incident: Incident, resource: ConfiguredResource, operation: ConfiguredOperation) -> bool:
-    if operation.name not in _CHECKED_OPERATIONS or not 0 < (operation.timeout_ms or 0) < _SHORT_MS:
-        return False
-    advised = advised_ms(incident, resource, operation.name) or _assumed_advised_ms(
-        resource.agent or "", operation.name
-    )
-    return (operation.timeout_ms or 0) < advised
-
-
-def _assumed_advised_ms(agent: str, operation: str) -> int:
-    """Return the advised timeout to assume without meta-data; 0 for third-party agents, which may advise short ones."""
-    if agent.split(":")[1:-1] not in ([], ["heartbeat"], ["pacemaker"]):
-        return 0
-    exceptions = check_texts("resources")["short-timeouts"].values
-    advised: dict[str, int] = exceptions.get(agent) or exceptions.get(agent_type(agent) or "", {})
-    return advised.get(operation, _SHORT_MS // 1000) * 1000
-
-
 def _ocf_primitives(incident: Incident) -> list[ConfiguredResource]:
     """Return the primitives that have an OCF agent, and therefore meta-data."""
     resources = (resource for resource in _complete_primitives(incident) if resource.agent != REMOTE_AGENT)
-    return [resource for resource in resources if (resource.agent or "").startswith("ocf:")]
+    return [resource for resource in resources if resource.has_agent_of("ocf")]
 
 
 @check("advised-timeouts", needs_configuration)
 def _check_advised_timeouts(incident: Incident) -> Verdicts:
     for resource in _ocf_primitives(incident):
-        metadata = _agent_metadata(incident, resource.agent or "")
+        metadata = agent_metadata(incident, resource.agent)
         yield PASSED if metadata else MissingInput("agents.txt")
-        used = ["start", "stop", *(["monitor"] if _monitors_of(resource) else [])]
+        used = ["start", "stop"]
+        if _monitors_of(resource):
+            used.append("monitor")
         used += ["promote", "demote"] if is_promotable(incident, resource.id) else []
         if not metadata:
             continue
         for name in used:
-            advised, timeout = advised_ms(incident, resource, name) or 0, timeout_ms(incident, resource, name)
+            advised, timeout = advised_ms(incident, resource, name), timeout_ms(incident, resource, name)
             is_short = any(
-                row.name == name and _is_short_timeout(incident, resource, row) for row in resource.operations
+                row.name == name and is_short_timeout(incident, resource, row) for row in resource.operations
             )
-            if timeout < advised and not is_short:  # short timeouts have their own check
+            if advised and timeout < advised and not is_short:  # short timeouts have their own check
                 configured = [row.source for row in resource.operations if row.name == name] or [resource.source]
                 yield Violation(
                     "stop" if name == "stop" else "other",
@@ -215,9 +181,9 @@ def _check_parameters(incident: Incident) -> Verdicts:
     from difflib import get_close_matches  # noqa: PLC0415 - a report makes other checks of this module, but not this one
 
     for resource in _ocf_primitives(incident):
-        metadata = _agent_metadata(incident, resource.agent or "")
+        metadata = agent_metadata(incident, resource.agent)
         yield PASSED if metadata else MissingInput("agents.txt")
-        supported = {row.name: row for agent in metadata for row in agent.parameters or ()}
+        supported = {row.name: row for agent in metadata if agent.parameters for row in agent.parameters}
         configured, steps = {**resource.by_rule, **resource.parameters}, [show_resource(incident, resource.id)]
         for name in (
             name for name in configured if supported and name not in supported and name not in _READ_BY_LIBRARY
@@ -240,7 +206,7 @@ def _uses_only_agents(incident: Incident, name: str, agents: tuple[str, ...]) ->
 def _is_location_irrelevant(incident: Incident, name: str) -> bool:
     """Say whether a resource's location is irrelevant: it is a plain clone, a fence device or a remote connection."""
     resource = resource_of(incident, name)
-    if resource is None or resource.agent == REMOTE_AGENT or (resource.agent or "").startswith("stonith:"):
+    if resource is None or resource.agent == REMOTE_AGENT or resource.has_agent_of("stonith"):
         return True
     return (resource.kind in CLONES or clone_of(incident, name) is not None) and not is_promotable(incident, name)
 
@@ -295,11 +261,8 @@ def _check_stickiness(incident: Incident) -> Verdicts:
     for constraint in configuration_of(incident).constraints:
         name, score = next(iter(constraint.resources), ""), score_of(constraint.score)
         is_preference = constraint.kind == "location" and constraint.node and score > 0
-        if (
-            not is_preference
-            or (constraint.id or "").startswith(MOVE_CONSTRAINT_PREFIXES)
-            or _is_location_irrelevant(incident, name)
-        ):
+        is_from_move = constraint.id and constraint.id.startswith(MOVE_CONSTRAINT_PREFIXES)
+        if not is_preference or is_from_move or _is_location_irrelevant(incident, name):
             continue
         if is_promotable(incident, name):
             continue  # the agent's scores decide

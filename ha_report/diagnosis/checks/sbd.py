@@ -249,7 +249,7 @@ def _watchdog_timeouts(incident: Incident) -> list[tuple[int, SbdSetting | None]
 @check("sbd-diskless-timeout", _needs_sbd)
 def _check_diskless_timeout(incident: Incident) -> Verdicts:
     name, value = fencing_option(incident, "watchdog-timeout")
-    is_derived = (value or "").startswith("-")  # Pacemaker then takes twice the watchdog's
+    is_derived = value is not None and value.startswith("-")  # Pacemaker then takes twice the watchdog's
     if _has_disks(incident) or fencing_is_off(incident) or (devices(incident) and not fences_by_watchdog(incident)):
         return
     if not _settings(incident):

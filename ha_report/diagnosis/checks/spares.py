@@ -207,9 +207,10 @@ def _check_accounts_present(incident: Incident, service: CheckedService) -> Verd
 @_service_check("certificates")
 def _check_certificates(incident: Incident, service: CheckedService) -> Verdicts:
     name = service.configured.id
+    now_us = incident.window_us[1]
     for node in (*service.runs_on, *service.spares):
         for path, end_us, source in certificates_of(incident, node, name):
-            expires_soon = end_us < (incident.window_us[1] or 0) + EXPIRES_SOON
+            expires_soon = now_us is not None and end_us < now_us + EXPIRES_SOON
             yield (
                 Violation("ends", [source], resource=name, node=node, path=path, time=format_date_time(end_us))
                 if expires_soon

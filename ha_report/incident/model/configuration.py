@@ -116,6 +116,10 @@ class ConfiguredResource:
     parameter_sources: dict[str, Source]
     by_rule: dict[str, tuple[str, ...]] = field(default_factory=dict)  # parameter -> values that a rule chooses from
 
+    def has_agent_of(self, *standards: str) -> bool:
+        """Say whether the agent is of one of some standards, such as "ocf" or "stonith"."""
+        return self.agent is not None and self.agent.startswith(tuple(f"{standard}:" for standard in standards))
+
 
 class Constraint(NamedTuple):
     """A location, colocation, order or ticket constraint."""

@@ -35,8 +35,10 @@ def syslog_header(host: str | None, program: str | None, pid: str | None) -> str
 
 def iso_time(microseconds: str | None) -> str | None:
     """Format microseconds since 1970 as ISO 8601; None if the value is invalid."""
+    if microseconds is None:
+        return None
     try:
-        return instant(int(microseconds or "")).isoformat()
+        return instant(int(microseconds)).isoformat()
     except (ValueError, OverflowError):
         return None
 
