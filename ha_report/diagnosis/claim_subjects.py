@@ -44,10 +44,12 @@ def affected_nodes(incident: Incident, finding: Finding) -> frozenset[str]:
 
 def involves_node_loss(incident: Incident, finding: Finding) -> bool:
     """Say whether a claim is about the loss of a node, or a fencing followed from the facts that it explains."""
-    causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts] if fencings(incident) else []
-    return quotes_node_loss(incident, finding) or any(
-        fact.kind is FactKind.FENCED for fact in with_effects(incident, causes)
-    )
+    if quotes_node_loss(incident, finding):
+        return True
+    if not fencings(incident):
+        return False
+    causes = [fact_with_id(incident, fact_id) for fact_id in finding.claim.facts]
+    return any(fact.kind is FactKind.FENCED for fact in with_effects(incident, causes))
 
 
 def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[frozenset[int]]:
@@ -59,13 +61,15 @@ def failures_of_each(incident: Incident, findings: Iterable[Finding]) -> list[fr
     for number, failure in enumerate(failures(incident)):
         for source in failure.sources:
             by_line[source].append(number)
-    return [
-        frozenset(number for line in finding.evidence for number in by_line.get(Source(line.file, line.line), ()))
+    explained = []
+    for finding in findings:
+        numbers: set[int] = set()
         # The last line of a lost node can be a failure, which the loss does not explain.
-        if finding.severity == "error" and (finding.resource or finding.claim.topic is not Topic.LOST_NODE)
-        else frozenset()
-        for finding in findings
-    ]
+        if finding.severity == "error" and (finding.resource or finding.claim.topic is not Topic.LOST_NODE):
+            for line in finding.evidence:
+                numbers.update(by_line.get(Source(line.file, line.line), ()))
+        explained.append(frozenset(numbers))
+    return explained
 
 
 def explained_failures(incident: Incident, findings: Sequence[Finding]) -> set[Failure]:

@@ -29,12 +29,15 @@ class Rule(NamedTuple):
 
     def __call__(self, incident: Incident, findings: Sequence[Finding] = ()) -> Iterator[Finding]:
         """Yield the findings of the rule; `findings` are those of the other rules."""
-        for finding in self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident):
+        found = self.find(incident, findings) if self.after_others or self.last_resort else self.find(incident)
+        for finding in found:
             claim = finding.claim._replace(topic=self.topic, depth=max(finding.claim.depth, self.depth))
             claim = claim._replace(basis=basis_of(claim, finding.confidence))
             # By default, a repair is verified by checking the cluster's status.
             is_repair = finding.remedy and self.depth is not Depth.ADVICE and not self.after_others
-            verify = finding.verify or ((watch(incident),) if is_repair else ())
+            verify = finding.verify
+            if is_repair and not verify:
+                verify = (watch(incident),)
             yield finding._replace(rule=self.id, claim=claim, verify=verify)
 
 

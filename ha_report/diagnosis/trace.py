@@ -26,7 +26,8 @@ def trace_of(incident: Incident, diagnosis: Diagnosis, claims: Sequence[Finding]
     for number in (*explanations, *(number for number in range(len(claims)) if number not in explanations)):
         finding = with_shown_confidence(claims[number])
         names = sorted(affected_resources(incident, finding))
-        yield f"#{number + 1} {finding.rule}{f' ({finding.symptom})' if finding.symptom else ''}: {finding.title}"
+        symptom = f" ({finding.symptom})" if finding.symptom else ""
+        yield f"#{number + 1} {finding.rule}{symptom}: {finding.title}"
         yield f"  claim: {finding.severity}, {finding.confidence}, {finding.claim.topic.value}, {_format_enum(finding.claim.depth)}"
         if names:
             yield f"  affects: {', '.join(names)}"
@@ -47,10 +48,10 @@ def _rank_explanations(ranks: dict[int, Rank]) -> Iterator[tuple[int, str]]:
     for before, number in pairwise(ranks):
         keys = (name for name in Rank._fields if getattr(ranks[before], name) != getattr(ranks[number], name))
         key = next(keys, None)
-        yield (
-            number,
-            f"follows #{before + 1} by {_format_rank_field(ranks[number], key)}" if key else f"ties with #{before + 1}",
-        )
+        if key:
+            yield number, f"follows #{before + 1} by {_format_rank_field(ranks[number], key)}"
+        else:
+            yield number, f"ties with #{before + 1}"
 
 
 def _format_rank_field(rank: Rank, name: str) -> str:

@@ -30,12 +30,10 @@ def recurrences(incident: Incident, claims: Claims, rules: Mapping[str, Rule]) -
     The latest is kept, since it reflects the current state.
     """
     all_failures = failures(incident)
-    failed = {
-        number: [all_failures[index] for index in sorted(failure_numbers)] if finding.resource and finding.time else []
-        for (number, finding), failure_numbers in zip(
-            claims.items(), failures_of_each(incident, claims.values()), strict=True
-        )
-    }
+    failed: dict[int, list[Failure]] = {number: [] for number in claims}
+    for (number, finding), indexes in zip(claims.items(), failures_of_each(incident, claims.values()), strict=True):
+        if finding.resource and finding.time:
+            failed[number] = [all_failures[index] for index in sorted(indexes)]
     groups: dict[Hashable, list[int]] = defaultdict(list)
     for number in sorted(claims, key=lambda number: _sort_key(claims[number], number)):
         fault = _fault_key(incident, claims[number], failed[number], rules[claims[number].rule])
@@ -104,7 +102,8 @@ def _merge_claims(latest: Finding, earlier: Sequence[Finding]) -> Finding:
         note = Phrase("The first and the latest were investigated; the others have the same result and messages.")
     else:
         note = Phrase("")
-    proof = tuple(line for finding in (earlier if nodes else earlier[:1]) for line in finding.evidence[:1])
+    quoted = earlier if nodes else earlier[:1]
+    proof = tuple(line for finding in quoted for line in finding.evidence[:1])
     return latest._replace(
         parts=(*latest.parts, Part(Aspect.CAUSE, note)),
         evidence=(*latest.evidence, *proof),

@@ -61,11 +61,11 @@ def completed(
     cause = decision.cause
     quotations = [*_quotations(incident, decision, peers)]
     evidence = [*draft.evidence, *(line for part in quotations for line in part.proof)]
-    tested = (
-        Tested(other.kind.value, shown_confidence(other.confidence), words, is_chosen=other is cause)
-        for other in decision.considered
-        if (words := other.quotation.words if other.quotation else other.clause)
-    )
+    tested = []
+    for other in decision.considered:
+        words = other.quotation.words if other.quotation else other.clause
+        if words:
+            tested.append(Tested(other.kind.value, shown_confidence(other.confidence), words, is_chosen=other is cause))
     claim = draft.claim._replace(basis=cause.basis, tested=tuple(tested))
     parts, verify = draft.parts, draft.verify
     if not cause.rests_on_rule:
@@ -157,7 +157,8 @@ def _messages_from_other_nodes(
 
 def quotation_part(incident: Incident, trouble: Trouble, line: ProgramMessage, sentence: str | None = None) -> Part:
     """Return the part that quotes a line of a trouble."""
-    words, proof = cite(incident, line.words, [line.source] if line.source else trouble.sources)
+    sources = [line.source] if line.source else trouble.sources
+    words, proof = cite(incident, line.words, sources)
     if words != line.words:
         line, sentence = line._replace(words=words), None
     return Part(Aspect.SAID, sentence or _quotation_sentence(trouble, line), proof, _speaker(trouble, line), line.words)

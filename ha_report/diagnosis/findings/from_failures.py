@@ -56,7 +56,8 @@ def related_failures(
     for failure in failures(incident):
         if not is_relevant(failure):
             continue
-        runs = groups.setdefault((failure.resource, "" if whole else failure.operation), [])
+        operation = "" if whole else failure.operation
+        runs = groups.setdefault((failure.resource, operation), [])
         if runs and not are_apart(incident, runs[-1][-1].operations[-1], failure.first):
             runs[-1].append(failure)
         else:
@@ -167,11 +168,10 @@ def _investigate_failures(
     for group in _group_by_cause(decisions):
         members = {decision.trouble.failure for decision in group}
         group_failures = [failure for failure in failures if failure in members]
-        group_draft = (
-            draft
-            if group_failures == failures
-            else _draft(incident, group_failures, conclude(group_failures), consequences_of(group_failures))
-        )
+        if group_failures == failures:
+            group_draft = draft
+        else:
+            group_draft = _draft(incident, group_failures, conclude(group_failures), consequences_of(group_failures))
         best = min(group, key=lambda decision: (precedence_of(decision.cause), rank_of(decision.cause.confidence)))
         if len(failures) > 1:  # the same choice, with steps for all nodes
             nodes = listed(failure.node or Phrase("the node") for failure in group_failures)

@@ -40,7 +40,9 @@ def remedy_for(
     advice = _program_advice_steps(decision)
     if cause.fix and cause.symptom is None and not cause.rests_on_rule:
         fix = _justified(cause.fix, cause.basis)
-        return *frame.before, *(() if any(map(changes_node, fix)) else advice), *fix, *frame.after
+        if any(map(changes_node, fix)):
+            return *frame.before, *fix, *frame.after
+        return *frame.before, *advice, *fix, *frame.after
     steps = _usual_steps(incident, decision, frame, draft)
     first_steps = advice
     if decision.fact:

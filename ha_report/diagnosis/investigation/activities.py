@@ -89,7 +89,8 @@ def edits_accounts(activity: Activity) -> bool:
 def was_running(activity: Activity, time_us: int) -> bool:
     """Say whether an activity was running at `time_us`, to the second."""
     default_duration = PACKAGE_INSTALL_TIME if activity.change and activity.change.kind == PACKAGE else SECOND
-    end_us = activity.end_us or (time_us if activity.is_job else activity.begin_us + default_duration)
+    assumed_end_us = time_us if activity.is_job else activity.begin_us + default_duration
+    end_us = activity.end_us or assumed_end_us
     return activity.begin_us // SECOND <= time_us // SECOND <= end_us // SECOND
 
 
@@ -102,11 +103,10 @@ def _activity_of_change(change: Change) -> Activity:
     elif change.kind == FILE and change.effect == CHANGED and change.command:
         clause = Phrase("{user} ran {name}", user=change.user, name=change.command.partition(" ")[0])
     elif change.kind == FILE:
-        clause = (
-            Phrase("{user} changed {name}", user=change.user, name=name)
-            if change.user
-            else Phrase("{name} was changed", name=name)
-        )
+        if change.user:
+            clause = Phrase("{user} changed {name}", user=change.user, name=name)
+        else:
+            clause = Phrase("{name} was changed", name=name)
     elif name in FILE_UTILITIES and (target := (change.command or "").split()[-1]).startswith("/"):
         moved = [word for word in (change.command or "").split()[1:-1] if name == "mv" and word.startswith("/")]
         clause = Phrase("{user} changed {name}", user=change.user, name=target)
@@ -173,11 +173,10 @@ def _activity_started_by(program: str, words: str, time_us: int, line: Evidence)
     texts = [(words, Source(line.file, line.line))]
     if program == "systemd" and (unit := _UNIT_BEGIN.match(words)):
         name = unit["unit"]
-        clause = (
-            Phrase("{name} was stopped", name=name)
-            if unit["verb"] == "Stopping"
-            else Phrase("{name} started", name=name)
-        )
+        if unit["verb"] == "Stopping":
+            clause = Phrase("{name} was stopped", name=name)
+        else:
+            clause = Phrase("{name} started", name=name)
         return Activity(
             name, clause, time_us, texts, is_stop=unit["verb"] == "Stopping", is_job=unit["verb"] == "Starting"
         )

@@ -110,7 +110,8 @@ def _reported_problems(incident: Incident) -> list[DaemonProblem]:
         key = (*kind, *sorted({value for name, value in names.items() if name in symptom.title_names}))
         if key not in groups:
             counts_by_kind[kind] += 1
-            key = key if counts_by_kind[kind] <= _MAX_PROBLEMS else (*kind, "others")
+            if counts_by_kind[kind] > _MAX_PROBLEMS:
+                key = (*kind, "others")
         groups[key].append(event)
         first_matches.setdefault(key, match)
     return [_build_problem(incident, *first_matches[key], _deduplicated(events)) for key, events in groups.items()]

@@ -64,7 +64,7 @@ def decide(
     probed = probed_causes(incident, trouble, said.to_explain)
     ending = next((cause for cause in probed if cause.kind is CauseKind.ENDING), row or result)
     has_reason = any(map(is_service_reason, said.quoted)) or (row is not None and not row.restates)
-    offers = (
+    offers = [
         result,
         row,
         *candidates,
@@ -73,8 +73,9 @@ def decide(
         *of_instance,
         _quotation(ending, said.headline),
         _earlier_cause(incident, trouble, result),
-        None if has_reason else preceding_job_cause(incident, trouble),
-    )
+    ]
+    if not has_reason:
+        offers.append(preceding_job_cause(incident, trouble))
     considered = tuple(filter(None, offers))
     return Decision(
         trouble=trouble,

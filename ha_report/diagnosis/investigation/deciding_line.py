@@ -63,11 +63,9 @@ def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]
     serious = [
         line for line in lines if _is_serious(line) and not (line in demoted_lines and line.level is LogLevel.NONE)
     ]
-    routine = (
-        _routine_messages(incident, trouble)
-        if any(line.origin is not MessageOrigin.AGENT for line in serious)
-        else set()
-    )
+    routine = set()
+    if any(line.origin is not MessageOrigin.AGENT for line in serious):
+        routine = _routine_messages(incident, trouble)
     leads_by_text: dict[str, ProgramMessage] = {}
     demoted_lines |= _unrelated_lines(incident, trouble, serious)
     for line in sorted(serious, key=lambda line: _lead_sort_key(line, demoted_lines)):
@@ -77,7 +75,9 @@ def leads_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]
         line.origin is MessageOrigin.SERVICE and line not in demoted_lines and not _is_summary(line)
         for line in leads_by_text.values()
     )
-    return *(() if has_service_lead else _exit_message(incident, trouble)), *leads_by_text.values()
+    if has_service_lead:
+        return tuple(leads_by_text.values())
+    return *_exit_message(incident, trouble), *leads_by_text.values()
 
 
 def _unrelated_lines(incident: Incident, trouble: Trouble, lines: list[ProgramMessage]) -> set[ProgramMessage]:

@@ -132,9 +132,10 @@ def _panic_cause(node: str, panic: Panic) -> Cause:
         cause = Phrase("Somebody, or a program, crashed it on purpose through /proc/sysrq-trigger or the SysRq key.")
         fix: tuple[str, ...] = (Phrase("Find out who was working on {node} at that time.", node=node),)
     else:
-        cause = (
-            Phrase("It happened in the kernel module {module}.", module=panic.module) if panic.module else Phrase("")
-        )
+        if panic.module:
+            cause = Phrase("It happened in the kernel module {module}.", module=panic.module)
+        else:
+            cause = Phrase("")
         step = Phrase(
             "Send the crash dump of {node} to the vendor of the kernel or the module, and ask for a fix.", node=node
         )

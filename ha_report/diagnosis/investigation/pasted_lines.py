@@ -94,9 +94,9 @@ def pasted_lines(incident: Incident) -> list[PastedLine]:
     lines = [line for line in lines if not (line.event and line.event.kind == "link-lost")]
     if not incident.failed_operations:  # else any line may be its reason
         lines = [line for line in lines if not is_about_other_unit(incident, line.writer, line.message)]
-    return sorted(
-        _lines_near_troubles(incident, lines) if lines else (), key=lambda line: (not line.is_sure, -line.clarity)
-    )
+    if not lines:
+        return []
+    return sorted(_lines_near_troubles(incident, lines), key=lambda line: (not line.is_sure, -line.clarity))
 
 
 @per_incident
@@ -114,8 +114,9 @@ def lines_before(incident: Incident, stamps: Iterable[PartialTimestamp], length_
     lines, index = pasted_lines(incident), _line_indexes_by_minute(incident)
     indexes = set(index.get(None, ()))
     for stamp in stamps:
+        days = {stamp.day, None} if stamp.day else {stamp.day, _ANY_DAY}
         for minute in range((stamp.second - length_s) // 60, (stamp.second + PROGRAM_CLOCKS_S) // 60 + 1):
-            keys = (PartialTimestamp(minute * 60 % DAY_S, day) for day in {stamp.day, None if stamp.day else _ANY_DAY})
+            keys = (PartialTimestamp(minute * 60 % DAY_S, day) for day in days)
             near = (number for key in keys for number in index.get(key, ()))
             indexes |= {
                 number for number in near if (lines[number].stamp or stamp).is_near(stamp, length_s, PROGRAM_CLOCKS_S)
@@ -128,8 +129,9 @@ def _line_indexes_by_minute(incident: Incident) -> dict[PartialTimestamp | None,
     indexes: dict[PartialTimestamp | None, list[int]] = defaultdict(list)
     for number, line in enumerate(pasted_lines(incident)):
         minute = line.stamp and _minute_of(line.stamp)
-        for key in (minute, minute._replace(day=_ANY_DAY)) if minute else (None,):
-            indexes[key].append(number)
+        indexes[minute].append(number)
+        if minute:
+            indexes[minute._replace(day=_ANY_DAY)].append(number)
     return indexes
 
 
@@ -144,9 +146,10 @@ def _lines_near_troubles(incident: Incident, lines: list[PastedLine]) -> Iterato
     cluster_stamps = (
         line.stamp for line in lines if line.is_made_by_daemon and (line.is_sure or not is_cluster_active)
     )
+    last_stamps = () if is_cluster_active else _last_stamps(incident)
     stamps = chain(
         cluster_stamps,
-        () if is_cluster_active else _last_stamps(incident),
+        last_stamps,
         *(stamps_of(incident, trouble) for trouble in failed),
     )
     minutes = {_minute_of(stamp) for stamp in stamps if stamp}
@@ -239,7 +242,8 @@ def _lines_with_times(
     events = _events_by_line(incident).get(entry.path, {})
     lines = pasted_text(incident)[entry.path]
     first = next((line.line for line in lines if _LEADING_TIME.match(line.text)), lines[-1].line)
-    dated_lines, stamp, latest_us = [], None, entry.last_time_us if entry.is_log else None
+    dated_lines, stamp = [], None
+    latest_us = entry.last_time_us if entry.is_log else None
     for line in reversed(lines):
         event, is_timed = events.get(line.line), _LEADING_TIME.match(line.text)
         if event or not is_timed or _may_be_relevant(line.text.translate(_NO_DIGITS)):
@@ -247,7 +251,8 @@ def _lines_with_times(
                 stamp = stamp_of(line.text)
             elif line.line <= first:
                 stamp = None
-            latest_us = (event and event.time_us) or latest_us
+            if event and event.time_us:
+                latest_us = event.time_us
             dated_lines.append((line, event, stamp, latest_us if stamp else None))
     return dated_lines[::-1]
 

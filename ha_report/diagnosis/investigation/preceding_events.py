@@ -110,7 +110,8 @@ def onset_of(incident: Incident, resource: str, failed_us: int) -> int:
     """Return when a resource first failed since it last worked.  What people did after that was an attempt to repair it."""
     starts, failures = _starts_and_failures(incident, resource)
     index = bisect_left(starts, failed_us)
-    first = bisect_right(failures, starts[index - 1] if index else 0)
+    previous_start_us = starts[index - 1] if index else 0
+    first = bisect_right(failures, previous_start_us)
     return min([*failures[first : first + 1], failed_us])
 
 

@@ -169,7 +169,10 @@ def _same_fault_on_other_nodes(first: Inquiry, cause: Fault) -> Iterator[tuple[s
             is_similar = node_trouble and (
                 is_unit_fault or any(cause.culprit in line.words for line in leads_of(incident, node_trouble))
             )
-            faults = _find_faults(inquiry._replace(trouble=node_trouble) if node_trouble and is_similar else inquiry)
+            if node_trouble and is_similar:
+                faults = _find_faults(inquiry._replace(trouble=node_trouble))
+            else:
+                faults = _find_faults(inquiry)
             yield from (
                 (node, fault) for fault in faults if (fault.culprit, fault.title) == (cause.culprit, cause.title)
             )

@@ -64,9 +64,9 @@ _LEVELS = {"crit": LogLevel.FATAL, "error": LogLevel.ERROR}
 @per_incident
 def messages_of(incident: Incident, trouble: Trouble) -> tuple[ProgramMessage, ...]:
     """Return the distinct messages logged during a trouble, in order within each source."""
-    agent_messages = (
-        [*_reasons_before_vague_error(incident, trouble), *_agent_messages(trouble.reports)] if trouble.agent else []
-    )
+    agent_messages = []
+    if trouble.agent:
+        agent_messages = [*_reasons_before_vague_error(incident, trouble), *_agent_messages(trouble.reports)]
     logged = _without_recovery_lines(trouble, _logged_messages(incident, trouble))
     by_source: dict[Source | None, ProgramMessage] = {}
     for line in (
@@ -288,11 +288,9 @@ def _lines_above(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessag
             origin = MessageOrigin.SERVICE if fields.program else MessageOrigin.PASTE
             message = _program_message(line, fields.message, origin, fields.program or "", trouble.time_us or 0)
             # Some daemons write no level to the system log.
-            yield (
-                message._replace(level=LogLevel.ERROR)
-                if message.level is LogLevel.NONE and is_complaint(message.words)
-                else message
-            )
+            if message.level is LogLevel.NONE and is_complaint(message.words):
+                message = message._replace(level=LogLevel.ERROR)
+            yield message
 
 
 def _collected_errors(incident: Incident, trouble: Trouble, logged: list[ProgramMessage]) -> Iterator[ProgramMessage]:
@@ -312,14 +310,16 @@ def _collected_errors(incident: Incident, trouble: Trouble, logged: list[Program
     yield from (line for line in _merge_multiline(messages) if line.source in error_sources)
 
 
+def _has_log_time(incident: Incident, trouble: Trouble) -> bool:
+    if trouble.failure:
+        return is_result_logged(incident, trouble.failure)
+    return trouble.kind in _KINDS_WITH_LOG_TIME
+
+
 def _pasted_messages(incident: Incident, trouble: Trouble) -> Iterator[ProgramMessage]:
     """Yield the distinct pasted lines that do not belong to another node, resource or time."""
     lines = unresolved_lines(incident) if trouble.kind is TroubleKind.MESSAGE else pasted_lines(incident)
-    if (
-        lines
-        and trouble.period
-        and (is_result_logged(incident, trouble.failure) if trouble.failure else trouble.kind in _KINDS_WITH_LOG_TIME)
-    ):
+    if lines and trouble.period and _has_log_time(incident, trouble):
         length_s = (trouble.period.end_us - trouble.period.begin_us) // SECOND + 1
         lines = lines_before(incident, stamps_of(incident, trouble), length_s)
     seen_messages = set()

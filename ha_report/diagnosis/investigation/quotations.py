@@ -44,7 +44,8 @@ def testimony_of(incident: Incident, trouble: Trouble, known: Cause) -> Testimon
     if quoted and _adds_to_title(incident, trouble, known, reason, quoted[0]):
         headline = quoted[0]
     is_settled = known.confidence == CERTAIN and known.basis.names_cause
-    to_explain = _lines_to_explain(known, reason, quoted if is_settled else (*quoted, *leads))
+    candidates = quoted if is_settled else (*quoted, *leads)
+    to_explain = _lines_to_explain(known, reason, candidates)
     if known.symptom is None and reason and is_mentioned(reason.words, known.clause):
         quoted += _other_agent_errors(incident, trouble, reason)
     return Testimony(reason, headline, quoted, to_explain)
@@ -181,11 +182,8 @@ def locate_message(incident: Incident, trouble: Trouble, message: str) -> Progra
     words = bare_message(clause_of(message))
     for event in trouble.reports:
         if is_mentioned(words, event.text):
-            words = (
-                bare_message(clause_of(agent_message(event)))
-                if trouble.agent and message == join_escaped_lines(event.text)
-                else words
-            )
+            if trouble.agent and message == join_escaped_lines(event.text):
+                words = bare_message(clause_of(agent_message(event)))
             if event.time_us is None and event in failed_unit_events(incident):  # no file has the words of its text
                 words = incident.quotes.evidence(Source(event.file, event.line)).text.strip()
             origin = MessageOrigin.AGENT if trouble.agent or trouble.failure else MessageOrigin.SERVICE

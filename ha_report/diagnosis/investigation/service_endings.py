@@ -63,7 +63,8 @@ def _ends_of_unit(incident: Incident, trouble: Trouble) -> Iterator[ServiceEnd]:
         source = Source(line.file, line.line)
         is_earlier = line.line < results.get(line.file, 0) or time_us + SECOND <= trouble.period.end_us
         if f" {unit}: " in line.text and (ended := _PROCESS_ENDED.search(line.text)):
-            yield ServiceEnd(EndedBy.ERROR if ended[1] else EndedBy.SIGNAL, time_us, source, ended[1] or ended[2])
+            ended_by = EndedBy.ERROR if ended[1] else EndedBy.SIGNAL
+            yield ServiceEnd(ended_by, time_us, source, ended[1] or ended[2])
         elif trouble.operation == "monitor" and is_earlier and re.search(stopping, line.text):
             yield ServiceEnd(EndedBy.REQUEST, time_us, source)
 

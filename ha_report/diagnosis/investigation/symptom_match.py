@@ -199,7 +199,8 @@ def _applies(symptom: Symptom, agent: str | None, operation: str | None, rc: int
 def _matches_agent_pattern(agent: str, pattern: str) -> bool:
     """Say whether `agent` matches a pattern. For an OCF agent, either may omit the class and provider."""
     if ":" in agent:
-        return _matches_glob(agent if ":" in pattern else agent.rpartition(":")[2], pattern)
+        comparable = agent if ":" in pattern else agent.rpartition(":")[2]
+        return _matches_glob(comparable, pattern)
     name = pattern.rpartition(":")[2]
     return _matches_glob(agent, name) and (name != "*" or pattern.startswith("ocf:"))
 

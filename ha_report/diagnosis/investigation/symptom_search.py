@@ -61,7 +61,8 @@ def symptom_for(incident: Incident, trouble: Trouble) -> FoundSymptom | None:
         and _is_more_specific(trouble, service_symptom)
     ):
         symptom_match = service_symptom
-    if symptom_match.symptom.restates if symptom_match else _is_agent_silent(incident, trouble):
+    lacks_reason = symptom_match.symptom.restates if symptom_match else _is_agent_silent(incident, trouble)
+    if lacks_reason:
         symptom_match = _pasted_symptom(incident, trouble) or symptom_match
     if symptom_match is None or symptom_match.symptom.waits or symptom_match.is_from_service or not trouble.timed_out:
         return symptom_match
@@ -128,11 +129,9 @@ def _service_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | Non
         return symptom_match
     # Generic error texts count only in the deciding line.
     deciding = deciding_line(incident, trouble)
-    deciding_lines = (
-        [deciding._replace(text=deciding.words), deciding]
-        if deciding and without_varying_numbers(deciding.words) not in unrelated
-        else []
-    )
+    deciding_lines = []
+    if deciding and without_varying_numbers(deciding.words) not in unrelated:
+        deciding_lines = [deciding._replace(text=deciding.words), deciding]
     systemd_lines = [line for line in lines if line.speaker == "systemd"]
     return _first_with_cause(
         filter(None, (_symptom_in_lines(incident, trouble, group) for group in (deciding_lines, systemd_lines)))
@@ -165,7 +164,9 @@ def _symptom_in_lines(incident: Incident, trouble: Trouble, lines: Iterable[Prog
     texts = []
     for line in lines:
         has_header = line.text != line.words
-        texts += [text_and_level(incident.fields_of(line.text).message)[0], line.text] if has_header else [line.text]
+        if has_header:
+            texts.append(text_and_level(incident.fields_of(line.text).message)[0])
+        texts.append(line.text)
     agents = dict.fromkeys((trouble.agent, trouble.agent_type or None))
     symptom_match = _first_with_cause(filter(None, (_match_messages(trouble, agent, texts) for agent in agents)))
     return symptom_match and symptom_match._replace(is_from_service=True)

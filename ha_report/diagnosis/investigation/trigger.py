@@ -161,11 +161,10 @@ def _find_stop_commands(search: _Search) -> Iterator[Trigger]:
     if not period:
         return
     for trigger in _candidates_from_texts(search):
-        is_near = (
-            was_running(trigger.activity, end.time_us)
-            if end
-            else period and trigger.activity.begin_us >= period.begin_us
-        )
+        if end:
+            is_near = was_running(trigger.activity, end.time_us)
+        else:
+            is_near = period is not None and trigger.activity.begin_us >= period.begin_us
         if (
             is_near
             and not trigger.activity.is_stop
@@ -224,9 +223,10 @@ def _find_mentions_of_subject(search: _Search) -> Iterator[Trigger]:
     ):
         edited_us = _changed_before_failure_us(search, subject)
         for trigger in _candidates_from_texts(search):
-            if _is_about(trigger.words, subject) and (
-                was_running(trigger.activity, edited_us) if edited_us else _may_write(search, trigger)
-            ):
+            if not _is_about(trigger.words, subject):
+                continue
+            may_have_edited = was_running(trigger.activity, edited_us) if edited_us else _may_write(search, trigger)
+            if may_have_edited:
                 yield trigger
 
 

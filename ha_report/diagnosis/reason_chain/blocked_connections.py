@@ -16,7 +16,8 @@ _QNETD_PORT = "5403"
 def blocked_ping_reasons(incident: Incident, node: str | None, hosts: Sequence[str]) -> Iterator[Reason]:
     """Yield the first rule that blocks a node's pings to any of `hosts`."""
     for host in hosts:
-        ping = Packet("out", "icmpv6" if ":" in host else "icmp", receiver=host)
+        protocol = "icmpv6" if ":" in host else "icmp"
+        ping = Packet("out", protocol, receiver=host)
         if rule := probe_firewall(incident, node, ping).blocked_by:
             yield _firewall_reason(rule, node, Phrase("pings to {host}", host=host))
             return
@@ -37,10 +38,11 @@ def _firewall_reason(rule: FirewallRule, node: str | None, traffic: str) -> Reas
     words = {"node": node, "traffic": traffic, "rule": rule.text}
     text = Phrase('The firewall rule "{rule}" on {node} blocks {traffic}', **words)
     clause = Phrase("the firewall on {node} blocks {traffic}", **words)
+    list_rules = networking.IPTABLES_RULES if rule.text.startswith(("-", ":")) else networking.NFTABLES_RULES
     steps = (
         Phrase(
             "Allow {traffic} in the firewall, and in its saved rules. List the rules on each node:", traffic=traffic
         ),
-        networking.IPTABLES_RULES if rule.text.startswith(("-", ":")) else networking.NFTABLES_RULES,
+        list_rules,
     )
     return Reason("firewall", text, rule.source.line, node=node, file=rule.source.file, clause=clause, steps=steps)

@@ -50,7 +50,9 @@ def _concerns(incident: Incident, change: Change, reason: Reason) -> bool:
         return reason.kind in ("node-attribute", "health") and {reason.name, reason.value} <= words
     if change.kind == FILE:
         return reason.kind == "no-promotion-score" and _is_edit_after_promotion(incident, change, reason.resource or "")
-    return change.subject == (reason.name if change.kind == TICKET else reason.element)
+    if change.kind == TICKET:
+        return change.subject == reason.name
+    return change.subject == reason.element
 
 
 def _changes_setting_of(change: Change, reason: Reason) -> bool:

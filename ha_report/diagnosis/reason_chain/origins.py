@@ -35,8 +35,9 @@ _MAX_DEPTH = 8  # prevents loops: a rule can ban the resource that sets its attr
 @per_incident
 def with_origins(incident: Incident, reason: Reason, depth: int = 0) -> Reason:
     """Attach the full chain of causes to a reason that applies at the end of the files."""
-    find = _ORIGINS.get(reason.kind) if depth < _MAX_DEPTH else None
-    causes = reason.because or (tuple(find(incident, reason)) if find else ())
+    causes = reason.because
+    if not causes and depth < _MAX_DEPTH and (find := _ORIGINS.get(reason.kind)):
+        causes = tuple(find(incident, reason))
     deeper = (with_origins(incident, cause, depth + 1) for cause in causes)
     return reason._replace(because=(*deeper, *last_change(incident, reason)))
 
@@ -100,7 +101,8 @@ def _not_measured_reason(incident: Incident, setter: str, reason: Reason, *, is_
         Phrase("Make sure that {resource} runs on each node. Then check {name}:", **words),
         watch_attributes(incident),
     )
-    steps = (remedies(incident, causes[0]) if causes else ()) or check
+    repair = remedies(incident, causes[0]) if causes else ()
+    steps = repair or check
     return Reason("not-measured", clause, resource=setter, node=reason.node, because=causes, clause=clause, steps=steps)
 
 

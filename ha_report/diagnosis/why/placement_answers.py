@@ -59,24 +59,23 @@ def up_to_date_answers(incident: Incident, answers: Iterable[PlacementAnswer]) -
         answer._replace(reasons=tuple(with_origins(incident, reason) for reason in answer.reasons))
         for answer in with_later_stops(incident, answers)
     )
-    return [
-        answer._replace(reasons=(*_start_reasons(incident, answer), *answer.reasons))
-        if answer.verdict == NodeVerdict.MAY_RUN
-        else answer
-        for answer in present
-    ]
+    return [_with_start_reasons(incident, answer) for answer in present]
+
+
+def _with_start_reasons(incident: Incident, answer: PlacementAnswer) -> PlacementAnswer:
+    if answer.verdict != NodeVerdict.MAY_RUN:
+        return answer
+    return answer._replace(reasons=(*_start_reasons(incident, answer), *answer.reasons))
 
 
 def _start_reasons(incident: Incident, answer: PlacementAnswer) -> Iterator[Reason]:
     for name in primitives_in(incident, answer.resource):
         for fault in start_obstacles(incident, name, answer.node):
-            text = (
-                Phrase("{fact} The start of {resource} there would fail", fact=fault.parts[0].sentence, resource=name)
-                if fault.rc
-                else Phrase(
-                    "{fact} The start of {resource} there may fail", fact=fault.parts[0].sentence, resource=name
-                )
-            )
+            fact = fault.parts[0].sentence
+            if fault.rc:
+                text = Phrase("{fact} The start of {resource} there would fail", fact=fact, resource=name)
+            else:
+                text = Phrase("{fact} The start of {resource} there may fail", fact=fact, resource=name)
             file, line = next(((proof.file, proof.line) for proof in fault.parts[0].proof), (None, None))
             yield Reason("start-fault", text, line, resource=name, node=answer.node, name=fault.culprit, file=file)
 

@@ -99,7 +99,8 @@ def _permissions_on_the_way(inquiry: Inquiry, path: str, wanted: str) -> Iterato
         if is_missing:
             return
         if status:
-            yield from ((status, letter) for letter in (wanted if part == path else "x"))
+            letters = wanted if part == path else "x"
+            yield from ((status, letter) for letter in letters)
         parent = status
 
 

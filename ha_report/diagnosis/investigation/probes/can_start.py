@@ -164,13 +164,15 @@ def _path_faults(
     is_provided_at_run_time = is_below(path, *cluster_mounts(incident), *cluster_links(incident)) or (
         is_volatile(path) and not is_disk
     )
-    if is_provided_at_run_time or (is_running and not (peer_status.exists if peer_status else is_needed)):
+    is_expected = peer_status.exists if peer_status else is_needed
+    if is_provided_at_run_time or (is_running and not is_expected):
         return
     if fault := missing_input_fault(inquiry, path, is_reported=False):
         yield _with_failure_rc(fault, is_certain=is_needed and not may_come_with_storage(inquiry, path))
     elif not is_disk:
         is_program = bool(_PROGRAM_PARAMETER.search(name)) and not _INPUT_PARAMETER.search(name)
-        fault = probe_access(inquiry, path, "x" if is_program else wanted_access(inquiry, path)).fault
+        access = "x" if is_program else wanted_access(inquiry, path)
+        fault = probe_access(inquiry, path, access).fault
         if fault and fault.is_new:
             yield _with_failure_rc(
                 fault._replace(parts=fault.parts[-1:]), is_certain=is_program and fault.culprit == path

@@ -81,7 +81,7 @@ def space_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def _with_largest_directory(inquiry: Inquiry, disk: FileSystem, fault: Fault) -> Fault:
     """Return a fault with the deepest directory that holds more than half of what is used."""
-    heading = f"{'inodes' if disk.of_inodes else 'space'} {disk.mount}"
+    heading = f"inodes {disk.mount}" if disk.of_inodes else f"space {disk.mount}"
     lines = gathered_sections(inquiry.incident, inquiry.node, "culprits.txt").get(heading, [])
     sizes = [(int(match[1]), match[2], line) for line in lines if (match := _USAGE.fullmatch(line.text))]
     total = next((size for size, path, _ in sizes if path == disk.mount), 0)
@@ -139,10 +139,8 @@ def _no_space_fault(inquiry: Inquiry, disk: FileSystem) -> Fault:
         fact = Phrase("df shows that {mount} is full on {node}.", **words)
         step = Phrase("Free up space in {mount} on {node}, or enlarge it. This lists what takes the most:", **words)
     search = repairs.MOST_FILES if disk.of_inodes else repairs.LARGEST_FOLDERS
-    verify = (
-        Phrase("{mount} must be below 100 %:", **words),
-        system.FREE_INODES if disk.of_inodes else system.FREE_SPACE,
-    )
+    show_free = system.FREE_INODES if disk.of_inodes else system.FREE_SPACE
+    verify = Phrase("{mount} must be below 100 %:", **words), show_free
     fix = inquiry.on_node(step, search.fill(path=disk.mount))
     return Fault(
         POSSIBLE,

@@ -120,7 +120,8 @@ class Inquiry(NamedTuple):
     @property
     def configured(self) -> ConfiguredResource | None:
         """The resource as it was configured when it failed; for a start that has yet to be tried, as it is now."""
-        return resource_at(self.incident, self.resource, self.trouble.time_us if self.trouble.failure else None)
+        time_us = self.trouble.time_us if self.trouble.failure else None
+        return resource_at(self.incident, self.resource, time_us)
 
     @property
     def parameters(self) -> Mapping[str, str]:
@@ -148,7 +149,8 @@ class Inquiry(NamedTuple):
         runs = run_intervals_of(self.incident, self.resource)
         if failed_us is None or changed_us is None or not runs:
             return False
-        since_us = runs[0].begin_us - (SECOND if runs[0].first.is_exact else RECENT_CHANGE)
+        margin_us = SECOND if runs[0].first.is_exact else RECENT_CHANGE
+        since_us = runs[0].begin_us - margin_us
         return since_us < changed_us <= failed_us and not self.is_unchanged(status)
 
     @property

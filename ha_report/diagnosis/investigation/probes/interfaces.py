@@ -70,14 +70,14 @@ def _missing_interface_fault(inquiry: Inquiry, network: NodeNetwork, address: st
     fix = inquiry.on_node(
         Phrase("Add the interface {nic} to {node}, or rename the one that it has:", **words), networking.ADDRESSES
     )
+    if actual_interfaces:
+        fix = rename_or_unset_nic_steps(inquiry.incident, inquiry.resource, nic, actual_interfaces)
     return Fault(
         LIKELY,
         nic,
         Phrase("there is no interface {nic}", nic=nic),
         (fact, *_other_interfaces_parts(inquiry, network, address, nic)),
-        rename_or_unset_nic_steps(inquiry.incident, inquiry.resource, nic, actual_interfaces)
-        if actual_interfaces
-        else fix,
+        fix,
         kind="no-interface",
         parameter="nic",
         rc=OcfRc.NOT_CONFIGURED,
@@ -102,11 +102,12 @@ def rename_or_unset_nic_steps(
     incident: Incident, resource: str, nic: str, actual_interfaces: str = ""
 ) -> tuple[str, ...]:
     """Return the steps for an address whose interface has another name on a node."""
+    instead = Phrase(" instead of {interfaces}", interfaces=actual_interfaces) if actual_interfaces else ""
     step = Phrase(
         "Give the interface the same name on every node, here {nic}{instead}, or omit nic, so that each node uses"
         " its own interface in that segment:",
         nic=nic,
-        instead=Phrase(" instead of {interfaces}", interfaces=actual_interfaces) if actual_interfaces else "",
+        instead=instead,
     )
     return step, *delete_parameter(incident, resource, "nic")
 

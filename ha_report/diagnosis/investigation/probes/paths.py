@@ -165,7 +165,8 @@ def probe_content(inquiry: Inquiry, path: str) -> ProbeResult:
         fault = _key_fault(inquiry, status)  # its certificate may have changed
     else:
         fault = _format_fault(inquiry, status) or _key_fault(inquiry, status)
-        fault = fault or (_difference_fault(inquiry, status, *on_peer) if on_peer else None)
+        if not fault and on_peer:
+            fault = _difference_fault(inquiry, status, *on_peer)
     if fault:
         return broken(fault)
     if on_peer and status.checksum and status.checksum == on_peer[1].checksum:
@@ -187,11 +188,10 @@ def _format_fault(inquiry: Inquiry, status: PathStatus) -> Fault | None:
     if not (is_emptied or is_garbled):
         return None
     words = {"path": path, "node": inquiry.node, "peer": peer}
-    title = (
-        Phrase("{path} is empty", **words)
-        if is_emptied
-        else Phrase("{path} holds binary data of no known format", **words)
-    )
+    if is_emptied:
+        title = Phrase("{path} is empty", **words)
+    else:
+        title = Phrase("{path} holds binary data of no known format", **words)
     if good:
         sentence = Phrase("{fault} on {node}, but not on {peer}.", fault=title, **words)
         part = inquiry.difference(sentence, status.source, good.source)

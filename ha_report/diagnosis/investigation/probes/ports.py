@@ -48,7 +48,8 @@ def probe_port(inquiry: Inquiry, port: int, like: ListeningPort | None = None) -
     part = inquiry.fact(fact, holder.source, like.source if like else None)
     verify = Phrase("Only the service itself may be listening on port {port}:", **words), networking.LISTENERS
     title = Phrase("its port {port} is already in use by {process}", port=str(port), process=name)
-    fix = _steps_to_free_port(inquiry, holder, process if holder.process else Phrase("that process"))
+    culprit = process if holder.process else Phrase("that process")
+    fix = _steps_to_free_port(inquiry, holder, culprit)
     return broken(
         Fault(POSSIBLE, str(port), title, parts=(part,), fix=fix, verify=inquiry.on_node(*verify), kind="port-taken")
     )
@@ -225,9 +226,11 @@ def _wrong_bind_address_fault(inquiry: Inquiry, host: str, address: str, listene
         "Make {server} listen on {address} in its configuration on {node}, and have the cluster restart it.",
         **words,
     )
-    parts = inquiry.fact(fact, listener.source), *(config_line_parts(inquiry._replace(node=host), line) if line else ())
+    parts = [inquiry.fact(fact, listener.source)]
+    if line:
+        parts += config_line_parts(inquiry._replace(node=host), line)
     verify = Phrase("{server} must be listening on {address}:{port}:", **words), networking.LISTENERS.on(host)
-    return Fault(CERTAIN, f"{address}:{listener.port}", title, parts, fix=(step,), verify=verify)
+    return Fault(CERTAIN, f"{address}:{listener.port}", title, tuple(parts), fix=(step,), verify=verify)
 
 
 def _start_order_fault(inquiry: Inquiry, host: str, listener: ListeningPort) -> Fault | None:

@@ -38,8 +38,9 @@ def lock_faults(inquiry: Inquiry) -> Iterator[Fault]:
             words = {"process": lock.program, "path": lock.path, "node": inquiry.node}
             fact = Phrase("{process} still held it on {node} when the files were gathered.", **words)
             step = Phrase("On {node}, let {process} finish, or stop it. Do not delete the lock while it runs:", **words)
+            confidence = CERTAIN if is_proved else LIKELY
             yield Fault(
-                CERTAIN if is_proved else LIKELY,
+                confidence,
                 lock.path,
                 Phrase("{process} holds the lock on {path}", **words),
                 (inquiry.fact(fact, lock.source),),

@@ -62,9 +62,8 @@ def _verify_provider_not_first(inquiry: Inquiry) -> TestResult:
     if (provider := provider_of(inquiry.incident, path, name)) is None:
         return TestResult(holds=False)
     words = {"resource": name, "provider": provider.id, "path": path}
-    runs = (
-        run_intervals_of(inquiry.incident, provider.id) if inquiry.trouble.time_us is not None and inquiry.node else []
-    )
+    has_time_and_node = inquiry.trouble.time_us is not None and inquiry.node
+    runs = run_intervals_of(inquiry.incident, provider.id) if has_time_and_node else []
     time_us = inquiry.failed_us
     local_runs = [
         run

@@ -64,7 +64,10 @@ def denial_faults(inquiry: Inquiry) -> Iterator[Fault]:
         is_service_process = matches_program_name(denial.fields.get("comm", "").lower(), trouble.speakers)
         names_no_path = not any(message.paths for message in messages)
         if target or (is_service_process and names_no_path):
-            fault = (_apparmor_fault if denial.access is None else _selinux_fault)(inquiry, denial, target)
+            if denial.access is None:
+                fault = _apparmor_fault(inquiry, denial, target)
+            else:
+                fault = _selinux_fault(inquiry, denial, target)
             check = Phrase("No new denials should be listed on {nodes}:", nodes=inquiry.node), system.DENIED_ACCESS
             yield fault._replace(confidence=CERTAIN if target else LIKELY, verify=inquiry.on_node(*check))
 
@@ -143,10 +146,8 @@ def _selinux_repair_steps(denial: DeniedAccess, target: str, node: str) -> Itera
     """Yield the step that labels the port or the path, or sets the boolean."""
     domain, label = denial.type_of("scontext"), denial.type_of("tcontext")
     if "src" in denial.fields and domain in _PORT_TYPES:
-        action, protocol = (
-            "-a" if label in _GENERIC_PORT_TYPES else "-m",
-            re.sub("_.*", "", denial.fields.get("tclass", "tcp")),
-        )
+        action = "-a" if label in _GENERIC_PORT_TYPES else "-m"
+        protocol = re.sub("_.*", "", denial.fields.get("tclass", "tcp"))
         yield Phrase(
             "Label port {port} for the service on {node}, and on each other node that can run it:",
             port=target,

@@ -134,7 +134,9 @@ def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault]:
     """Report the files with other lines than on a node where the resource has run, first the lines that a message names."""
-    past_nodes = {run.node for run in run_intervals_of(inquiry.incident, inquiry.resource)} if paths else set()
+    if not paths:
+        return
+    past_nodes = {run.node for run in run_intervals_of(inquiry.incident, inquiry.resource)}
     peer = next((peer for peer in inquiry.peers if peer in past_nodes), None)
     if peer is None:
         return
@@ -146,23 +148,25 @@ def _peer_difference_faults(inquiry: Inquiry, paths: set[str]) -> Iterator[Fault
             named = [difference for difference in file_differences if _is_difference_mentioned(inquiry, difference)]
             reported = (named or file_differences)[:_MAX_LINES]
             parts = tuple(line_difference_part(inquiry, peer, difference) for difference in reported)
-            title = (
-                _difference_title(reported[0], peer)
-                if named or len(file_differences) == 1
-                else Phrase("{path} differs from that of {peer}", path=path, peer=peer)
-            )
+            if named or len(file_differences) == 1:
+                title = _difference_title(reported[0], peer)
+            else:
+                title = Phrase("{path} differs from that of {peer}", path=path, peer=peer)
             fix = tuple(_match_peer_step(inquiry, peer, difference) for difference in reported)
             is_rejected = any(
                 path in message.paths and message.errors <= {*CONTENT_ERRORS} for message in inquiry.messages
             )
-            yield Fault(LIKELY if named or is_rejected else POSSIBLE, path, title, parts, fix, only_locates=not named)
+            confidence = LIKELY if named or is_rejected else POSSIBLE
+            yield Fault(confidence, path, title, parts, fix, only_locates=not named)
 
 
 def _is_difference_mentioned(inquiry: Inquiry, difference: LineDifference) -> bool:
     """Say whether a message mentions a differing line: its position, its key, or a word that differs between the nodes."""
     local, other = (set(_WORD.findall(line.text)) if line else set() for line in (difference.local, difference.other))
     line = difference.local or difference.other
-    words = {*(local ^ other), *([key_of(line)] if line else ())}
+    words = local ^ other
+    if line:
+        words.add(key_of(line))
     position = difference.local and (difference.path, difference.local.number)
     return any(
         position in message.lines
@@ -180,11 +184,12 @@ def _has_line_number(message: Message, line: ConfigLine | None) -> bool:
 
 def _mentions(message: Message, word: str) -> bool:
     if _DISTINCTIVE.match(word):
-        ending = "" if "/" in word or "." in word else " ".join(_NAME_PART.findall(word)[-2:]).lower()
-        return any(
-            has_name(message.words, variant)
-            for variant in (word, word.replace("_", " "), ending if " " in ending else word)
-        )
+        variants = [word, word.replace("_", " ")]
+        if "/" not in word and "." not in word:
+            ending = " ".join(_NAME_PART.findall(word)[-2:]).lower()
+            if " " in ending:
+                variants.append(ending)
+        return any(has_name(message.words, variant) for variant in variants)
     return word in (*_QUOTED.findall(message.words), *map(str, message.ports))
 
 
@@ -211,9 +216,11 @@ def line_difference_part(inquiry: Inquiry, peer: str, difference: LineDifference
             **words,
         )
     else:
-        text, has, lacks = (
-            (local.text, inquiry.node, peer) if local else (other.text if other else "", peer, inquiry.node)
-        )
+        if local:
+            text, has, lacks = local.text, inquiry.node, peer
+        else:
+            text = other.text if other else ""
+            has, lacks = peer, inquiry.node
         sentence = Phrase(
             '{path} has "{text}" on {node}, but not on {peer}.', path=path, text=shortened(text), node=has, peer=lacks
         )

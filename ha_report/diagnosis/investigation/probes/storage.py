@@ -107,14 +107,8 @@ def _hung_io_faults(
     parts.append(
         inquiry.fact(Phrase("A process that waits for I/O cannot be killed, so a longer timeout does not help."))
     )
-    yield Fault(
-        CERTAIN if blocked or resource.id == inquiry.resource else LIKELY,
-        words["device"],
-        title,
-        tuple(parts),
-        fix,
-        kind="storage",
-    )
+    confidence = CERTAIN if blocked or resource.id == inquiry.resource else LIKELY
+    yield Fault(confidence, words["device"], title, tuple(parts), fix, kind="storage")
 
 
 def _kernel_message_part(inquiry: Inquiry, event: Event) -> Part:
@@ -219,12 +213,10 @@ def _disk_error_fault(
     state = Phrase("{folder} went read-only", **words) if is_read_only else Phrase("{folder} was shut down", **words)
     if file_system_error and disk_error:
         title = Phrase("the file system {state} after I/O errors on {disk}", state=state, **words)
+    elif file_system_error:
+        title = Phrase("the file system {state}", state=state)
     else:
-        title = (
-            Phrase("the file system {state}", state=state)
-            if file_system_error
-            else Phrase("the disk {disk} below {folder} had I/O errors", **words)
-        )
+        title = Phrase("the disk {disk} below {folder} had I/O errors", **words)
     parts = [_kernel_message_part(inquiry, event) for event in (disk_error, file_system_error) if event]
     mounts = Phrase("{provider} mounts {device} on {folder}.", **words)
     if disk and disk != device.removeprefix("/dev/"):

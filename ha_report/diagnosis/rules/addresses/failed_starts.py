@@ -197,15 +197,17 @@ def _possible_no_route_finding(incident: Incident, attempts: list[Attempt]) -> F
     failures = [attempt.failure for attempt in attempts]
     first = attempts[0]
     node = first.node
+    title = Phrase(
+        "{resource} could not start{where}, perhaps because {on} has no interface in the address's segment",
+        resource=first.failure.resource,
+        where=failure_nodes_phrase(failures),
+        on=node,
+    )
+    if not first.parameters:
+        title += Phrase(" and nic is not set")
     conclusion = Finding(
         confidence=POSSIBLE,
-        title=Phrase(
-            "{resource} could not start{where}, perhaps because {on} has no interface in the address's segment",
-            resource=first.failure.resource,
-            where=failure_nodes_phrase(failures),
-            on=node,
-        )
-        + ("" if first.parameters else Phrase(" and nic is not set")),
+        title=title,
         cause=Phrase(
             "The result alone does not show the cause. For an address, the usual one is that nic is not set, and no"
             " interface of {on} has an address in its segment.",

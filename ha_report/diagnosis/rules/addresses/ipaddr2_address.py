@@ -163,6 +163,10 @@ def _interface_down_finding(
     interface: Interface,
 ) -> Finding:
     name = base_interface_name(interface.name)
+    if interface.up is False:
+        commands = [networking.SET_UP.fill(nic=name)]
+    else:
+        commands = [networking.INTERFACE_COUNTERS.fill(nic=name), networking.CARRIER.fill(nic=name)]
     return Finding(
         confidence=CERTAIN,
         title=Phrase(
@@ -183,11 +187,7 @@ def _interface_down_finding(
         evidence=(*status_line_of(incident, resource.id, node), *quotes(incident, [interface.source, assigned.source])),
         remedy=(
             Phrase("On {node}:", node=node),
-            *(
-                [networking.SET_UP.fill(nic=name)]
-                if interface.up is False
-                else [networking.INTERFACE_COUNTERS.fill(nic=name), networking.CARRIER.fill(nic=name)]
-            ),
+            *commands,
             Phrase(
                 "To have the cluster notice it, monitor the link (a clone of ocf:heartbeat:ethmonitor or ocf:pacemaker:ping,"
                 " and a location rule), or use a bond."
@@ -217,21 +217,23 @@ def _missing_address_finding(
     )
     # A single file may lack a line, but two files that agree are a proof.
     files = {assigned.source.file for assigned in network.addresses}
+    title = Phrase(
+        "crm_mon shows {resource} started on {node}, but {node} does not have {address}",
+        resource=resource.id,
+        node=node,
+        address=address,
+    )
+    if elsewhere:
+        title += Phrase("; {elsewhere} has it", elsewhere=listed(elsewhere))
+    cause = Phrase("The cluster relies on the last monitor")
+    if any(operation.name == "monitor" and operation.interval_ms for operation in resource.operations):
+        cause += Phrase(", which has not run since the address was lost, or checks the wrong place.")
+    else:
+        cause += Phrase(": none is configured, so it never checks again.")
     return Finding(
         confidence=CERTAIN if status_lines and len(files) > 1 else LIKELY,
-        title=Phrase(
-            "crm_mon shows {resource} started on {node}, but {node} does not have {address}",
-            resource=resource.id,
-            node=node,
-            address=address,
-        )
-        + (Phrase("; {elsewhere} has it", elsewhere=listed(elsewhere)) if elsewhere else ""),
-        cause=Phrase("The cluster relies on the last monitor")
-        + (
-            Phrase(": none is configured, so it never checks again.")
-            if not any(operation.name == "monitor" and operation.interval_ms for operation in resource.operations)
-            else Phrase(", which has not run since the address was lost, or checks the wrong place.")
-        ),
+        title=title,
+        cause=cause,
         resource=resource.id,
         node=node,
         time=utc(snapshot.time_us),
@@ -271,6 +273,12 @@ def _unannounced_finding(incident: Incident, event: Event, rc: str) -> Finding:
         Phrase("Switch to a program that works:"),
         *set_parameter(incident, resource, "arp_sender", "iputils_arping"),
     )
+    remedy = [
+        Phrase("Where {resource} runs, announce it by hand and read what the program reports:", resource=resource),
+        *expand_steps(incident, [networking.ANNOUNCE], names),
+    ]
+    if event.resource:
+        remedy += switch_steps
     return Finding(
         severity="warning",
         confidence=CAUSE_UNKNOWN,
@@ -290,11 +298,7 @@ def _unannounced_finding(incident: Incident, event: Event, rc: str) -> Finding:
         node=event.node,
         time=utc(event.time_us),
         evidence=quotes(incident, [event]),
-        remedy=(
-            Phrase("Where {resource} runs, announce it by hand and read what the program reports:", resource=resource),
-            *expand_steps(incident, [networking.ANNOUNCE], names),
-            *(switch_steps if event.resource else ()),
-        ),
+        remedy=tuple(remedy),
         verify=(
             Phrase(
                 "On another machine in the network, the address must resolve to the MAC address of the node that runs"

@@ -159,7 +159,7 @@ def _shared_address_risk_finding(incident: Incident, address: str, resources: li
     """Return the finding about a shared address without a failure; it is an error if two nodes have the address now."""
     holders = _holders(incident, address)
     is_up_twice, nodes = _is_up_twice(incident, holders), listed(network.node for network, _ in holders)
-    held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=nodes)
+    held = Phrase("{address} is up on {nodes} at once.", address=address, nodes=nodes) if is_up_twice else ""
     return Finding(
         severity="error" if is_up_twice else "warning",
         confidence=CERTAIN,
@@ -168,7 +168,7 @@ def _shared_address_risk_finding(incident: Incident, address: str, resources: li
             resources=listed(resource.id for resource in resources),
             address=address,
         ),
-        cause=Phrase.joined([*([held] if is_up_twice else []), _SHARED_ADDRESS]),
+        cause=Phrase.joined([held, _SHARED_ADDRESS]),
         resource=resources[0].id,
         evidence=quotes(incident, [*_ip_sources(resources), *(source for _, source in holders)]),
         remedy=_change_address_steps(incident, resources),

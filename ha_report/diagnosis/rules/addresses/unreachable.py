@@ -45,6 +45,11 @@ def _ping_outage_finding(incident: Incident, node: str | None, ping: Ping) -> Fi
         for reply in ping.late
         if reply.time_ms is not None
     ]
+    cause = Phrase(
+        "During this time no node had the address, or other hosts did not yet know its new MAC address (ARP)."
+    )
+    if late:
+        cause = Phrase("Late replies: {late}. ", late=listed(late)) + cause
     return Finding(
         severity="notice",
         confidence=CAUSE_UNKNOWN,
@@ -57,10 +62,7 @@ def _ping_outage_finding(incident: Incident, node: str | None, ping: Ping) -> Fi
             pings=plural(len(ping.lost_sequence), "ping"),
             numbers=lost,
         ),
-        cause=(Phrase("Late replies: {late}. ", late=listed(late)) if late else "")
-        + Phrase(
-            "During this time no node had the address, or other hosts did not yet know its new MAC address (ARP)."
-        ),
+        cause=cause,
         resource=owner,
         node=node,
         evidence=_ping_evidence(incident, ping),
@@ -130,6 +132,15 @@ def _outside_network_finding(
         for text in _typo_candidates(assigned.address)
         if any(_is_in_network_of(text, address) for address in others)
     ]
+    cause = Phrase("The cluster finds the address on the interface, so it considers the resource healthy.")
+    if len(intended) == 1:
+        target = intended[0]
+        cause = Phrase("This is most likely a typo for {address}. ", address=target) + cause
+        step = Phrase("If {address} was meant, and no other machine has it, correct the address:", address=target)
+        remedy = step, *set_parameter(incident, resource, "ip", target)
+    else:
+        target = assigned.address
+        remedy = Phrase("Check which network the address belongs to."), networking.ADDRESSES
     return Finding(
         severity="error" if intended else "warning",
         confidence=LIKELY if intended else POSSIBLE,
@@ -142,25 +153,12 @@ def _outside_network_finding(
             node=node,
             networks=networks,
         ),
-        cause=(Phrase("This is most likely a typo for {address}. ", address=intended[0]) if len(intended) == 1 else "")
-        + Phrase("The cluster finds the address on the interface, so it considers the resource healthy."),
+        cause=cause,
         resource=resource,
         node=node,
         evidence=quotes(incident, [assigned.source, *(address.source for address in others)]),
-        remedy=(
-            (
-                Phrase(
-                    "If {address} was meant, and no other machine has it, correct the address:", address=intended[0]
-                ),
-                *set_parameter(incident, resource, "ip", intended[0]),
-            )
-            if len(intended) == 1
-            else (Phrase("Check which network the address belongs to."), networking.ADDRESSES)
-        ),
-        verify=(
-            Phrase("From another machine:"),
-            networking.REACHABLE.fill(ip=intended[0] if len(intended) == 1 else assigned.address),
-        ),
+        remedy=remedy,
+        verify=(Phrase("From another machine:"), networking.REACHABLE.fill(ip=target)),
     )
 
 

@@ -95,39 +95,30 @@ def _finding(incident: Incident, problem: DaemonProblem, frame: FindingFrame) ->
     symptom, first = problem.symptom, problem.events[0]
     node = problem.node or Phrase("this node")
     names = {"node": node, "writer": first.program or ""}
-    watchdog = _watchdog_clause_and_line(incident, problem)
-    names |= {**problem.names, **({"watchdog": watchdog[0]} if watchdog else {})}
+    names |= problem.names
     symptom_match = FoundSymptom(symptom, problem.names, agent_known=True, message=first.text)
     card = card_fault(incident, problem.node, problem.first_us) if symptom.needs_network else None
+    parts = []
+    if card:
+        sentence = Phrase(
+            "The kernel on {node|the node} reports a likely cause: {fault}.", node=problem.node, fault=card.fault
+        )
+        parts.append(Part(Aspect.CAUSE, sentence, card.lines))
     concurrent_errors = [] if symptom_match.confidence == CERTAIN else [*_concurrent_error_parts(incident, problem)]
     proof = (*problem.events[:_MAX_QUOTED], problem.events[-1], *problem.consequences[:_MAX_QUOTED], problem.restarted)
+    evidence = quotes(incident, proof)
+    if watchdog := _watchdog_clause_and_line(incident, problem):
+        names["watchdog"] = watchdog[0]
+        evidence += watchdog[1:]
     draft = Finding(
         severity=problem.severity,
         confidence=symptom_match.confidence,
-        parts=(
-            *(
-                [
-                    Part(
-                        Aspect.CAUSE,
-                        Phrase(
-                            "The kernel on {node|the node} reports a likely cause: {fault}.",
-                            node=problem.node,
-                            fault=card.fault,
-                        ),
-                        card.lines,
-                    )
-                ]
-                if card
-                else ()
-            ),
-            *concurrent_errors,
-            *_history_parts(incident, problem),
-        ),
+        parts=(*parts, *concurrent_errors, *_history_parts(incident, problem)),
         node=problem.node,
         resource=problem.names.get("resource"),
         claim=Claim(resources=tuple(named_resources(incident) & set(problem.names.values()))),
         time=utc(problem.first_us),
-        evidence=(*quotes(incident, proof), *(watchdog[1:] if watchdog else ())),
+        evidence=evidence,
     )
     trouble = from_failures.trouble_of_reports(incident, TroubleKind.DAEMON, problem.events[:_MAX_QUOTED], names)
     first_steps = (
@@ -153,7 +144,8 @@ def _history_parts(incident: Incident, problem: DaemonProblem) -> Iterator[Part]
         yield Part(Aspect.CAUSE, Phrase("It was reported {count} times.", count=len(problem.events)))
     if problem.restarted is not None and problem.symptom.down != FAULT:
         absence = absence_at(incident, problem.node, problem.restarted.time_us or 0)
-        yield from end_parts([absent_facts(incident)[absence]] if absence else [])
+        if absence:
+            yield from end_parts([absent_facts(incident)[absence]])
 
 
 def _watchdog_clause_and_line(incident: Incident, problem: DaemonProblem) -> tuple[Phrase, Evidence] | None:

@@ -80,7 +80,9 @@ def _unresponsive_finding(incident: Incident, node: CollectedNode, daemons: list
     lines = [
         event for event in events_of(incident, "daemon-hung") if event.writer == node.name and event.value in daemons
     ]
-    waits = Part(Aspect.MEANING, Phrase("As long as the node is a member, the cluster may wait for it."))
+    parts = [Part(Aspect.OPEN, Phrase("The daemon is hung, or the host is overloaded."))]
+    if is_node_up(incident, node.name):
+        parts.append(Part(Aspect.MEANING, Phrase("As long as the node is a member, the cluster may wait for it.")))
     return Finding(
         confidence=CAUSE_UNKNOWN if lines else LIKELY,
         title=Phrase.counted(
@@ -91,10 +93,7 @@ def _unresponsive_finding(incident: Incident, node: CollectedNode, daemons: list
             node=node.name,
         ),
         cause=Phrase("While the logs were being collected, these commands timed out: {items}.", items=listed(items)),
-        parts=(
-            Part(Aspect.OPEN, Phrase("The daemon is hung, or the host is overloaded.")),
-            *([waits] if is_node_up(incident, node.name) else []),
-        ),
+        parts=tuple(parts),
         node=node.name,
         evidence=quotes(incident, [*lines[:3], node.source]),
         remedy=(

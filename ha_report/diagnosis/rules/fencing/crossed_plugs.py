@@ -33,7 +33,9 @@ def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
 
 def _misdirected_fencings(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[tuple[Event, Departure]]:
     """Yield each successful fencing after which a different node was lost, together with that loss."""
-    writers = dict.fromkeys(event.writer for event in events_of(incident, *_RESULT_KINDS)) if plugs else {}
+    if not plugs:
+        return
+    writers = dict.fromkeys(event.writer for event in events_of(incident, *_RESULT_KINDS))
     if not writers:
         return
     for victim, episode in episodes(incident).items():
@@ -53,6 +55,7 @@ def _misdirected_fencings(incident: Incident, device: str, plugs: dict[str, str]
 def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event, loss: Departure) -> Finding:
     target, victim, device = result.node or "", loss.node, resource_of(incident, name)
     words = {"target": target, "victim": victim, "device": name, "plug": plugs[target]}
+    map_source = device.parameter_sources.get(_HOST_MAP) if device else None
     return Finding(
         confidence=CERTAIN if plugs[target] == victim else LIKELY,
         title=Phrase("Fencing {target} hit {victim}: pcmk_host_map of {device} has the wrong plug", **words),
@@ -64,9 +67,7 @@ def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event
         node=victim,
         time=utc(min(result.time_us or 0, loss.time_us)),
         claim=Claim(nodes=(victim, target)),
-        evidence=quotes(
-            incident, [device.parameter_sources.get(_HOST_MAP) if device else None, result, loss.reports[0]]
-        ),
+        evidence=quotes(incident, [map_source, result, loss.reports[0]]),
         remedy=(
             Phrase("Make sure that {target} is really off, or that it runs no resources.", target=target),
             *_correction_steps(incident, name, plugs),

@@ -62,9 +62,9 @@ def device_attempts(incident: Incident, fencing: Fencing) -> list[DeviceAttempt]
     If the logs name no device, return a single attempt.
     """
     device_failures = [failure for failure in failures(incident) if failure.is_fence_device]
-    only_failed_device = (
-        device_failures[0].resource if len({failure.resource for failure in device_failures}) == 1 else None
-    )
+    only_failed_device = None
+    if len({failure.resource for failure in device_failures}) == 1:
+        only_failed_device = device_failures[0].resource
     devices = fencing.devices or [device_for(incident, fencing.node) or only_failed_device]
     return [
         _attempt(
@@ -113,24 +113,23 @@ def _device_of_line(incident: Incident, fencing: Fencing, line: Event) -> str | 
         if result.value in (matching_devices or fencing.devices) and result.writer == line.writer
     ]
     same_process = (result for result in answers if line.pid and f"[{line.pid}]" in result.text)
-    later = (
-        result
-        for result in answers
-        if (result.line > line.line if result.file == line.file else time_or_end(result) >= time_or_end(line))
-    )
+    later = (result for result in answers if _is_later(result, line))
     answer = next(same_process, None) or next(later, None)
     return answer.value if answer else None
+
+
+def _is_later(event: Event, other: Event) -> bool:
+    if event.file == other.file:
+        return event.line > other.line
+    return time_or_end(event) >= time_or_end(other)
 
 
 def give_up_events(incident: Incident, fencing: Fencing) -> list[Event]:
     """Return the lines in which the controller gave up on a fencing."""
     failed = failure_of_fencing(incident, fencing)
     writers = dict.fromkeys(result.writer for result in fencing.results)
-    events = (
-        event
-        for node in writers
-        for event in logged_during(incident, node, failed.span if failed else None, "fencing-given-up")
-    )
+    span = failed.span if failed else None
+    events = (event for node in writers for event in logged_during(incident, node, span, "fencing-given-up"))
     return [event for event in events if event.node == fencing.node]
 
 

@@ -107,14 +107,21 @@ def _lost_fencer_finding(incident: Incident, failures: list[Failure], stop: Fact
 
 def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Finding:
     first, trouble = failures[0], from_failures.trouble_of_failure(incident, failures[0])
-    result = (
-        Phrase("it did not answer in time")
-        if first.timed_out
-        else Phrase("its agent returned {answer}", answer=return_code_text(first))
-    )
+    if first.timed_out:
+        result = Phrase("it did not answer in time")
+    else:
+        result = Phrase("its agent returned {answer}", answer=return_code_text(first))
     words = first.reason or device_error(trouble)
     slow_disk = first.timed_out and "sbd" in (first.agent or "")
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
+    remedy: list[str] = []
+    if slow_disk:
+        remedy += _sbd_disk_steps(incident, first)
+    else:
+        remedy += device_repair_steps(incident, first.resource)
+    if first.timed_out and not first.agent:
+        remedy += _sbd_disk_steps(incident, first)
+    remedy += cleanup_steps(incident, failures)
     return Finding(
         confidence=CAUSE_UNKNOWN if words else LIKELY,
         title=words or result,
@@ -122,11 +129,7 @@ def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Findi
         cause=_SBD_DISK_UNRESPONSIVE if slow_disk else "",
         parts=(Part(Aspect.MEANING, risk),) if _may_be_broken(incident, failures) else (),
         evidence=quotes(incident, trouble.reports[:3]),
-        remedy=(
-            *(_sbd_disk_steps(incident, first) if slow_disk else device_repair_steps(incident, first.resource)),
-            *(_sbd_disk_steps(incident, first) if first.timed_out and not first.agent else ()),
-            *cleanup_steps(incident, failures),
-        ),
+        remedy=tuple(remedy),
     )
 
 
@@ -182,12 +185,13 @@ def _with_agent_name(incident: Incident, statement: Event) -> Event:
 def _worked_later(incident: Incident, statement: Event) -> bool:
     """Say whether the device worked soon after an error, as after a retry."""
     names = (*fence_devices(incident), agent_or_device_of(statement))
-    return any(
-        fencing_succeeded(event)
-        if event.kind == "fencing-result"
-        else event.rc == OcfRc.OK and (event.node != event.writer or event.resource in names)
-        for event in results_after(incident, statement)
-    )
+    for event in results_after(incident, statement):
+        if event.kind == "fencing-result":
+            if fencing_succeeded(event):
+                return True
+        elif event.rc == OcfRc.OK and (event.node != event.writer or event.resource in names):
+            return True
+    return False
 
 
 def _agent_error_findings(
@@ -197,11 +201,11 @@ def _agent_error_findings(
     trouble, target = from_failures.trouble_of_fencing(incident, lines, device, node), request and request.node
     if not has_device_error(incident, trouble):
         return
-    summary = (
-        Phrase("{node} most likely could not be fenced", node=target)
-        if request
-        else _error_title(incident, device, program)
-    )
+    summary: str
+    if request:
+        summary = Phrase("{node} most likely could not be fenced", node=target)
+    else:
+        summary = _error_title(incident, device, program)
     where = Phrase(" on {nodes}", nodes=node) if node and not request else ""
 
     def title_for(why: str | None) -> str:
@@ -295,7 +299,9 @@ def device_error(trouble: Trouble) -> str | None:
             return _PLUGIN_RC_MEANINGS.get(event.rc or 0, Phrase("the plugin reports an internal error"))
         text = _MESSAGE_PREFIX.sub("", fence_agent_text(event)).rstrip(".")
         if text and not text.isdigit():
-            messages.append(text if len(text) <= _MAX_MESSAGE_LENGTH else f"{text[:_MAX_MESSAGE_LENGTH]}...")
+            if len(text) > _MAX_MESSAGE_LENGTH:
+                text = f"{text[:_MAX_MESSAGE_LENGTH]}..."
+            messages.append(text)
     return clearest_message(messages)
 
 
@@ -324,13 +330,13 @@ def with_explanation(
 ) -> Finding:
     """Investigate a device's error and complete the draft. `after` are the steps that follow the repair."""
     identify_step = Phrase("Find out which device it is, and replace DEVICE below with its name:")
-    frame = FindingFrame(
-        title_for, () if trouble.resource else (identify_step, fence_devices_now(incident)), tuple(after)
-    )
+    before = () if trouble.resource else (identify_step, fence_devices_now(incident))
+    frame = FindingFrame(title_for, before, tuple(after))
     return investigate_draft(incident, draft, trouble, frame)
 
 
 def test_only_agent_type(incident: Incident, device: str | None) -> str | None:
     """Return the type of the device, or of all devices, if it is only for tests and cannot fence a node that is down."""
-    types = {agent_type(agent_of(incident, name)) for name in ([device] if device else fence_devices(incident))}
+    devices = [device] if device else fence_devices(incident)
+    types = {agent_type(agent_of(incident, name)) for name in devices}
     return next(iter(types), None) if types and types <= TEST_ONLY_AGENTS else None

@@ -45,9 +45,10 @@ def fenced_alive(incident: Incident) -> Iterator[Finding]:
     Either the fence device did not power it off, or it was back in the cluster before the notification was sent.
     """
     for notice, fact in notice_facts(incident).items():
-        finding = (
-            _early_rejoin_finding(incident, notice.line, notice.boot) if notice.boot else _finding(incident, notice)
-        )
+        if notice.boot:
+            finding = _early_rejoin_finding(incident, notice.line, notice.boot)
+        else:
+            finding = _finding(incident, notice)
         yield finding._replace(title=headline(incident, fact), claim=Claim(facts=ids_of(fact)))
 
 
@@ -102,11 +103,10 @@ def _steps_to_delay_corosync(incident: Incident) -> Iterator[str]:
 
 def _storage_device(incident: Incident, event: Event, activity: Event) -> str | None:
     """Return the device if it only cuts a node off from the disks and does not control its power."""
-    device = (
-        activity.value
-        if activity.kind in ("fence-eligible", "fencing-device-result")
-        else device_for(incident, event.writer or "")
-    )
+    if activity.kind in ("fence-eligible", "fencing-device-result"):
+        device = activity.value
+    else:
+        device = device_for(incident, event.writer or "")
     if device is None:
         return None
     agent = agent_type(agent_of(incident, device))
@@ -118,7 +118,13 @@ def _finding(incident: Incident, notice: FencingNotice) -> Finding:
     node = event.writer or Phrase("a node")
     storage_device = _storage_device(incident, event, activity) if activity else None
     start = tuple(_restart_steps(incident, event.writer))
-    uptime = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME
+    verify: tuple[str, ...] = (watch(incident),)
+    if activity:
+        remedy = *_remedy(incident, node, storage_device), *start
+        verify = Phrase("The uptime shows whether the device powered it off:"), system.UPTIME, *verify
+    else:
+        remedy = *start, *_prevention_steps(incident)
+    success = next(filter(fencing_succeeded, fencing.results), None) if fencing else None
     return Finding(
         confidence=CERTAIN if storage_device else CAUSE_UNKNOWN,
         cause=Phrase(
@@ -128,13 +134,9 @@ def _finding(incident: Incident, notice: FencingNotice) -> Finding:
         parts=tuple(_parts(fencing, storage_device, kept_running=activity is not None)),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=quotes(
-            incident, [activity, event, next(filter(fencing_succeeded, fencing.results), None) if fencing else None]
-        ),
-        remedy=(*_remedy(incident, node, storage_device), *start)
-        if activity
-        else (*start, *_prevention_steps(incident)),
-        verify=(*(uptime if activity else ()), watch(incident)),
+        evidence=quotes(incident, [activity, event, success]),
+        remedy=remedy,
+        verify=verify,
     )
 
 

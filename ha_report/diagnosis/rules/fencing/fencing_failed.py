@@ -167,20 +167,16 @@ def _failed_fencing_finding(incident: Incident, attempts: list[DeviceAttempt]) -
     finding = device_findings[0] if len(device_findings) == 1 else _combine_levels(device_findings)
     absence = absence_at(incident, fencing.node, fencing.begin_us)
     loss = absence.departure if absence and absence.onset is not Onset.REQUEST else None
-    sources = [
-        *give_up_events(incident, fencing)[:1],
-        *fencing.results[:1],
-        *([loss.reports[0], *loss.proof[:1]] if loss else []),
-    ]
+    sources = [*give_up_events(incident, fencing)[:1], *fencing.results[:1]]
+    parts = [*finding.parts, *_circumstance_parts(incident, attempts, failed)]
+    if loss:
+        sources += [loss.reports[0], *loss.proof[:1]]
+        parts += fact_parts(incident, [episodes(incident)[loss].fact])
     broken = (line for failure in _device_failures(incident, attempts) for line in result_lines(incident, failure))
     return finding._replace(
         severity=_severity(incident, fencing, failed),
         title=with_reason(describe_start(incident, [failed._replace(occurrences=1)], None).text, finding.title),
-        parts=(
-            *finding.parts,
-            *_circumstance_parts(incident, attempts, failed),
-            *fact_parts(incident, [episodes(incident)[loss].fact] if loss else []),
-        ),
+        parts=tuple(parts),
         node=fencing.node,
         time=utc(fencing.begin_us),
         evidence=(*merge_evidence(finding.evidence, quotes(incident, sources)), *merge_evidence(broken)),
@@ -203,20 +199,17 @@ def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
         confidence = CERTAIN
     else:
         confidence = CAUSE_UNKNOWN
+    if is_for_tests:
+        repair = tuple(add_fence_devices(incident))
+    else:
+        repair = tuple(device_repair_steps(incident, device, attempt.fencing.node))
     draft = Finding(
         confidence=confidence,
         title=why or "",
         parts=tuple(_earlier_failure_parts(incident, attempt)),
         resource=device,
         evidence=quotes(incident, [*trouble.reports[:2], *attempt.answers[:1]]),
-        remedy=(
-            *(
-                add_fence_devices(incident)
-                if is_for_tests
-                else device_repair_steps(incident, device, attempt.fencing.node)
-            ),
-            *after,
-        ),
+        remedy=(*repair, *after),
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )

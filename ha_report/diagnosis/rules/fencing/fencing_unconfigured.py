@@ -132,6 +132,8 @@ def _past_failure_finding(incident: Incident, fencing: Fencing, proof: tuple[Evi
     failed, unusable = fact_of_fencing(incident, fencing), _unusable_devices(incident, fencing.node)[:_MAX_DEVICES]
     would_fail = proof is not None or bool(unusable)
     corrections = tuple(step for device in unusable for step in device.remedy)
+    if would_fail and not corrections:
+        corrections = tuple(add_fence_devices(incident))
     return Finding(
         severity="warning" if would_fail else "notice",
         confidence=CERTAIN if would_fail else CAUSE_UNKNOWN,
@@ -142,7 +144,7 @@ def _past_failure_finding(incident: Incident, fencing: Fencing, proof: tuple[Evi
         evidence=merge_evidence(
             quotes(incident, fencing.results[:1]), proof or (), *(device.evidence for device in unusable)
         ),
-        remedy=corrections or (tuple(add_fence_devices(incident)) if would_fail else ()),
+        remedy=corrections,
         claim=Claim(facts=ids_of(failed), over_us=fencing_wait_end_us(incident, fencing)),
     )
 
@@ -173,31 +175,35 @@ def _cannot_fence_finding(
         time_us = departure.time_us
     else:
         time_us = shown_us
+    parts = []
+    if not (has_no_devices or unusable):
+        parts.append(_possible_causes(node))
+    if failed and failed.occurrences == 1:
+        parts += fact_parts(incident, [failed], Aspect.IMPACT)
+    remedy = list(corrections or _remedy(incident, has_no_devices=has_no_devices))
+    if tested_with:
+        parts.append(Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=tested_with)))
+    else:
+        parts.append(awaiting_fencing_part(incident, node))
+        remedy += confirm_off(incident, node)
+    refusals = refused.results[:2] if refused else ()
+    loss_reports = departure.reports[:1] if departure else ()
     return Finding(
         confidence=confidence,
         title=_title(node, unusable, has_no_devices=has_no_devices),
         claim=Claim(resources=tuple(blocked), facts=ids_of(failed, lasting_absence(incident, node))),
         cause=Phrase.joined(_cause_sentences(ineligible, unusable)),
-        parts=(
-            *(() if has_no_devices or unusable else [_possible_causes(node)]),
-            *fact_parts(incident, [failed] if failed and failed.occurrences == 1 else [], Aspect.IMPACT),
-            Part(Aspect.CAUSE, Phrase("An administrator requested it with {program}.", program=tested_with))
-            if tested_with
-            else awaiting_fencing_part(incident, node),
-        ),
+        parts=tuple(parts),
         node=node,
         time=utc(time_us),
         evidence=merge_evidence(
-            quotes(incident, [*(refused.results[:2] if refused else ()), *ineligible[:2]]),
+            quotes(incident, [*refusals, *ineligible[:2]]),
             proof or (),
             (line for device in unusable for line in device.evidence),
-            quotes(incident, departure.reports[:1] if departure else ()),
+            quotes(incident, loss_reports),
             status_line_of(incident, node, "UNCLEAN"),
         ),
-        remedy=(
-            *(corrections or _remedy(incident, has_no_devices=has_no_devices)),
-            *(() if tested_with else confirm_off(incident, node)),
-        ),
+        remedy=tuple(remedy),
         verify=(Phrase("Check that the last fencing succeeded:"), fencing_history(incident)),
         references=("Pacemaker Explained: a node whose state is unknown is UNCLEAN until fenced",),
     )
@@ -345,8 +351,9 @@ def _unusable_if_node_unlisted(incident: Incident, name: str, node: str) -> Unus
             "Give {device} the names that the cluster uses. It can then fence {node} at once:", device=name, node=node
         )
         correction = step, *set_parameter(incident, name, lists[0], " ".join(intended))
+    remedy = () if set(hosts) <= set(known_nodes(incident)) else correction
     return UnusableDevice(
         Phrase("{parameter} of {device} lists only {hosts}", parameter=listed(lists), device=name, hosts=listed(hosts)),
         quotes(incident, [device.parameter_sources.get(parameter) for parameter in lists]),
-        () if set(hosts) <= set(known_nodes(incident)) else correction,
+        remedy,
     )

@@ -41,23 +41,21 @@ def slot_not_clear(incident: Incident) -> Iterator[Finding]:
 def _finding(incident: Incident, node: str, slots: list[SbdSlot]) -> Finding:
     settings = sbd_settings(incident, node)
     sbd_refuses = sbd_refuses_to_start(incident, node)
-    title = (
-        Phrase(
+    if sbd_refuses:
+        title = Phrase(
             "{node} stays out of the cluster: its slot on the sbd disk still holds the message {message}",
             node=node,
             message=slots[0].message,
         )
-        if sbd_refuses
-        else Phrase("The slot of {node} on the sbd disk still holds the message that fenced it", node=node)
-    )
-    mode = (
-        Phrase("sbd clears the slot when it starts, so it has not started there since.")
-        if sbd_refuses is False
-        else Phrase(
+    else:
+        title = Phrase("The slot of {node} on the sbd disk still holds the message that fenced it", node=node)
+    if sbd_refuses is False:
+        mode = Phrase("sbd clears the slot when it starts, so it has not started there since.")
+    else:
+        mode = Phrase(
             "With SBD_STARTMODE=clean, neither sbd nor the cluster starts on a node whose slot holds a message. An"
             " administrator must check the node first."
         )
-    )
     modes = [settings[name].source for name in ("SBD_STARTMODE", "SBD_OPTS") if name in settings]
     return Finding(
         confidence=LIKELY,
@@ -82,7 +80,8 @@ def _remedy(incident: Incident, node: str, sender: str | None, *, sbd_refuses: b
         yield cluster_daemons.SBD_SETTINGS
     yield Phrase("Then clear its slot on each disk listed in SBD_DEVICE, and start the cluster on {node}:", node=node)
     disks = sbd_settings(incident, node).get("SBD_DEVICE")
-    yield from fence_devices.CLEAR_SBD_SLOT.for_each_disk({"target": node, "devices": disks.value if disks else ""})
+    devices = disks.value if disks else ""
+    yield from fence_devices.CLEAR_SBD_SLOT.for_each_disk({"target": node, "devices": devices})
 
 
 @rule("fenced-without-log")

@@ -90,7 +90,8 @@ def no_allowed_node_findings(incident: Incident, stopped: list[str], explained: 
 
 def finding_on_obstacles(incident: Incident, names: list[str], blocking: Obstacles) -> Finding:
     """Return a finding whose title names the stopped resources and the root cause."""
-    why, confidence = _reasons_clause(incident, blocking), CERTAIN if are_reasons_explicit(blocking) else LIKELY
+    why = _reasons_clause(incident, blocking)
+    confidence = CERTAIN if are_reasons_explicit(blocking) else LIKELY
     sources: list[Source | None] = []
     if blocking.roots[0].kind == "health":
         sources.append(property_source(incident, "node-health-strategy"))
@@ -153,14 +154,14 @@ def leftover_constraint_findings(incident: Incident, explained: set[str | None])
         pinned_to = listed(
             constraint.node or "" for constraint in move_constraints if constraint.score not in MINUS_INFINITY
         )
-        clauses = [
-            *([Phrase("is banned from {nodes}", nodes=banned_from)] if banned_from else []),
-            *([Phrase("is pinned to {nodes}", nodes=pinned_to)] if pinned_to else []),
-        ]
+        clauses = []
+        if banned_from:
+            clauses.append(Phrase("is banned from {nodes}", nodes=banned_from))
+        if pinned_to:
+            clauses.append(Phrase("is pinned to {nodes}", nodes=pinned_to))
+        bans_current_node = any(_bans_where_it_runs(incident, name, constraint) for constraint in move_constraints)
         yield Finding(
-            severity="warning"
-            if any(_bans_where_it_runs(incident, name, constraint) for constraint in move_constraints)
-            else "notice",
+            severity="warning" if bans_current_node else "notice",
             confidence=CERTAIN,
             title=Phrase(
                 "{name} {what}, because of constraints that an earlier move left behind",

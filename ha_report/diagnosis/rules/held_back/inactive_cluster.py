@@ -135,7 +135,8 @@ def no_quorum_findings(incident: Incident, stopped: list[str], failed: list[str]
         cause = Phrase.joined([cause, *(link.text + "." for link in device)])
         remedy += next((link.steps for link in reversed(device) if link.steps), ())
         lines += quotes(incident, [Source(link.file, link.line) for link in device if link.file and link.line])
-        lines += quotes(incident, [votes.sources.get("total_votes") if votes else None])
+        if votes:
+            lines += quotes(incident, [votes.sources.get("total_votes")])
         lines += quotes(incident, [*_quorum_loss_events(incident), property_source(incident, "no-quorum-policy")])
     if failed:
         earlier_failures = Phrase(

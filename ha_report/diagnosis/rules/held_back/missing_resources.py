@@ -33,6 +33,9 @@ def hidden_resource_findings(incident: Incident) -> Iterator[Finding]:
         "{count} are disabled: somebody set their target-role to Stopped.",
         hidden.disabled,
     )
+    sentences = [Phrase("This status lists only active resources.")]
+    if hidden.disabled:
+        sentences.append(disabled)
     yield Finding(
         severity="warning" if hidden.missing > hidden.disabled else "notice",
         confidence=LIKELY,
@@ -42,7 +45,7 @@ def hidden_resource_findings(incident: Incident) -> Iterator[Finding]:
             hidden.missing,
             all=hidden.configured,
         ),
-        cause=Phrase.joined([Phrase("This status lists only active resources."), disabled if hidden.disabled else ""]),
+        cause=Phrase.joined(sentences),
         evidence=quotes(incident, [hidden.source]),
         remedy=(Phrase("Check which ones they are, and what failed:"), watch(incident)),
     )
@@ -94,7 +97,9 @@ def missing_replica_findings(incident: Incident) -> Iterator[Finding]:
             verify=(Phrase("It must run on both nodes:"), watch(incident)),
         )
         bans = tuple(ban for node in stopped for ban in bans_on(incident, name, node or ""))
-        yield _with_bans(incident, finding, Obstacles("", bans, is_after_failure=False)) if bans else finding
+        if bans:
+            finding = _with_bans(incident, finding, Obstacles("", bans, is_after_failure=False))
+        yield finding
 
 
 def _with_bans(incident: Incident, finding: Finding, bans: Obstacles) -> Finding:

@@ -137,6 +137,7 @@ def _intended_stop_findings(incident: Incident) -> Iterator[Finding]:
     stopped = (name for name in roots if is_down_now(incident, name))
     for names in grouped(stopped, lambda name: roots[name].element).values():
         root, state = roots[names[0]], latest_evaluation(incident)
+        file = state.file if state else ""
         yield Finding(
             severity="notice",
             confidence=CERTAIN,
@@ -146,7 +147,7 @@ def _intended_stop_findings(incident: Incident) -> Iterator[Finding]:
                 why=next(iter(root_clauses([root])), root.text),
             ),
             cause=Phrase("The constraint is {id}.", id=root.element) if root.element else "",
-            evidence=Obstacles(state.file if state else "", (root,), is_after_failure=False).proof(incident),
+            evidence=Obstacles(file, (root,), is_after_failure=False).proof(incident),
             claim=Claim(resources=tuple(names), depth=Depth.ADVICE),
         )
 
@@ -279,18 +280,20 @@ def _no_eligible_node_findings(incident: Incident, name: str) -> Iterator[Findin
     if not events or any(link.kind in _KINDS_NOT_ABOUT_SCORES for link in outage_chains(incident).get(name, ())):
         return
     related_constraints = constraints_on(incident, name)
+    if related_constraints:
+        cause = Phrase(
+            "Nothing failed. These constraints refer to it: {constraints}.",
+            constraints=listed(constraint.id or constraint.text for constraint in related_constraints),
+        )
+    else:
+        cause = Phrase(
+            "Nothing failed. Utilization, or constraints of the resources that it depends on, may exclude every node."
+        )
     yield Finding(
         severity="warning",
         confidence=LIKELY if related_constraints else POSSIBLE,
         title=with_reason(not_started_clause(incident, [name]), Phrase("no node is eligible to run it")),
-        cause=Phrase(
-            "Nothing failed. These constraints refer to it: {constraints}.",
-            constraints=listed(constraint.id or constraint.text for constraint in related_constraints),
-        )
-        if related_constraints
-        else Phrase(
-            "Nothing failed. Utilization, or constraints of the resources that it depends on, may exclude every node."
-        ),
+        cause=cause,
         resource=name,
         time=utc(events[-1].time_us),
         evidence=quotes(incident, [events[-1], *(constraint.source for constraint in related_constraints[:6])]),

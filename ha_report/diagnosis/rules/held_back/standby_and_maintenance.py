@@ -40,6 +40,7 @@ def _standby_finding(incident: Incident, node: str, *, by_failure: bool) -> Find
     facts = [fact for fact in facts_of_node(incident, node, FactKind.STANDBY) if fact.lasts]
     statement = describe_state(facts) if facts else None
     state = statement.text if statement else standby_clause(incident, [node])
+    sources = statement.sources if statement else ()
     return Finding(
         severity="notice",
         confidence=CERTAIN,
@@ -49,7 +50,7 @@ def _standby_finding(incident: Incident, node: str, *, by_failure: bool) -> Find
         time=utc(facts[0].time_us) if facts and facts[0].begin.earliest_us else None,
         claim=Claim(facts=tuple(fact.id for fact in facts if fact.begin.earliest_us)),
         evidence=(
-            *quotes(incident, statement.sources if statement else ()),
+            *quotes(incident, sources),
             *status_line_of(incident, node, "tandby"),
             *_standby_attribute_line(incident, node),
         ),

@@ -75,5 +75,5 @@ def stop_all_evidence(incident: Incident) -> tuple[Evidence, ...]:
     crm_mon then has the same headline as in maintenance mode: `cluster_maint_mode_text()` in lib/pengine/pe_output.c.
     """
     is_set = properties_of(incident).get("stop-all-resources", "").lower() in TRUE
-    setting = quotes(incident, [property_source(incident, "stop-all-resources")] if is_set else [])
+    setting = quotes(incident, [property_source(incident, "stop-all-resources")]) if is_set else ()
     return (*setting, *status_line_of(incident, "will keep all resources stopped"))

@@ -101,25 +101,28 @@ def unmanaged_running_findings(incident: Incident) -> Iterator[Finding]:
     names = list(dict.fromkeys(base_name(state.id) for state in states))
     nodes = list(dict.fromkeys(state.node or "" for state in states))
     blocked_members = _earlier_in_groups(incident, names)
+    examples = Phrase(", such as {names}", names=listed(blocked_members)) if blocked_members else ""
     waits = Phrase(
         "It also cannot stop what must stop after it{others}, so a shutdown of the node or of the cluster waits forever.",
-        others=Phrase(", such as {names}", names=listed(blocked_members)) if blocked_members else "",
+        others=examples,
     )
-    yield Finding(
-        severity="error" if stopping else "warning",
-        confidence=LIKELY,
-        title=Phrase(
+    if stopping:
+        title = Phrase(
             "{nodes} cannot finish shutting down: {resources} is not managed",
             nodes=listed(nodes),
             resources=listed(names),
         )
-        if stopping
-        else Phrase.counted(
+    else:
+        title = Phrase.counted(
             "{state} and is not managed: the cluster neither stops nor recovers it",
             "{state} and are not managed: the cluster neither stops nor recovers them",
             len(names),
             state=running_clause(incident, names, nodes),
-        ),
+        )
+    yield Finding(
+        severity="error" if stopping else "warning",
+        confidence=LIKELY,
+        title=title,
         cause=Phrase.joined(
             [Phrase("The cluster does not stop a resource that is not managed (is-managed=false)."), waits]
         ),

@@ -148,9 +148,12 @@ def _unpromoted_clone_findings(incident: Incident, stopped: list[str]) -> Iterat
             " can also set it.",
             resource=name,
         )
+        title += _dependents_suffix(dependents)
+        if unrelated:
+            title += stopped_suffix
         yield Finding(
             confidence=LIKELY,
-            title=title + _dependents_suffix(dependents) + (stopped_suffix if unrelated else ""),
+            title=title,
             cause=cause + _promotion_ban_sentence(bans) + _newer_data_sentence(offline),
             resource=name,
             claim=Claim(resources=(name, *dependents)),

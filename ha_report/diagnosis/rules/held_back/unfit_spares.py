@@ -21,9 +21,9 @@ from ha_report.translation import Phrase
 
 def unhealthy_node_findings(incident: Incident) -> Iterator[Finding]:
     """Yield a finding for nodes whose health bans resources, unless an outage finding already reports them."""
-    state = (
-        latest_evaluation(incident) if properties_of(incident).get("node-health-strategy", "none") != "none" else None
-    )
+    if properties_of(incident).get("node-health-strategy", "none") == "none":
+        return
+    state = latest_evaluation(incident)
     if state is None:
         return
     from ha_report.placement.reasons.banned_from_node import bad_health_reason  # noqa: PLC0415 - few clusters use node health

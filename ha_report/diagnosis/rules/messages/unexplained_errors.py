@@ -72,10 +72,9 @@ def unexplained_errors(incident: Incident, findings: Sequence[Finding]) -> Itera
         error_groups = _with_pasted_errors(incident, error_groups)
     if error_groups:
         finding, event = _finding(incident, error_groups), error_groups[0].first.event
-        known_finding = finding_for_message(incident, event) if event and len(error_groups) == 1 else None
-        yield (
-            known_finding._replace(symptom=None, claim=finding.claim) if known_finding else finding
-        )  # it still ranks as a quotation
+        if event and len(error_groups) == 1 and (known_finding := finding_for_message(incident, event)):
+            finding = known_finding._replace(symptom=None, claim=finding.claim)  # it still ranks as a quotation
+        yield finding
     elif not findings and (harmless := _selected_harmless_errors(incident)):
         yield _harmless_finding(incident, harmless)
 
@@ -194,7 +193,8 @@ def _explained_messages(incident: Incident, findings: Sequence[Finding]) -> set[
         _normalized(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)
     }
     for event, normalized_text in _errors(incident).items():
-        is_reaction = base_name(event.resource or "") in (solved if event.kind.startswith("agent-") else subjects)
+        covered = solved if event.kind.startswith("agent-") else subjects
+        is_reaction = base_name(event.resource or "") in covered
         if (
             is_reaction
             or Source(event.file, event.line) in quoted
@@ -271,6 +271,12 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
             title = counted
     full_message = Phrase("The message: {words}.", words=first.message[:_MAX_MESSAGE_LENGTH].rstrip("."))
     others = (group.first for group in error_groups[1:_MAX_QUOTED] if group.first.message != first.message)
+    if first.line.file in incident.gathered or cluster_has_worked(incident):
+        step = Phrase("Read the lines around them in the same log. The first error usually causes the others.")
+    else:
+        step = Phrase(
+            "Give ha-report the full cluster log for that time. It will show what failed because of this problem."
+        )
     return Finding(
         severity="warning",
         confidence=POSSIBLE,
@@ -288,13 +294,7 @@ def _finding(incident: Incident, error_groups: list[_ErrorGroup]) -> Finding:
         node=first.node,
         time=utc(first.event and first.event.time_us),
         evidence=quotes(incident, [group.first.source for group in error_groups[:_MAX_EVIDENCE]]),
-        remedy=(
-            Phrase("Read the lines around them in the same log. The first error usually causes the others.")
-            if first.line.file in incident.gathered or cluster_has_worked(incident)
-            else Phrase(
-                "Give ha-report the full cluster log for that time. It will show what failed because of this problem."
-            ),
-        ),
+        remedy=(step,),
     )
 
 

@@ -180,18 +180,22 @@ def _lost_token_finding(incident: Incident, silence: Silence) -> Finding:
     card = card_fault(incident, event.writer, event.time_us)
     title = Phrase("{node|This node} lost contact with another node", node=event.writer)
     unknown = Part(Aspect.OPEN, Phrase("These files do not show which node it was, or whether it came back."))
-    return Finding(
+    finding = Finding(
         confidence=LIKELY,
-        title=Phrase("{title}: {why}", title=title, why=card.fault) if card else title,
+        title=title,
         node=event.writer,
         time=utc(event.time_us),
-        evidence=merge_evidence(card.lines if card else (), quotes(incident, [event])),
-        parts=(
-            *(() if card else token_timeout_parts(incident, event.writer)),
-            *(fact_parts(incident, silence.fenced, Aspect.IMPACT) or [unknown]),
-        ),
-        remedy=(*(card.remedy if card else ()), Phrase("Check which nodes and links are up:"), LINKS),
+        evidence=quotes(incident, [event]),
+        parts=tuple(fact_parts(incident, silence.fenced, Aspect.IMPACT) or [unknown]),
+        remedy=(Phrase("Check which nodes and links are up:"), LINKS),
         verify=(LINKS,),
+    )
+    if not card:
+        return finding._replace(parts=(*token_timeout_parts(incident, event.writer), *finding.parts))
+    return finding._replace(
+        title=Phrase("{title}: {why}", title=title, why=card.fault),
+        evidence=merge_evidence(card.lines, finding.evidence),
+        remedy=(*card.remedy, *finding.remedy),
     )
 
 
@@ -230,25 +234,27 @@ def _link_down_finding(incident: Incident, losses: list[Fact], no_link_reports: 
     node = name_if_known(shared.pop() or "") or link.node if len(shared) == 1 else link.node
     card = card_fault(incident, node, link.time_us)
     last = [report for report in no_link_reports if link.lasts and report.writer == link.node][:1]
-    return Finding(
+    finding = Finding(
         severity="warning",
         confidence=CERTAIN,
         title=headline(incident, link),
-        cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault) if card else "",
         parts=(
             *_ring_address_parts(incident, [link]),
             Part(Aspect.CAUSE, Phrase("corosync then reported that it had no link left.") if last else ""),
         ),
         node=node,
         time=utc(link.time_us),
-        evidence=merge_evidence(
-            card.lines if card else (), quotes(incident, [*(fact.sources[0] for fact in (link, *losses[:3])), *last])
-        ),
-        remedy=card.remedy
-        if card
-        else (Phrase("Check the interface, its cable, the switch and the firewall."), networking.INTERFACES.on(node)),
+        evidence=quotes(incident, [*(fact.sources[0] for fact in (link, *losses[:3])), *last]),
+        remedy=(Phrase("Check the interface, its cable, the switch and the firewall."), networking.INTERFACES.on(node)),
         verify=(LINKS,),
         claim=Claim(facts=ids_of(link, *losses), over_us=link.end.latest_us if link.end else None),
+    )
+    if not card:
+        return finding
+    return finding._replace(
+        cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault),
+        evidence=merge_evidence(card.lines, finding.evidence),
+        remedy=card.remedy,
     )
 
 
@@ -276,11 +282,10 @@ def ethmonitor_findings(incident: Incident) -> Iterator[Finding]:
 def _dead_interface_finding(incident: Incident, error: Event) -> Finding:
     node, monitor, time_us = error.writer, error.resource or "", error.time_us or 0
     card, links = card_fault(incident, node, time_us), links_of_node(incident, node, time_us)
-    return Finding(
+    finding = Finding(
         severity="warning",
         confidence=CERTAIN,
         title=Phrase("{node} lost the network link that {monitor} watches", node=node, monitor=monitor),
-        cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault) if card else "",
         parts=(
             *fact_parts(incident, links[:1]),
             *_ring_address_parts(incident, links[:1]),
@@ -288,19 +293,22 @@ def _dead_interface_finding(incident: Incident, error: Event) -> Finding:
         ),
         node=node,
         time=utc(time_us),
-        evidence=merge_evidence(quotes(incident, [error]), card.lines if card else ()),
+        evidence=quotes(incident, [error]),
         claim=Claim(facts=ids_of(*links, *outages_after_network_loss(incident, node, time_us))),
-        remedy=(
-            *(card.remedy if card else ()),
-            Phrase("Check the interface, its cable and the switch."),
-            networking.INTERFACES.on(node),
-        ),
+        remedy=(Phrase("Check the interface, its cable and the switch."), networking.INTERFACES.on(node)),
         verify=(
             Phrase("All links must be connected, and the attribute that {monitor} sets must be 1:", monitor=monitor),
             LINKS,
             watch_attributes(incident),
         ),
         references=("ocf:heartbeat:ethmonitor",),
+    )
+    if not card:
+        return finding
+    return finding._replace(
+        cause=Phrase("{node} lost it because {fault}.", node=node, fault=card.fault),
+        evidence=merge_evidence(finding.evidence, card.lines),
+        remedy=(*card.remedy, *finding.remedy),
     )
 
 

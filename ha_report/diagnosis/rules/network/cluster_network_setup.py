@@ -67,7 +67,9 @@ def _settings(facts: StackFacts) -> dict[str, tuple[str, Source]]:
         for name, value in (_DEFAULTS | facts.shared_settings).items()
     }
     for member in facts.nodes:
-        words = [*member.addresses, *([f"nodeid {member.id}"] if member.id else [])]
+        words = list(member.addresses)
+        if member.id:
+            words.append(f"nodeid {member.id}")
         settings[f"node {member.name or member.id}"] = ", ".join(words), member.source
     return settings
 

@@ -166,17 +166,19 @@ def _zero_ping_status_finding(incident: Incident, losses: list[Fact], others: li
     outages = (
         fact for resource in stopped for fact in facts_of_resource(incident, resource, FactKind.DOWN) if fact.lasts
     )
-    return Finding(
-        severity="error" if stopped else "warning",
-        confidence=LIKELY,
-        title=state_headline(incident, losses, Phrase("{name} is 0", name=name)),
-        cause=Phrase(
+    if others:
+        cause = Phrase(
             "The network connection of {nodes} is down or cut off: {others} can reach the target.",
             nodes=listed(nodes),
             others=listed(others),
         )
-        if others
-        else Phrase("No node can reach it, so the target itself is most likely down."),
+    else:
+        cause = Phrase("No node can reach it, so the target itself is most likely down.")
+    return Finding(
+        severity="error" if stopped else "warning",
+        confidence=LIKELY,
+        title=state_headline(incident, losses, Phrase("{name} is 0", name=name)),
+        cause=cause,
         node=nodes[0],
         evidence=status_line_of(incident, name, ": 0"),
         claim=Claim(resources=tuple(stopped), nodes=tuple(nodes), facts=ids_of(*outages), stated=ids_of(*losses)),
@@ -259,12 +261,14 @@ def quorum_device_silent(incident: Incident) -> Iterator[Finding]:
             "Possible causes: corosync-qdevice is not running, it cannot reach the qnetd server (port 5403), its"
             " certificate is rejected, or the server is not running."
         )
+        if facts.quorate is False:
+            title = Phrase("The quorum device gives no vote")
+        else:
+            title = Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum")
         finding = Finding(
             severity="warning",
             confidence=CAUSE_UNKNOWN,
-            title=Phrase("The quorum device gives no vote")
-            if facts.quorate is False
-            else Phrase("The quorum device gives no vote: if one more node is lost, the others can lose quorum"),
+            title=title,
             cause=votes if facts.expected_votes and facts.total_votes else "",
             parts=(Part(Aspect.OPEN, reasons),),
             evidence=quotes(incident, [facts.sources["device_votes"], facts.sources.get("total_votes")]),

@@ -103,6 +103,19 @@ def _split_title(incident: Incident, split: Fact, names: list[str]) -> Phrase:
 def _split_brain_finding(incident: Incident, partition: Partition) -> Finding:
     names, split = _multiply_active_resources(incident, partition), fact_of_partition(incident, partition)
     is_still_split = reunion_us(incident, partition) is None
+    remedy: list[str] = []
+    if is_still_split:
+        remedy += _steps_to_join_sides(incident, partition, names)
+    else:
+        remedy.append(Phrase("Repair the cluster network."))
+    remedy += second_link_advice(incident)
+    if fencing_is_off(incident):
+        remedy += turn_on_fencing(incident)
+    if not stops_without_quorum(incident):
+        remedy += require_quorum(incident)
+    remedy.append(
+        Phrase("Then check the data of {names|the resources} for writes made on both sides.", names=listed(names))
+    )
     return Finding(
         severity="warning" if not is_still_split and is_stopped_on_all_nodes(incident) else "error",
         confidence=CERTAIN if names or partition.active_twice_events else LIKELY,
@@ -117,17 +130,7 @@ def _split_brain_finding(incident: Incident, partition: Partition) -> Finding:
         ),
         time=utc(partition.begin_us),
         evidence=quotes(incident, _split_sources(incident, partition)),
-        remedy=(
-            *(
-                _steps_to_join_sides(incident, partition, names)
-                if is_still_split
-                else [Phrase("Repair the cluster network.")]
-            ),
-            *second_link_advice(incident),
-            *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
-            *(() if stops_without_quorum(incident) else require_quorum(incident)),
-            Phrase("Then check the data of {names|the resources} for writes made on both sides.", names=listed(names)),
-        ),
+        remedy=tuple(remedy),
         verify=(
             Phrase("Check on each node that all links are connected:"),
             show_links(incident),
@@ -226,6 +229,7 @@ def separate_clusters_finding(incident: Incident, separated: SeparatedNodes) -> 
         confidence = CERTAIN
     else:
         confidence = CAUSE_UNKNOWN
+    time_us = separated.refused[0].time_us if separated.refused else separated.time_us
     return Finding(
         claim=Claim(
             resources=tuple(down),
@@ -241,7 +245,7 @@ def separate_clusters_finding(incident: Incident, separated: SeparatedNodes) -> 
             Part(Aspect.MEANING, _duplicate_resources_sentence(incident, separated)),
         ),
         node=separated.nodes[1],
-        time=utc(separated.refused[0].time_us if separated.refused else separated.time_us),
+        time=utc(time_us),
         evidence=(*separated.lines, *quotes(incident, [*separated.refused, *_first_key_errors(incident, separated)])),
         remedy=tuple(_steps_to_end_separation(incident, separated)),
         verify=(Phrase("Check that each node sees all the others:"), watch(incident), LINKS),

@@ -30,9 +30,10 @@ def _measured_skew_findings(incident: Incident) -> Iterator[Finding]:
     """
     clocks = {node: node.clock_offset_s for node in collected_nodes(incident) if node.clock_offset_s is not None}
     offsets = list(clocks.values())
-    reference_s = (
-        sorted(offsets)[(len(offsets) - 1) // 2] if len(offsets) > _TWO_NODES else min(offsets, key=abs, default=0)
-    )
+    if len(offsets) > _TWO_NODES:
+        reference_s = sorted(offsets)[(len(offsets) - 1) // 2]
+    else:
+        reference_s = min(offsets, key=abs, default=0)
     for node, offset_s in clocks.items():
         if abs(offset_s - reference_s) >= CLOCKS_DIFFER_S:
             yield _clock_finding(incident, node, offset_s - reference_s)
@@ -126,9 +127,9 @@ def _request_pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
     requests = _by_operation(
         (event for event in events_of(incident, "action-requested") if event.node != event.writer), "node"
     )
-    starts = _by_operation(
-        events_of(incident, "operation-requested", "operation-started") if requests else (), "writer"
-    )
+    if not requests:
+        return
+    starts = _by_operation(events_of(incident, "operation-requested", "operation-started"), "writer")
     for key, requested in requests.items():
         events = [event for event in starts.get(key, []) if event.kind == "operation-requested"] or starts.get(key, [])
         if len(events) == len(requested):  # so that they can be paired by their order, without a clock

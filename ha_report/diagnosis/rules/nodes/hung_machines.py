@@ -70,6 +70,7 @@ def _hung_node_finding(incident: Incident, hang: Hang, group: list[Failure]) -> 
     names = list(dict.fromkeys(failure.resource for failure in group))
     frame = _blocking_frame(incident, signs)
     first_by_kind = {event.kind: event for event in reversed(signs)}
+    frame_lines = (frame.line,) if frame else ()
     return Finding(
         claim=Claim(
             resources=tuple(names), facts=ids_of(hang.fact, *(failed_facts(incident)[failure] for failure in group))
@@ -85,7 +86,7 @@ def _hung_node_finding(incident: Incident, hang: Hang, group: list[Failure]) -> 
         evidence=merge_evidence(
             (line for failure in group[:_MAX_NAMED] for line in result_lines(incident, failure)[:1]),
             quotes(incident, first_by_kind.values()),
-            (frame.line,) if frame else (),
+            frame_lines,
             quotes(incident, signs),
         ),
         remedy=tuple(_remedy(incident, node, signs, frame)),
@@ -188,20 +189,20 @@ def _kernel_bug_finding(incident: Incident, event: Event) -> Finding:
         function = pointer["function"]
     else:
         function = None
-    cause = [
-        Phrase("This is a fault in the kernel or a driver, not in the cluster or the service."),
-        Phrase("It happened in the function {function}.", function=function) if function else "",
-    ]
+    cause = [Phrase("This is a fault in the kernel or a driver, not in the cluster or the service.")]
+    if function:
+        cause.append(Phrase("It happened in the function {function}.", function=function))
+    if processes:
+        title += Phrase(", in the process {process}", process=processes[0][1])
+    frame_lines = (frame.line,) if frame else ()
     return Finding(
         confidence=CERTAIN,
-        title=title + (Phrase(", in the process {process}", process=processes[0][1]) if processes else ""),
+        title=title,
         cause=Phrase.joined(cause),
         parts=(*fact_parts(incident, fenced), Part(Aspect.MEANING, impact)),
         node=event.writer,
         time=utc(event.time_us),
-        evidence=merge_evidence(
-            quotes(incident, [event]), (frame.line,) if frame else (), (line for line, _ in processes)
-        ),
+        evidence=merge_evidence(quotes(incident, [event]), frame_lines, (line for line, _ in processes)),
         remedy=(
             *_steps_to_restart(incident, event),
             Phrase("If a file system was involved, unmount it on all nodes and check it before it is used again."),

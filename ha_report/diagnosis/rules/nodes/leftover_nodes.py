@@ -23,24 +23,25 @@ def node_listed_twice(incident: Incident) -> Iterator[Finding]:
     """Say that a node is listed twice: it is a member, and an old entry with another id is left over."""
     for node in leftover_nodes(incident):
         risk = Phrase("The cluster wants to fence the old entry, and that can hit the running {name}.", name=node.name)
-        yield Finding(
-            severity="warning",
-            confidence=LIKELY,
-            title=Phrase(
+        if node.id:
+            title = Phrase(
                 "{name} is listed twice: it is a member, and an old entry with the id {id} is left over",
                 name=node.name,
                 id=node.id,
             )
-            if node.id
-            else Phrase("{name} is listed twice: it is a member, and an old entry is left over", name=node.name),
+        else:
+            title = Phrase("{name} is listed twice: it is a member, and an old entry is left over", name=node.name)
+        may_be_fenced = "unclean" in node.state.lower() and not fencing_is_off(incident)
+        yield Finding(
+            severity="warning",
+            confidence=LIKELY,
+            title=title,
             cause=Phrase(
                 "The node got a new id, most likely when nodeid was set or changed in corosync.conf. Without nodeid,"
                 " corosync derives the id from the node's address. Nothing is wrong with {name} itself.",
                 name=node.name,
             ),
-            parts=(Part(Aspect.MEANING, risk),)
-            if "unclean" in node.state.lower() and not fencing_is_off(incident)
-            else (),
+            parts=(Part(Aspect.MEANING, risk),) if may_be_fenced else (),
             node=node.name,
             evidence=node.lines,
             remedy=tuple(_remedy(incident, node)),
@@ -54,6 +55,9 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
     """Say that the cluster lists a node that corosync.conf does not have, so that it stays offline forever."""
     ids = {name: number for snapshot in incident.snapshots for name, number in snapshot.node_ids.items()}
     for name in incident.strangers:
+        look_up_id: tuple[str, ...] = ()
+        if name not in ids:
+            look_up_id = (Phrase("Look up the id of {name}:", name=name), cluster_daemons.CLUSTER_NODES)
         yield Finding(
             severity="notice",
             confidence=CERTAIN,
@@ -69,11 +73,7 @@ def node_left_over(incident: Incident) -> Iterator[Finding]:
                 *quotes(incident, (member.source for member in corosync_node_list(incident)[:3])),
             ),
             remedy=(
-                *(
-                    ()
-                    if name in ids
-                    else (Phrase("Look up the id of {name}:", name=name), cluster_daemons.CLUSTER_NODES)
-                ),
+                *look_up_id,
                 Phrase("If {name} is not meant to join again, remove its entry:", name=name),
                 *remove_node_entry(incident, ids.get(name)),
             ),

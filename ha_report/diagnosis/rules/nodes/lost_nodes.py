@@ -71,7 +71,10 @@ def node_lost(incident: Incident) -> Iterator[Finding]:
         was_member = departure.kind == "fenced" or episode.onset is Onset.FENCED
         if (was_member or episode.fenced) and is_fenced_for_failure(incident, episode):
             continue
-        yield _fenced_finding(incident, episode) if was_member else _lost_finding(incident, episode)
+        if was_member:
+            yield _fenced_finding(incident, episode)
+        else:
+            yield _lost_finding(incident, episode)
     if separated_nodes(incident) is None:
         yield from offline_node_findings(incident)
 
@@ -235,7 +238,9 @@ def _fenced_finding(incident: Incident, episode: Episode) -> Finding:
     )
     reason = decision.reason if decision else None
     step = Phrase("Fix the problem that the cluster reports on {node}.", node=episode.node)
-    line = decision or (episode.fenced.results[0] if episode.fenced else None)
+    line = decision
+    if line is None and episode.fenced:
+        line = episode.fenced.results[0]
     if line and (stated := reason_for_fencing(incident, line)):
         (reason, step), decision = stated
     by_hand = reason is REQUESTED.clause
@@ -243,6 +248,8 @@ def _fenced_finding(incident: Incident, episode: Episode) -> Finding:
     fact = request_facts(incident)[request] if request else episode.fact
     if episode.fenced:
         fact = fact_of_fencing(incident, episode.fenced)
+    if by_hand or is_from_stonith_admin:
+        step = Phrase("If this was intended, there is nothing to do.")
     return Finding(
         severity="notice" if by_hand else "error",
         confidence=CERTAIN if reason else LIKELY,
@@ -251,10 +258,7 @@ def _fenced_finding(incident: Incident, episode: Episode) -> Finding:
         node=episode.node,
         time=utc(departure.time_us),
         evidence=quotes(incident, [*departure.proof[:2], departure.reports[0], *fact.sources, decision]),
-        remedy=(
-            Phrase("If this was intended, there is nothing to do.") if by_hand or is_from_stonith_admin else step,
-            *rejoin(incident, episode.node, departure.time_us),
-        ),
+        remedy=(step, *rejoin(incident, episode.node, departure.time_us)),
         claim=Claim(
             depth=Depth.CAUSE if reason or is_from_stonith_admin else Depth.FAILURE, facts=ids_of(fact, episode.fact)
         ),

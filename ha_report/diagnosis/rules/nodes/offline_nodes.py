@@ -179,27 +179,31 @@ def _unclean_finding(incident: Incident, node: NodeState, snapshot: Snapshot) ->
     else:
         fault = Phrase("the cluster does not know whether it is still running resources")
     is_member = "online" in node.lowercase_state
-    return Finding(
-        confidence=CERTAIN if devices and not is_member else CAUSE_UNKNOWN,
-        title=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
-        cause=Phrase(
+    if is_member:
+        cause = Phrase(
             "The node is reachable, but the cluster wants to fence it: either a failure there requires fencing, or an"
             " administrator requested it."
         )
-        if is_member
-        else Phrase("The cluster lost contact with it."),
+    else:
+        cause = Phrase("The cluster lost contact with it.")
+    remedy = [
+        Phrase("Check whether fencing was attempted, and why it failed:"),
+        fencing_history(incident),
+        fence_devices_now(incident),
+        Phrase("Check the state of {name} itself, and collect its logs.", name=node.name),
+    ]
+    if not is_member:
+        remedy += confirm_off(incident, node.name)
+    return Finding(
+        confidence=CERTAIN if devices and not is_member else CAUSE_UNKNOWN,
+        title=Phrase("{name} is {state} and not fenced yet: {fault}", name=node.name, state=node.state, fault=fault),
+        cause=cause,
         parts=(awaiting_fencing_part(incident, node.name),),
         claim=Claim(facts=ids_of(lasting_absence(incident, node.name))),
         node=node.name,
         time=utc(snapshot.time_us),
         evidence=_offline_status_lines(incident, node.name),
-        remedy=(
-            Phrase("Check whether fencing was attempted, and why it failed:"),
-            fencing_history(incident),
-            fence_devices_now(incident),
-            Phrase("Check the state of {name} itself, and collect its logs.", name=node.name),
-            *(() if is_member else confirm_off(incident, node.name)),
-        ),
+        remedy=tuple(remedy),
     )
 
 

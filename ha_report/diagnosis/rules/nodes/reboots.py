@@ -111,9 +111,10 @@ def _unplanned_reboot_finding(incident: Incident, end: BootEnd, severity: str) -
         end.how is not ShutdownKind.UNKNOWN,
     )
     frame = FindingFrame(partial(_title, incident, fact), after=tuple(rejoin(incident, node, end.boot.time_us)))
-    why = (
-        Phrase("it crashed, was reset or lost power") if has_last_lines else Phrase("it went down as a cluster member")
-    )
+    if has_last_lines:
+        why = Phrase("it crashed, was reset or lost power")
+    else:
+        why = Phrase("it went down as a cluster member")
     draft = Finding(
         severity=severity if has_last_lines else "warning",
         confidence=CAUSE_UNKNOWN,
@@ -159,29 +160,32 @@ def _not_rejoined_finding(incident: Incident, node: str, outside: NodeOutsideClu
         system.UNIT_FILE.fill(unit=job).on(node),
     )
     why = not_enabled_clause(outside) if outside.disabled else Phrase("Pacemaker has not started there since the boot")
-    unknown = (
-        Phrase("Pacemaker is enabled at boot, so it may still be waiting for other units.")
-        if outside.is_unit_state_known
-        else Phrase("These files do not show whether it is enabled at boot.")
-    )
+    parts: list[Part] = []
+    if boot:
+        parts += _boot_context_parts(incident, boot, request)
     if not outside.disabled:
+        if outside.is_unit_state_known:
+            unknown = Phrase("Pacemaker is enabled at boot, so it may still be waiting for other units.")
+        else:
+            unknown = Phrase("These files do not show whether it is enabled at boot.")
+        parts.append(Part(Aspect.OPEN, unknown))
         confidence = CAUSE_UNKNOWN
     elif boot:
         confidence = CERTAIN
     else:
         confidence = LIKELY
+    remedy = list(rejoin(incident, node))
+    if job:
+        remedy += job_steps
     return Finding(
         severity="error" if outside.disabled and down_resources(incident) else "warning",
         confidence=confidence,
         title=with_reason(outside_clause(incident, node), why),
-        parts=(
-            *(_boot_context_parts(incident, boot, request) if boot else ()),
-            *(() if outside.disabled else [Part(Aspect.OPEN, unknown)]),
-        ),
+        parts=tuple(parts),
         node=node,
         time=utc(boot.time_us if boot else None),
         evidence=quotes(incident, [*(unit.source for unit in outside.disabled), boot.source if boot else None]),
-        remedy=(*rejoin(incident, node), *(job_steps if job else ())),
+        remedy=tuple(remedy),
         verify=(watch(incident),),
         claim=Claim(
             depth=Depth.CAUSE if outside.disabled else Depth.STATE, stated=ids_of(lasting_absence(incident, node))

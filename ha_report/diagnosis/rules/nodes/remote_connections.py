@@ -37,7 +37,8 @@ def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
     error_events = [
         problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")
     ]
-    words = bare_message(error_events[0].text if error_events else first.reason or "")
+    message = error_events[0].text if error_events else first.reason
+    words = bare_message(message or "")
     words, proof = cite(
         incident, words, [Source(event.file, event.line) for event in error_events[:1]] or first.first.sources
     )
@@ -54,11 +55,13 @@ def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
         )
         parts.append(Part(Aspect.MEANING, sentence))
         hosted_resources.append(machine)
+    if first.operation == "start":
+        title = Phrase("The cluster cannot connect to the remote node {node}", node=node)
+    else:
+        title = Phrase("The cluster lost its connection to the remote node {node}", node=node)
     return Finding(
         confidence=LIKELY if error_events else CAUSE_UNKNOWN,
-        title=Phrase("The cluster cannot connect to the remote node {node}", node=node)
-        if first.operation == "start"
-        else Phrase("The cluster lost its connection to the remote node {node}", node=node),
+        title=title,
         cause=Phrase(
             "pacemaker-remoted is not running there, the machine is down, TCP port 3121 is blocked, or the"
             " keys in /etc/pacemaker/authkey differ."

@@ -187,22 +187,23 @@ def _not_installed_finding(incident: Incident, failures: list[Failure]) -> Findi
     else:
         clause = Phrase("its agent returned 5 (not installed), and does not say what is missing")
         cause = Phrase.joined([])
+    parts = list(outcome)
+    if is_unspecified:
+        parts += not_installed_parts(incident, first)
+    remedy: list[str] = []
+    if no_such_agent:
+        remedy += _steps_to_replace_agent(incident, first)
+    if is_unspecified or has_other_reason:
+        remedy += diagnostic_steps(incident, first.resource, first.node, first.time_us)
+    elif not no_such_agent:
+        remedy += _install_steps(first, nodes)
     return Finding(
         confidence=CERTAIN if (absent or no_agent) and not has_other_reason else LIKELY,
         title=absent or clause,
         cause=cause,
-        parts=(*outcome, *(not_installed_parts(incident, first) if is_unspecified else ())),
+        parts=tuple(parts),
         evidence=quotes(incident, tuple(event for event in lines if _MISSING_PROGRAM.search(agent_message(event)))[:2]),
-        remedy=(
-            *(_steps_to_replace_agent(incident, first) if no_such_agent else ()),
-            *(
-                diagnostic_steps(incident, first.resource, first.node, first.time_us)
-                if is_unspecified or has_other_reason
-                else ()
-            ),
-            *(() if no_such_agent or is_unspecified or has_other_reason else _install_steps(first, nodes)),
-            *cleanup_steps(incident, failures),
-        ),
+        remedy=(*remedy, *cleanup_steps(incident, failures)),
         verify=(*validate(incident, first.resource), watch(incident)),
         references=("OCF resource agent API: 5, OCF_ERR_INSTALLED, is a hard error on that node",),
     )
@@ -324,30 +325,33 @@ def _misconfigured_finding(incident: Incident, failures: list[Failure]) -> Findi
     elif parameter is None:
         fault = reason or Phrase("a parameter is invalid or missing")
     elif parameter[1] is None:
-        fault = (
-            Phrase("its parameter {name} is not set", name=parameter[0])
-            if not reason or "mandatory" in reason
-            else Phrase("its parameter {name} is wrong", name=parameter[0])
-        )
+        if not reason or "mandatory" in reason:
+            fault = Phrase("its parameter {name} is not set", name=parameter[0])
+        else:
+            fault = Phrase("its parameter {name} is wrong", name=parameter[0])
     else:
         fault = Phrase("{name}={value} is not valid", name=parameter[0], value=parameter[1])
     resource = resource_of(incident, first.resource)
-    source = resource.parameter_sources.get(parameter[0] if parameter else "", resource.source) if resource else None
+    name = parameter[0] if parameter else None
+    source = resource.source if resource else None
+    if resource and name:
+        source = resource.parameter_sources.get(name, source)
     if is_unexplained_address:
         confidence = POSSIBLE
     elif parameter:
         confidence = CERTAIN
     else:
         confidence = LIKELY
+    cause = ""
+    if parameter or not reason:
+        cause = Phrase("{agent|The agent} rejects its parameters.", agent=first.agent)
     return Finding(
         confidence=confidence,
         title=fault,
-        cause=""
-        if reason and not parameter
-        else Phrase("{agent|The agent} rejects its parameters.", agent=first.agent),
+        cause=cause,
         evidence=quotes(incident, [source]),
         remedy=(
-            *_correction_steps(incident, first.resource, parameter[0] if parameter else None, reason or ""),
+            *_correction_steps(incident, first.resource, name, reason or ""),
             CLEAN_UP,
             cleanup(incident, first.resource, None),
         ),

@@ -225,24 +225,29 @@ def _conclusion(incident: Incident, failures: list[Failure], *, is_last_resort: 
         cause = _no_evidence_sentence(incident, first)
     else:
         cause = _return_code_sentence(first, reason)
+    is_guess = is_unexplained or (is_last_resort and not first.agent_type)
+    remedy: list[str] = []
+    if not is_last_resort:
+        remedy += still_running_warning(incident, failures)
+    if meaning:
+        remedy += silent_result_steps(incident, first, meaning)
+    else:
+        remedy += _next_steps(incident, first)
+    remedy += [*steps_for_data(incident, first), *cleanup_steps(incident, failures)]
+    verify: tuple[str, ...] = ()
+    reference = "OCF resource agent API: return codes"
+    if first.operation == "stop":
+        verify = Phrase("The resource must be neither FAILED nor blocked:"), watch(incident)
+        reference = _ON_FAIL_REFERENCE
     return Finding(
-        confidence=POSSIBLE
-        if is_unexplained or (is_last_resort and not first.agent_type)
-        else _confidence(first, reason),
+        confidence=POSSIBLE if is_guess else _confidence(first, reason),
         title=clause or _result_clause(first),
         cause=cause,
-        parts=(*(simultaneous_failure_parts(incident, first) if is_unexplained else ()),),
+        parts=tuple(simultaneous_failure_parts(incident, first)) if is_unexplained else (),
         claim=Claim(depth=Depth.FAILURE if is_unexplained else Depth.CAUSE, basis=Basis.QUOTED if reason else basis),
-        remedy=(
-            *(() if is_last_resort else still_running_warning(incident, failures)),
-            *(silent_result_steps(incident, first, meaning) if meaning else _next_steps(incident, first)),
-            *steps_for_data(incident, first),
-            *cleanup_steps(incident, failures),
-        ),
-        verify=(Phrase("The resource must be neither FAILED nor blocked:"), watch(incident))
-        if first.operation == "stop"
-        else (),
-        references=(_ON_FAIL_REFERENCE if first.operation == "stop" else "OCF resource agent API: return codes",),
+        remedy=tuple(remedy),
+        verify=verify,
+        references=(reference,),
     )
 
 

@@ -63,12 +63,15 @@ def _finding(incident: Incident, failed: FailedScript) -> Finding:
         node=node,
     )
     conclusion = _conclusion(incident, failed, node)
+    remedy = conclusion.remedy
+    if "resource-script-not-compliant" not in kinds:
+        remedy += (restart,)
     draft = conclusion._replace(
         parts=(Part(Aspect.MEANING, gave_up),) if "resources-given-up" in kinds else (),
         node=failed.node,
         time=utc(failed.first.time_us),
         evidence=quotes(incident, [*failed.complaints[:_MAX_QUOTED], *failed.results[:_MAX_QUOTED]]),
-        remedy=conclusion.remedy if "resource-script-not-compliant" in kinds else (*conclusion.remedy, restart),
+        remedy=remedy,
         verify=(Phrase("The log must show no new errors:"), cluster_daemons.HEARTBEAT_LOG),
     )
     if conclusion.confidence == CERTAIN or not failed.complaints:

@@ -129,8 +129,11 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
         "failure-timeout ({time}) clears each failure, so the cluster never stops trying.", time=expiry
     )
     trouble = from_failures.trouble_of_failure(incident, failures[0])
-    has_lead = bool(leads_of(incident, trouble))
-    search = () if has_lead else diagnostic_steps(incident, resource, trouble.node, trouble.time_us)
+    sentences = [Phrase("Each start succeeded, but the next monitor found that the service was no longer running.")]
+    search: list[str] = []
+    if not leads_of(incident, trouble):
+        sentences.append(Phrase("Look for the reason in the service's own log, or in what it prints when it starts."))
+        search += diagnostic_steps(incident, resource, trouble.node, trouble.time_us)
     draft = Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase(
@@ -140,16 +143,7 @@ def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding
             count=len(runs),
             nodes=nodes,
         ),
-        cause=Phrase.joined(
-            [
-                Phrase(
-                    "Each start succeeded, but the next monitor found that the service was no longer running.",
-                ),
-                ""
-                if has_lead
-                else Phrase("Look for the reason in the service's own log, or in what it prints when it starts."),
-            ]
-        ),
+        cause=Phrase.joined(sentences),
         parts=(Part(Aspect.MEANING, expiry_note),) if expiry else (),
         claim=Claim(facts=ids_of(*(failed_facts(incident)[failure] for failure in failures))),
         resource=resource,

@@ -100,13 +100,16 @@ def _event_for_run(events: Sequence[Event], failure: Failure) -> Event | None:
 
 
 def _killed_agent_finding(incident: Incident, failures: list[Failure], killed: Sequence[Event]) -> Finding:
-    first, signal = failures[0], killed[0].value if killed[0].kind == "agent-killed" else None
+    first = failures[0]
+    signal = killed[0].value if killed[0].kind == "agent-killed" else None
+    if signal:
+        clause = Phrase("its agent was killed by signal {signal}", signal=signal)
+    else:
+        clause = Phrase("its agent was killed by a signal")
     oom_kills = logged_with_result(incident, first, "oom-kill")[:1]
     return Finding(
         confidence=CAUSE_UNKNOWN if signal else LIKELY,
-        title=failure_title(failures, Phrase("its agent was killed by signal {signal}", signal=signal))
-        if signal
-        else failure_title(failures, Phrase("its agent was killed by a signal")),
+        title=failure_title(failures, clause),
         cause=Phrase.joined([_NO_RESULT_SENTENCE, *(_oom_sentence(event) for event in oom_kills)]),
         evidence=quotes(incident, (*killed, *oom_kills)),
         remedy=(*_steps_to_find_killer(incident, failures, oom_kills), *cleanup_steps(incident, failures)),
@@ -274,15 +277,19 @@ def simultaneous_failure_parts(incident: Incident, failure: Failure) -> Iterator
     if not (others and failure.node):
         return
     words = {"resources": others, "node": failure.node}
-    yield Part(
-        Aspect.OPEN,
-        Phrase(
+    if failure.timed_out:
+        sentence = Phrase(
             "{resources} timed out on {node} at the same time, so the cause is more likely the node (its load or its"
             " disks) than any one resource.",
             **words,
         )
-        if failure.timed_out
-        else Phrase("{resources} failed on {node} in the same way at that time, perhaps for the same reason.", **words),
+    else:
+        sentence = Phrase(
+            "{resources} failed on {node} in the same way at that time, perhaps for the same reason.", **words
+        )
+    yield Part(
+        Aspect.OPEN,
+        sentence,
     )
 
 

@@ -51,6 +51,8 @@ def _finding(incident: Incident, running: FoundRunning) -> Finding:
         )
     else:
         cause = Phrase("Another program starts it on {nodes}, most often systemd at boot.", nodes=nodes)
+    twice = Phrase(", so it was active on two nodes") if running.active_twice_event is not None else ""
+    remedy = _address_remedy(address, nodes) if is_address else _service_remedy(incident, running, agent, nodes)
     finding = Finding(
         severity="error" if running.active_twice_event is not None or running.is_on_several_nodes else "warning",
         confidence=confidence,
@@ -58,7 +60,7 @@ def _finding(incident: Incident, running: FoundRunning) -> Finding:
             "{resource} was up on {nodes} before the cluster started it{twice}",
             resource=running.resource,
             nodes=nodes,
-            twice=Phrase(", so it was active on two nodes") if running.active_twice_event is not None else "",
+            twice=twice,
         ),
         cause=cause,
         parts=tuple(_parts(running, is_address=is_address)),
@@ -74,9 +76,7 @@ def _finding(incident: Incident, running: FoundRunning) -> Finding:
                 *(unit.source for unit in units.values()),
             ],
         ),
-        remedy=tuple(
-            _address_remedy(address, nodes) if is_address else _service_remedy(incident, running, agent, nodes)
-        ),
+        remedy=tuple(remedy),
         verify=(Phrase("After a reboot, before the cluster starts, it must not be running:"), watch(incident)),
         references=("Pacemaker Explained: services of the cluster must not be started by the system; multiple-active",),
     )
@@ -136,7 +136,9 @@ def _parts(running: FoundRunning, *, is_address: bool) -> Iterator[Part]:
         "Alternatively, the service is not running there, and the agent's status action wrongly reports that it is."
         " Then the state that the cluster shows is not reliable."
     )
-    yield from (Part(Aspect.OPEN, wrong_status if running.is_on_several_nodes else ""), Part(Aspect.MEANING, impact))
+    if running.is_on_several_nodes:
+        yield Part(Aspect.OPEN, wrong_status)
+    yield Part(Aspect.MEANING, impact)
 
 
 def _service_remedy(incident: Incident, running: FoundRunning, agent: str | None, nodes: str) -> Iterator[str]:

@@ -161,22 +161,26 @@ def shown_failed(incident: Incident) -> Iterator[Finding]:
         ]
         blocked = [fact.node for fact in holds if fact.node]
         where = Phrase(" on {nodes}", nodes=listed(nodes)) if nodes else ""
-        yield Finding(
-            confidence=CAUSE_UNKNOWN,
-            title=Phrase(
+        first_node = nodes[0] if nodes else None
+        remedy = [
+            Phrase("Get the full status, and read the failed actions at its end:"),
+            watch(incident),
+            *diagnostic_steps(incident, name, first_node, None),
+        ]
+        if blocked:
+            title = Phrase(
                 "{resource} failed{where} and is blocked; the reason is not in these files", resource=name, where=where
             )
-            if blocked
-            else Phrase("{resource} failed{where}; the reason is not in these files", resource=name, where=where),
+            remedy += [CLEAN_UP, *(cleanup(incident, name, node) for node in blocked)]
+        else:
+            title = Phrase("{resource} failed{where}; the reason is not in these files", resource=name, where=where)
+        yield Finding(
+            confidence=CAUSE_UNKNOWN,
+            title=title,
             parts=(Part(Aspect.OPEN, unknown),),
             claim=Claim(facts=tuple(fact.id for fact in holds)),
             resource=name,
-            node=nodes[0] if nodes else None,
+            node=first_node,
             evidence=status_lines_with_marks(incident, name, "FAILED", 'failed="true"'),
-            remedy=(
-                Phrase("Get the full status, and read the failed actions at its end:"),
-                watch(incident),
-                *diagnostic_steps(incident, name, nodes[0] if nodes else None, None),
-                *((CLEAN_UP, *(cleanup(incident, name, node) for node in blocked)) if blocked else ()),
-            ),
+            remedy=tuple(remedy),
         )

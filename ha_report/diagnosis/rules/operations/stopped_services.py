@@ -132,13 +132,14 @@ def _address_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     )
     doubts = [*_alternative_explanations(incident, first, address, node)]
     quotations = [Phrase("At that time the log says: {line}.", line=without_header(line)) for line in lines[:1]]
+    subject = Phrase("the address {address}", address=address) if address else Phrase("its address")
     return Finding(
         confidence=CERTAIN if last is not None and not (doubts or is_address_shared) else LIKELY,
         title=Phrase(
             "{resource} failed its monitor{where}: {address} was gone, and the cluster had not removed it",
             resource=first.resource,
             where=on_nodes_phrase(failures),
-            address=Phrase("the address {address}", address=address) if address else Phrase("its address"),
+            address=subject,
         ),
         cause=Phrase.joined([removed, *doubts, *quotations]),
         evidence=(*quotes(incident, [last, preceding_address_stop(incident, first)]), *lines),
@@ -213,7 +214,9 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     lines = (service_lines or [line for line in nearby if _OUT_OF_MEMORY.search(line.text)])[:3]
     request = shutdown_request_line(incident, trouble)
     command = _stop_command(incident, trouble)
-    termination = _termination_clause(lines) or (_STOPPED_EXTERNALLY if request or command else None)
+    termination = _termination_clause(lines)
+    if not termination and (request or command):
+        termination = _STOPPED_EXTERNALLY
     was_stopped = termination in (_STOPPED_BY_SYSTEMD, _STOPPED_EXTERNALLY)
     is_cause_unknown = termination == _CRASHED or (was_stopped and not command)  # why it crashed, or who stopped it
     if termination is None or not service_lines:
@@ -231,10 +234,13 @@ def _service_conclusion(incident: Incident, failures: list[Failure]) -> Finding:
         steps = _find_requester_steps(incident, failures)
     else:
         steps = _find_cause_steps(incident, failures)
+    title = Phrase("it was no longer running")
+    if termination:
+        title += Phrase(", {how}", how=termination)
     return Finding(
         confidence=confidence,
         claim=Claim(basis=Basis.NONE if termination is None or is_cause_unknown else None),
-        title=Phrase("it was no longer running") + (Phrase(", {how}", how=termination) if termination else ""),
+        title=title,
         cause=Phrase.joined(
             [
                 Phrase("The cluster had started it and did not stop it."),

@@ -83,32 +83,35 @@ def _conclusion(incident: Incident, failures: list[Failure]) -> Finding:
     is_working = len(work_reports) > 1 and not is_hung  # so its lines do show why it took long
     advised_s = max(2 * _longest_s(incident, failures, limit), _SHORTEST_ADVISED_S)
     timeout_steps = set_timeout(incident, first.resource, first.operation, _interval_s(incident, first), advised_s)
+    last_messages = _last_messages_sentence(agent_lines) if agent_lines or not has_clue else ""
+    parts = []
+    if load:
+        parts.append(Part(Aspect.OPEN, Phrase("The host was under load at that time."), load))
+    parts += simultaneous_failure_parts(incident, first)
+    remedy: list[str] = []
+    if not is_working:
+        remedy += diagnostic_steps(incident, first.resource, first.node, first.time_us)
+    if not (is_hung or is_raised):
+        remedy += timeout_steps
+    remedy += cleanup_steps(incident, failures)
+    verify: tuple[str, ...] = ()
+    if not is_hung:
+        verify = (
+            Phrase("Its run time (exec-time) must stay well below the timeout:"),
+            watch_operations(incident),
+        )
     return Finding(
         confidence=CAUSE_UNKNOWN,
         title=Phrase("the {operation} timed out{after}", operation=first.operation, after=after_limit),
-        cause=Phrase.joined(
-            [_last_messages_sentence(agent_lines) if agent_lines or not has_clue else "", progress_note]
-        ),
-        parts=(
-            *([Part(Aspect.OPEN, Phrase("The host was under load at that time."), load)] if load else ()),
-            *simultaneous_failure_parts(incident, first),
-        ),
+        cause=Phrase.joined([last_messages, progress_note]),
+        parts=tuple(parts),
         claim=Claim(depth=Depth.CAUSE if has_clue or agent_lines else Depth.FAILURE),
         evidence=(
             *quotes(incident, [*_executor_lines(incident, first), source, progress.source if progress else None]),
             *agent_lines,
         ),
-        remedy=(
-            *(() if is_working else diagnostic_steps(incident, first.resource, first.node, first.time_us)),
-            *(() if is_hung or is_raised else timeout_steps),
-            *cleanup_steps(incident, failures),
-        ),
-        verify=()
-        if is_hung
-        else (
-            Phrase("Its run time (exec-time) must stay well below the timeout:"),
-            watch_operations(incident),
-        ),
+        remedy=tuple(remedy),
+        verify=verify,
         references=("Pacemaker Explained: operation timeouts; the default is 20 s",),
     )
 

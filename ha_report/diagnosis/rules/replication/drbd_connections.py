@@ -49,19 +49,22 @@ def _finding(incident: Incident, device: str, statuses: list[DrbdStatus]) -> Fin
     failed = failures_caused_by_disconnection(incident)
     detected = events_of(incident, "drbd-split-brain")[-1:]
     name = failed[0].resource if failed else None
-    steps = (
-        *steps_to_reconnect(incident, device),
-        *(cleanup_steps(incident, failed) if failed else ()),
-    )
+    steps = list(steps_to_reconnect(incident, device))
+    if failed:
+        steps += cleanup_steps(incident, failed)
     if _may_status_be_outdated(incident, statuses):
-        steps = _CHECK_AGAIN, show_state
+        steps = [_CHECK_AGAIN, show_state]
+    if fencing_is_off(incident):
+        steps += turn_on_fencing(incident)
+    if detected:
+        title = Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
+    else:
+        title = Phrase(
+            "{device} is not replicated: DRBD dropped the connection, most likely after a split brain", device=device
+        )
     return Finding(
         confidence=CERTAIN if detected else LIKELY,
-        title=Phrase("{device} is not replicated: DRBD had a split brain and dropped the connection", device=device)
-        if detected
-        else Phrase(
-            "{device} is not replicated: DRBD dropped the connection, most likely after a split brain", device=device
-        ),
+        title=title,
         cause=Phrase("A node that is StandAlone does not reconnect by itself, so the nodes' data differs."),
         parts=tuple(
             _parts(statuses, reported_not_installed=any(failure.rc == OcfRc.NOT_INSTALLED for failure in failed))
@@ -74,10 +77,7 @@ def _finding(incident: Incident, device: str, statuses: list[DrbdStatus]) -> Fin
             quotes(incident, detected),
             quotes(incident, [sources_of(failure)[0] for failure in failed]),
         ),
-        remedy=(
-            *steps,
-            *(turn_on_fencing(incident) if fencing_is_off(incident) else ()),
-        ),
+        remedy=tuple(steps),
         verify=(Phrase("All nodes must be connected, and all disks UpToDate:"), show_state, watch(incident)),
         references=("DRBD User's Guide: manual split brain recovery",),
     )

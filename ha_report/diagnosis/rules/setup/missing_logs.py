@@ -41,10 +41,9 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
         if "guest" not in node.roles
     }
     missing = [node for node, names in hosts.items() if names.isdisjoint(logs)]
-    writers = (
-        {event.writer for event in incident.event_rows} if missing else set()
-    )  # a central log has lines from several nodes
-    missing = [node for node in missing if hosts[node].isdisjoint(writers)]
+    if missing:
+        writers = {event.writer for event in incident.event_rows}  # a central log has lines from several nodes
+        missing = [node for node in missing if hosts[node].isdisjoint(writers)]
     if missing:
         if any(file.node in missing and file.is_log and file.last_time_us for file in incident.inputs):
             title = Phrase("The logs have no cluster messages from {missing}", missing=listed(missing))

@@ -47,12 +47,12 @@ def risky_configuration(incident: Incident) -> Iterator[Finding]:
     if not any(configurations(incident)):
         return
     has_lost_node = any(departure.kind == "lost" for departure in departures(incident))
-    checks = [
-        *(_CHECKS_AFTER_LOSS if has_lost_node else _CHECKS_WITHOUT_LOSS),
-        *(_CHECKS_AFTER_SPLIT if has_lost_node and partitions(incident) else ()),
-        *(_CHECKS_AFTER_FENCING if fencings(incident) else ()),
-        *_GENERAL_CHECKS,
-    ]
+    checks = list(_CHECKS_AFTER_LOSS if has_lost_node else _CHECKS_WITHOUT_LOSS)
+    if has_lost_node and partitions(incident):
+        checks += _CHECKS_AFTER_SPLIT
+    if fencings(incident):
+        checks += _CHECKS_AFTER_FENCING
+    checks += _GENERAL_CHECKS
     for subject, check in checks:
         yield from (
             _finding(violation_result(incident, subject, check, violation))

@@ -26,7 +26,9 @@ def unusable_path_fault(service: SpareComparison, need: Need) -> Fault | None:
         or _content_fault(service, need)
         or _world_readable_key_fault(service, need)
     )
-    return fault or (unwritable_storage_fault(service, need) if "w" in wanted else None)
+    if not fault and "w" in wanted:
+        return unwritable_storage_fault(service, need)
+    return fault
 
 
 def denied_creation_fault(service: SpareComparison, need: Need) -> Fault | None:

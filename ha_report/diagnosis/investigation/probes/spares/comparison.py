@@ -143,5 +143,6 @@ class SpareComparison:
 
         Its sentence omits the service, so that all affected services can share it.
         """
-        part, rc = self.inquiry.difference(sentence, *sources), OcfRc.UNKNOWN_ERROR if is_certain else None
+        part = self.inquiry.difference(sentence, *sources)
+        rc = OcfRc.UNKNOWN_ERROR if is_certain else None
         return Fault(POSSIBLE, thing, "", (part,), self.inquiry.on_node(*fix), kind=kind, rc=rc)

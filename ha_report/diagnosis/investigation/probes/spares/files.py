@@ -171,7 +171,8 @@ def _predates_start(service: SpareComparison, path: str) -> bool:
     if status is None or not started_s:
         return True
     made_s = status.created_s if DIRECTORY in service.active.access(path) else status.modified_s
-    return made_s < started_s - (AGENT_PREPARES_S if service.on_spare("makes") else 0)
+    preparation_s = AGENT_PREPARES_S if service.on_spare("makes") else 0
+    return made_s < started_s - preparation_s
 
 
 def _missing_directory_fault(service: SpareComparison, need: Need, missing: str) -> Fault | None:

@@ -67,11 +67,10 @@ def _interface(inquiry: Inquiry, node: str) -> Interface | None:
     network, parameters = network_at(inquiry.incident, node, None), inquiry.trouble.named
     if network is None:
         return None
-    names = (
-        [parameters["nic"]]
-        if parameters.get("nic")
-        else [name for name, _ in network.in_segment(parameters.get("ip", ""))]
-    )
+    if parameters.get("nic"):
+        names = [parameters["nic"]]
+    else:
+        names = [name for name, _ in network.in_segment(parameters.get("ip", ""))]
     interfaces = [
         interface
         for interface in network.interfaces
@@ -121,11 +120,9 @@ def _port_in_use_fault(inquiry: Inquiry, wanted: ListeningPort) -> Fault | None:
         and not _is_activation_socket(inquiry, holder)
         and str(holder.pid) not in processes
     )
-    rc = (
-        OcfRc.UNKNOWN_ERROR
-        if is_unmanaged_process and holder.address.startswith("[") == wanted.address.startswith("[")
-        else None
-    )
+    rc = None
+    if is_unmanaged_process and holder.address.startswith("[") == wanted.address.startswith("["):
+        rc = OcfRc.UNKNOWN_ERROR
     return fault._replace(culprit=f"port {wanted.port}", rc=rc)
 
 
@@ -167,9 +164,10 @@ def endpoint_faults(service: SpareComparison) -> Iterator[Fault | None]:
         is_bound = need.kind == "binds" or any(
             port.address == address and _port(need) in (None, port.port) for port in ports
         )
-        yield _name_resolution_fault(service, need) or (
-            _foreign_address_fault(service, need, address, bound) if is_bound else None
-        )
+        fault = _name_resolution_fault(service, need)
+        if not fault and is_bound:
+            fault = _foreign_address_fault(service, need, address, bound)
+        yield fault
     for port in ports:
         yield _kernel_restriction_fault(service, port) or _unconfigured_port_fault(service, port)
     yield from _different_server_faults(service)
@@ -202,7 +200,8 @@ def _hosts_for_spare(service: SpareComparison) -> list[Need]:
 
 def _addresses_on_spare(service: SpareComparison, need: Need) -> list[str]:
     row = service.spare.row("address", _host(need))
-    return [word for word in (row.thing.split() if row else [_host(need)]) if ip_of(word)]
+    words = row.thing.split() if row else [_host(need)]
+    return [word for word in words if ip_of(word)]
 
 
 def _has_static_address(service: SpareComparison, node: str, address: str) -> bool:

@@ -84,7 +84,9 @@ def _account_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
     for name in account_names(incident, inquiry.trouble, active_node, defaults_of(incident, inquiry.trouble)):
         on_spare, on_active = account_of(incident, inquiry.node, name), account_of(incident, active_node, name)
         if (fault := probe_account(inquiry, name).fault) and fault.is_new:
-            yield fault._replace(rc=OcfRc.UNKNOWN_ERROR) if name in in_use else fault
+            if name in in_use:
+                fault = fault._replace(rc=OcfRc.UNKNOWN_ERROR)
+            yield fault
         elif on_spare and on_active and on_spare.exists and on_active.exists:
             yield _id_mismatch_fault(inquiry, on_spare, on_active) or _shared_group_fault(inquiry, on_spare, on_active)
 

@@ -122,9 +122,10 @@ def queued_start_fault(service: UnitInquiry) -> Fault | None:
         if not {f"{verb} {text.rstrip('.')}" for verb in _JOB_END_VERBS} & done
     }
     after = service.unit.words("After")
-    awaited_units = {name: line for name, line in pending.items() if name in after} or (
-        {} if after and all("." in name for name in pending) else pending
-    )
+    awaited_units = {name: line for name, line in pending.items() if name in after}
+    is_order_known = after and all("." in name for name in pending)
+    if not awaited_units and not is_order_known:
+        awaited_units = pending
     later = journal_of(inquiry.incident, service.node, TimeRange(end_us, end_us + UNIT_AFTERMATH))
     late_start = first_match(
         rf"^Starting (?:{re.escape(service.unit.name)}|Cluster Controlled {re.escape(trouble.agent_type)}\.)",
@@ -178,17 +179,15 @@ def cancelled_start_fault(service: UnitInquiry) -> Fault | None:
     )
     title = Phrase("another job of systemd canceled the start")
     why = Phrase("A stop replaces a start that has not finished. The service itself did not fail.")
-    parts = [
-        service.inquiry.fact(why, log_match[1].source if log_match else None),
-        *([_log_quote_part(service, request[1])] if request else []),
-    ]
+    parts = [service.inquiry.fact(why, log_match[1].source if log_match else None)]
+    if not request:
+        return service.fault(LIKELY, title, None, service.read_log_steps(), parts)
+    parts.append(_log_quote_part(service, request[1]))
     step = Phrase(
         "Stop and start {resource} only through the cluster, or put it into maintenance first.",
         resource=service.inquiry.resource,
     )
-    return service.fault(
-        CERTAIN if request else LIKELY, title, None, (step,) if request else service.read_log_steps(), parts
-    )
+    return service.fault(CERTAIN, title, None, (step,), parts)
 
 
 def _log_quote_part(service: UnitInquiry, line: JournalLine, *more: JournalLine) -> Part:

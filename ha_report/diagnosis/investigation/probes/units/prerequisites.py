@@ -66,7 +66,9 @@ _REQUIRED_PATH_SETTINGS = (
 def prerequisite_faults(service: UnitInquiry) -> Iterator[Fault]:
     """Yield the faults that would prevent a start, judging by the node's data alone."""
     user = service.unit.get("User") if not service.unit.get("DynamicUser") else None
-    faults = [load_fault(service), _user_fault(service, user) if user else None]
+    faults = [load_fault(service)]
+    if user:
+        faults.append(_user_fault(service, user))
     for setting in service.unit.all(*_REQUIRED_PATH_SETTINGS):
         if not setting.value.startswith(("!", "|")):
             faults += [
@@ -125,11 +127,10 @@ def _invalid_unit_fault(service: UnitInquiry, probed: Fault) -> Fault:
         return service.fault(CERTAIN, title, last, (step, units.EDIT_FILE.fill(script=script, path=last.path)), [fact])
     names = dict.fromkeys(line.name for line in reversed(service.unit.lines))
     setting = service.untried_setting(*(name for name in names if not log_match or f"{name}=" in log_match[0][1]))
-    reason = (
-        Phrase("its unit is not valid: {reason}", reason=log_match[0][1])
-        if log_match
-        else Phrase("its unit is not valid")
-    )
+    if log_match:
+        reason = Phrase("its unit is not valid: {reason}", reason=log_match[0][1])
+    else:
+        reason = Phrase("its unit is not valid")
     fix = service.undo_steps(setting) if log_match and setting else probed.fix
     return service.fault(CERTAIN, reason, setting, fix, [fact])
 
@@ -137,7 +138,9 @@ def _invalid_unit_fault(service: UnitInquiry, probed: Fault) -> Fault:
 def environment_file_fault(service: UnitInquiry) -> Fault | None:
     """Report the file of EnvironmentFile= that systemd could not read."""
     log_match = service.search_log(r"Failed to load environment files: (.*)")
-    settings = [setting for setting in service.unit.all("EnvironmentFile") if paths_in(setting)] if log_match else []
+    if not log_match:
+        return None
+    settings = [setting for setting in service.unit.all("EnvironmentFile") if paths_in(setting)]
     faults = (_absent_path_fault(service, setting, path) for setting in settings for path in paths_in(setting))
     return next(filter(None, faults), None)
 
@@ -162,7 +165,7 @@ def unmet_condition_fault(service: UnitInquiry) -> Fault | None:
         name, _, value = named.partition("=")
         settings = [UnitSetting(name, value, log_match[1].source)]
     unmet = [setting for setting in settings if _is_condition_met(service, setting) is False]
-    setting = next(iter(unmet or (settings if len(settings) == 1 else ())), None)
+    setting = settings[0] if len(settings) == 1 else next(iter(unmet), None)
     sentence = Phrase("systemd does not start a unit unless its conditions are met.")
     if log_match:
         source = log_match[1].source
@@ -208,7 +211,8 @@ def failed_step_fault(service: UnitInquiry) -> Fault | None:
     error = log_match[0]["error"].rstrip(".") if log_match else ""
     settings = service.unit.all(*SETTINGS_BY_STEP[step].split())
     if step == "EXEC":
-        return _exec_fault(service, log_match[0]["program"] if log_match else None, error, line)
+        program = log_match[0]["program"] if log_match else None
+        return _exec_fault(service, program, error, line)
     if step == "USER" and (user := service.unit.get("User")) and (fault := _user_fault(service, user)):
         return fault
     detail_text = detail[0][0] if detail else ""
@@ -244,7 +248,7 @@ def _path_fault(service: UnitInquiry, setting: UnitSetting, path: str, error: st
     errors = classify_message(error).errors
     if fault := _absent_path_fault(service, setting, path):
         return fault
-    if fault := hidden_path_fault(service, path, CERTAIN) if errors & {Error.MISSING, Error.DENIED} else None:
+    if errors & {Error.MISSING, Error.DENIED} and (fault := hidden_path_fault(service, path, CERTAIN)):
         return fault
     fault = probe_access(service.inquiry, path, "rx").fault_with(CERTAIN) if Error.DENIED in errors else None
     return _with_setting(service, fault, setting) if fault else None
@@ -325,7 +329,8 @@ def _exec_fault(service: UnitInquiry, program: str | None, error: str, line: Jou
             return fault
     if program is None or not program.startswith("/"):
         return None
-    command, inquiry, errors = commands[0][0] if commands else None, service.inquiry, classify_message(error).errors
+    command = commands[0][0] if commands else None
+    inquiry, errors = service.inquiry, classify_message(error).errors
     if fault := hidden_path_fault(service, program, CERTAIN):
         return fault
     if Error.DENIED in errors:

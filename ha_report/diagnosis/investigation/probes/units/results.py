@@ -34,8 +34,9 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
     if log_match is None:
         return None
     inquiry, setting = service.inquiry, service.unit.get("MemoryMax", "MemoryLimit")
-    cgroup = first_match(r"(?:oom_memcg=|result of limit of )\S*/([^\s,/]+)", [victim[1]] if victim else [])
-    global_oom = first_match(r"global_oom|Out of memory: Kill", [victim[1]] if victim else kernel)
+    victim_lines = [victim[1]] if victim else []
+    cgroup = first_match(r"(?:oom_memcg=|result of limit of )\S*/([^\s,/]+)", victim_lines)
+    global_oom = first_match(r"global_oom|Out of memory: Kill", victim_lines or kernel)
     if global_oom and not cgroup:
         title = Phrase("the node ran out of memory, and the kernel killed it")
         fact = inquiry.fact(Phrase("No limit of the unit was reached."), global_oom[1].source, log_match[1].source)
@@ -59,17 +60,20 @@ def out_of_memory_fault(service: UnitInquiry) -> Fault | None:
     words = {"unit": owner, "limit": limit, "node": service.node}
     title = Phrase("the kernel killed it at the memory limit of {unit} ({limit|MemoryMax=})", **words)
     why = Phrase("{node} itself had not run out of memory.", **words)
-    parts = [inquiry.fact(why, cgroup[1].source, usage[1].source if usage else None)] if cgroup else []
+    parts = []
+    if cgroup:
+        parts.append(inquiry.fact(why, cgroup[1].source, usage[1].source if usage else None))
     if setting and not is_set_by_command(setting) and service.untried_setting(setting.name):
         fix = service.undo_steps(setting)
     else:
-        higher = f"{setting.name if setting else 'MemoryMax'}={f'{2 * size}M' if size else 'infinity'}"
+        limit_name = setting.name if setting else "MemoryMax"
+        higher = f"{limit_name}={2 * size}M" if size else f"{limit_name}=infinity"
         step = Phrase("Unless the service leaks memory, raise the limit on {node}:", **words)
         is_overruled = setting and is_drop_in(setting.path) and not is_set_by_command(setting)
-        fix = (
-            step,
-            service.override_steps(higher)[1] if is_overruled else units.SET_PROPERTY.fill(unit=owner, setting=higher),
-        )
+        if is_overruled:
+            fix = step, service.override_steps(higher)[1]
+        else:
+            fix = step, units.SET_PROPERTY.fill(unit=owner, setting=higher)
     return service.fault(CERTAIN if cgroup else LIKELY, title, setting, fix, parts)
 
 
@@ -112,25 +116,17 @@ def start_limit_fault(service: UnitInquiry) -> Fault | None:
     title = Phrase("systemd refused the start, as it was started too often in a short time")
     why = service.inquiry.fact(Phrase("Manual starts and those by the cluster also count."), log_match[1].source)
     reset = Phrase("Reset the counter on {node}:", node=service.node), units.RESET_FAILED.fill(unit=service.unit.name)
-    return service.fault(
-        CERTAIN,
-        title,
-        setting,
-        (*(service.undo_steps(setting) if setting else service.read_log_steps()), *reset),
-        [why],
-        UNIT_RUN_FAULT,
-    )
+    fix = service.undo_steps(setting) if setting else service.read_log_steps()
+    return service.fault(CERTAIN, title, setting, (*fix, *reset), [why], UNIT_RUN_FAULT)
 
 
 def not_ready_fault(service: UnitInquiry) -> Fault | None:
     """Return a fault that explains why systemd never saw the start complete."""
     inquiry, trouble = service.inquiry, service.inquiry.trouble
     timed_out = service.search_log(r"(?i)\b(start(?:-pre|-post)?) operation timed out")
-    waiting = (
-        service.search_log(r"^Starting ")
-        if trouble.timed_out and not service.search_log(r"^(?:Started|Finished) ")
-        else None
-    )
+    waiting = None
+    if trouble.timed_out and not service.search_log(r"^(?:Started|Finished) "):
+        waiting = service.search_log(r"^Starting ")
     log_match = timed_out or service.search_log(r"result 'protocol'|never wrote its PID file") or waiting
     if log_match is None or trouble.operation == "stop":
         return None
@@ -142,13 +138,12 @@ def not_ready_fault(service: UnitInquiry) -> Fault | None:
         phase or "", ["ExecStartPre", "ExecStartPost"]
     )
     command = service.untried_setting(*names)
-    if fault := None if phase in ("start-pre", "start-post") else _wrong_type_fault(service):
+    if phase not in ("start-pre", "start-post") and (fault := _wrong_type_fault(service)):
         return fault._replace(parts=(inquiry.fact(_TYPE_EXPLANATION, log_match[1].source), *fault.parts))
     if command:
         title = Phrase("{setting} did not finish in time", setting=command.text)
-        return service.fault(
-            CERTAIN if timed_out else LIKELY, title, command, service.undo_steps(command), kind=UNIT_RUN_FAULT
-        )
+        confidence = CERTAIN if timed_out else LIKELY
+        return service.fault(confidence, title, command, service.undo_steps(command), kind=UNIT_RUN_FAULT)
     return None
 
 
@@ -162,13 +157,9 @@ def _wrong_type_fault(service: UnitInquiry) -> Fault | None:
         step = Phrase(
             "On {node}, make PIDFile= name the file that the service's configuration names.", node=service.node
         )
-        is_suspect = service.untried_setting("PIDFile") is not None
-        return service.fault(
-            CERTAIN if is_suspect else LIKELY,
-            title,
-            pid_file,
-            service.undo_steps(pid_file) if is_suspect else (step,),
-        )
+        if service.untried_setting("PIDFile") is not None:
+            return service.fault(CERTAIN, title, pid_file, service.undo_steps(pid_file))
+        return service.fault(LIKELY, title, pid_file, (step,))
     if type_setting is None:
         return None
     if type_setting.value in ("forking", "oneshot"):
@@ -177,9 +168,8 @@ def _wrong_type_fault(service: UnitInquiry) -> Fault | None:
         title = Phrase("its unit has {setting}, but it never told systemd that it is ready", setting=type_setting.text)
     else:
         return None
-    return service.fault(
-        CERTAIN if service.differs_on_peer("Type") else LIKELY, title, type_setting, service.undo_steps(type_setting)
-    )
+    confidence = CERTAIN if service.differs_on_peer("Type") else LIKELY
+    return service.fault(confidence, title, type_setting, service.undo_steps(type_setting))
 
 
 def immediate_exit_fault(service: UnitInquiry) -> Fault | None:
@@ -274,9 +264,10 @@ def slow_stop_fault(service: UnitInquiry) -> Fault | None:
     sooner = service.override_steps(
         f"TimeoutStopSec={max(cluster_timeout_s - _STOP_MARGIN_S, cluster_timeout_s // 2, 1)}"
     )
-    fix = (
-        service.undo_steps(setting) if setting and not setting.name.startswith("Timeout") else (*longer, step, *sooner)
-    )
+    if setting and not setting.name.startswith("Timeout"):
+        fix = service.undo_steps(setting)
+    else:
+        fix = (*longer, step, *sooner)
     return service.fault(
         CERTAIN, title, setting or service.unit.get("TimeoutStopSec", "TimeoutSec"), fix, [why], UNIT_RUN_FAULT
     )

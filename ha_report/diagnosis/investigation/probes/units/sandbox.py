@@ -98,6 +98,11 @@ def sandbox_faults(service: UnitInquiry) -> Iterator[Fault | None]:
                 yield hidden_path_fault(service, path, CERTAIN if is_sure else LIKELY)
         if Error.DENIED in message.errors:
             yield _different_account_fault(service, message)
+    yield from _restriction_faults(service)
+
+
+def _restriction_faults(service: UnitInquiry) -> Iterator[Fault | None]:
+    """Report the restrictions that are known to cause an error with these words."""
     exit_messages = (line.words for line in service.systemd_lines if "process exited" in line.words)
     for words in (*(message.words for message in service.messages), *exit_messages):
         yield from (
@@ -109,11 +114,8 @@ def sandbox_faults(service: UnitInquiry) -> Iterator[Fault | None]:
         if message.paths:
             continue
         for error, names in _CAUSES_WITHOUT_PATH:
-            yield (
-                _restriction_fault(service, message.words, names, is_sure=False)
-                if re.search(f"(?i){error}", message.words)
-                else None
-            )
+            if re.search(f"(?i){error}", message.words):
+                yield _restriction_fault(service, message.words, names, is_sure=False)
 
 
 def _accessed_paths(message: Message) -> list[str]:
@@ -233,9 +235,9 @@ def _restriction_fault(service: UnitInquiry, words: str, names: str, *, is_sure:
     Unless `is_sure`, it must be new or differ from the peer.
     """
     settings = [setting for name in names.split() if (setting := service.unit.get(name)) and is_restrictive(setting)]
-    setting = service.untried_setting(*(setting.name for setting in settings)) or next(
-        iter(settings if is_sure else ()), None
-    )
+    setting = service.untried_setting(*(setting.name for setting in settings))
+    if setting is None and is_sure and settings:
+        setting = settings[0]
     if setting is None:
         return None
     title = Phrase("its unit restricts it with {setting}", setting=setting.text)

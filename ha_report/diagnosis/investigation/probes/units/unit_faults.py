@@ -57,9 +57,9 @@ def unit_faults(inquiry: Inquiry) -> Iterator[Fault]:
 
 
 def _with_restart_note(service: UnitInquiry, fault: Fault) -> Fault:
-    restarts = (
-        outside_influences.automatic_restart_fault(service) if service.node == service.inquiry.trouble.node else None
-    )
+    if service.node != service.inquiry.trouble.node:
+        return fault
+    restarts = outside_influences.automatic_restart_fault(service)
     return fault._replace(parts=(*fault.parts, *restarts.parts)) if restarts else fault
 
 

@@ -268,4 +268,5 @@ def _effective_values(unit: Unit, name: str) -> set[str]:
     is_cumulative = name.startswith(_CUMULATIVE_PREFIXES) or name.endswith(
         ("Paths", "File", "Capabilities", "Groups", "Filter")
     )
-    return {setting.value for setting in (settings if is_cumulative else settings[-1:])}
+    in_effect = settings if is_cumulative else settings[-1:]
+    return {setting.value for setting in in_effect}
