@@ -135,7 +135,7 @@ def _lifted_obstacle(incident: Incident, name: str, node: Node | None, time_us: 
 
 def _move_from_log(incident: Incident, name: str, event: Event) -> Move | None:
     """Return a move as the log has it, such as "Move r_ip (node01 -> node02) due to node availability"."""
-    nodes = _ROLES.sub(" ", event.value or "").split()
+    nodes = _ROLES.sub(" ", event.value_text).split()
     if not nodes or event.time_us is None:
         return None
     before = nodes[0] if event.operation != "Start" else None

@@ -60,7 +60,7 @@ def _logged_ticket_changes(incident: Incident) -> Iterator[Change]:
             continue
         for flag, value in _FLAG.findall(event.text):
             source = Source(event.file, event.line)
-            change = _ticket_change(event.time_us or 0, event.value or "", flag, source, is_set=value == "true")
+            change = _ticket_change(event.time_us or 0, event.value_text, flag, source, is_set=value == "true")
             yield change._replace(node=origin.node, command=origin.client)
 
 

@@ -53,7 +53,7 @@ def corosync_deaths(incident: Incident) -> Iterator[Event]:
     stops = events_of(incident, "stack-stopping", "stack-stopped", "daemon-stopping")
     for event in events_of(incident, "connection-lost"):
         time_us = event.time_us
-        if time_us is None or not _CLUSTER_LAYER.search(event.value or ""):
+        if time_us is None or not _CLUSTER_LAYER.search(event.value_text):
             continue
         previous_us, last_loss_times[event.writer] = last_loss_times.get(event.writer), time_us
         starts = logged_by(incident, event.writer, time_us - ORDERLY_STOP, time_us - ROUNDING, "stack-started")
@@ -67,7 +67,7 @@ def corosync_deaths(incident: Incident) -> Iterator[Event]:
 def corosync_stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event]]:
     """Return each stop of corosync while Pacemaker was running, with Pacemaker's reports of the lost connection."""
     stops = events_of(incident, "stack-stopping", "daemon-stopping")
-    losses = [event for event in events_of(incident, "connection-lost") if _CLUSTER_LAYER.search(event.value or "")]
+    losses = [event for event in events_of(incident, "connection-lost") if _CLUSTER_LAYER.search(event.value_text)]
     reports_by_stop: dict[Event, list[Event]] = {}
     for stop in distinct_events(event for event in stops if event.program == COROSYNC and has_time(event)):
         time_us = stop.time_us

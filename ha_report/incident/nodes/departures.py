@@ -172,7 +172,7 @@ def _corosync_reports_leave(incident: Incident, events: list[TimedEvent]) -> boo
     time_us = events[0].time_us
     near = between(events_of(incident, "membership"), time_us - NEW_MEMBERSHIP, time_us + NEW_MEMBERSHIP)
     writers = {event.writer for event in events}
-    return any(event.writer in writers and " left: " in (event.reason or "") for event in near)
+    return any(event.writer in writers and " left: " in event.reason_text for event in near)
 
 
 def _shutdown_proof(incident: Incident, departure: Departure) -> list[TimedEvent]:
@@ -192,7 +192,7 @@ def _shutdown_proof(incident: Incident, departure: Departure) -> list[TimedEvent
     events += (
         event
         for event in timed_between(events_of(incident, "member-stopping"), begin, end)
-        if node in (label_for_node_id(event.value or ""), node_names(incident).get(event.value or ""))
+        if node in (label_for_node_id(event.value_text), node_names(incident).get(event.value_text))
     )
     events += logged_about(incident, node, begin, end, "node-shutdown-requested", "node-shutdown-planned")
     events += (
@@ -262,7 +262,7 @@ def _memberships_of_other_side(
     return [
         event
         for event in timed_between(events_of(incident, "membership"), time_us - ROUNDING, time_us + NEW_MEMBERSHIP)
-        if node in (members := {names.get(node_id) for node_id in (event.value or "").split()})
+        if node in (members := {names.get(node_id) for node_id in event.value_text.split()})
         and event.writer in members - {node}
         and members.isdisjoint(reporters)
     ]

@@ -72,7 +72,7 @@ def kill_of_unit(incident: Incident, resource: str, node: str, begin_us: int, en
     """Return systemd's line that a resource's unit was killed in a period; any unit counts if the agent is unknown."""
     agent = agent_of(incident, resource)
     ends = logged_by(incident, node, begin_us, end_us, "unit-failed")
-    kills = (end for end in ends if (end.reason or "").startswith("killed"))
+    kills = (end for end in ends if end.reason_text.startswith("killed"))
     return next((end for end in kills if agent is None or unit_name(f"systemd:{end.value}") == unit_name(agent)), None)
 
 

@@ -91,7 +91,7 @@ class Fencing(NamedTuple):
 
 def fencing_succeeded(event: Event) -> bool:
     """Say whether a result of fencing is a success."""
-    if (event.value or "").strip() == "not":  # "was not terminated"; other lines have the node that fenced there
+    if event.value_text.strip() == "not":  # "was not terminated"; other lines have the node that fenced there
         return False
     return (event.status or "").lower() in _SUCCESS_WORDS
 

@@ -72,10 +72,10 @@ def _is_reported_by_pacemaker(change: Event, reported: list[Event]) -> bool:
 def member_changes_in(event: Event) -> Iterator[tuple[str, str]]:
     """Yield the ids that a line names, and the state that it gives them."""
     if event.kind == "node-left-unclean":
-        yield from ((node_id, "lost") for node_id in (event.value or "").split())
+        yield from ((node_id, "lost") for node_id in event.value_text.split())
         return
     for pattern, state in ((_LEFT, "lost"), (_JOINED, "member")):
-        if match := pattern.search(event.reason or ""):
+        if match := pattern.search(event.reason_text):
             yield from ((node_id, state) for node_id in match[1].split())
 
 
@@ -85,7 +85,7 @@ def node_names(incident: Incident) -> dict[str, str]:
     names: dict[str, str] = {}
     states = events_of(incident, "node-state")
     for event in events_of(incident, "membership"):
-        members = (event.value or "").split()
+        members = event.value_text.split()
         # A node that is alone sees only itself.  Other lines have the number of the ring as their value.
         if len(members) == 1 and "Members[" in event.text and event.writer:
             names[members[0]] = event.writer
@@ -101,7 +101,7 @@ def node_names(incident: Incident) -> dict[str, str]:
 
 def _name_by_elimination(incident: Incident, names: dict[str, str]) -> dict[str, str]:
     """Return the name of the only id that has none, if corosync and Pacemaker list the same members otherwise."""
-    lists = (event.value or "" for event in events_of(incident, "membership") if "Members[" in event.text)
+    lists = (event.value_text for event in events_of(incident, "membership") if "Members[" in event.text)
     ids = {node_id for members in lists for node_id in members.split()}
     nodes = {node for node in _joins_by_node(incident) if node}
     unnamed, without_id = ids - names.keys(), nodes - set(names.values())

@@ -155,7 +155,7 @@ def _nodes_on_reporters_side(incident: Incident, group: tuple[Departure, ...]) -
         report.writer: departure.time_us for departure in group for report in departure.reports
     }.items():
         near = logged_by(incident, writer, time_us - ONE_MOMENT, time_us + ROUNDING, "membership")
-        lists = [event.value or "" for event in near if "Members[" in event.text]
+        lists = [event.value_text for event in near if "Members[" in event.text]
         if writer and lists:
             reporter_by_node |= {names[node_id]: writer for node_id in lists[-1].split() if node_id in names}
     return reporter_by_node
@@ -195,7 +195,7 @@ def links_lost(incident: Incident, time_us: int) -> list[Event]:
     return [
         event
         for event in distinct_events(near)
-        if (event.value or "").lower() in ("down", "dead", "faulty", "lost", "unavailable")
+        if event.value_text.lower() in ("down", "dead", "faulty", "lost", "unavailable")
     ]
 
 
@@ -223,7 +223,7 @@ def _ignores_quorum(incident: Incident) -> bool:
     logged = [event for event in events_of(incident, "setup-policy") if "uorum: " in event.text]
     if policy:
         return policy == "ignore"
-    return bool(logged) and (logged[-1].value or "").lower().startswith("ignore")
+    return bool(logged) and logged[-1].value_text.lower().startswith("ignore")
 
 
 def _has_partition_healed(incident: Incident) -> bool:

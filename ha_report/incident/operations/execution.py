@@ -166,7 +166,7 @@ def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
         if event.kind == "operation-result" and event.operation == "start" and event.rc == OcfRc.OK:
             starts[event.node, base_name(event.resource)].append(event.time_us)
         elif event.kind == "action-planned" and event.operation == "Recover":
-            nodes = (event.value or "").replace("Started", "").split()
+            nodes = event.value_text.replace("Started", "").split()
             recoveries[nodes[0] if nodes else None, base_name(event.resource)].append(event.time_us)
     return RecoveryTimes(starts, recoveries)
 

@@ -50,7 +50,7 @@ def blamed_failure(incident: Incident, decision: Event) -> Failure | None:
 
     The last matching failure before the decision counts, as a failed monitor may be followed by a failed stop.
     """
-    reason, time_us = decision.reason or "", decision.time_us
+    reason, time_us = decision.reason_text, decision.time_us
     if time_us is None or not (reason.endswith(_FAILED_THERE) or reason.startswith(_ANY_RESOURCE)):
         return None
     name = base_name(reason.removesuffix(_FAILED_THERE)) if reason.endswith(_FAILED_THERE) else None

@@ -238,7 +238,7 @@ def _event_from_output(result: Event, text: str, number: int) -> Event | None:
 
 def _with_printed_level(event: Event) -> Event:
     """Reclassify an agent's output by the level printed in it: without a log, agents print their messages."""
-    match = _PRINTED_LINE.match(event.value or "") if event.kind == "agent-output" else None
+    match = _PRINTED_LINE.match(event.value_text) if event.kind == "agent-output" else None
     if match is None:
         return event
     return event._replace(kind=_KIND_BY_LEVEL[match[1]], value=match[2], program=None)
@@ -268,12 +268,12 @@ def _is_noise(event: Event) -> bool:
     if event.kind == "agent-progress":
         return True
     if event.kind in ("agent-output", "fence-agent-output") and not join_escaped_lines(
-        event.reason or event.value or ""
+        event.reason or event.value_text
     ):
         return True
     if event.kind == "fence-agent-output":
-        return not join_escaped_lines(event.reason or "") or _FENCE_AGENT_NOISE.search(event.reason or "") is not None
-    return _NOISE.search(event.value or "") is not None or not agent_message(event)
+        return not join_escaped_lines(event.reason_text) or _FENCE_AGENT_NOISE.search(event.reason_text) is not None
+    return _NOISE.search(event.value_text) is not None or not agent_message(event)
 
 
 def agent_message(event: Event) -> str:
@@ -336,7 +336,7 @@ def _lines_on_same_path(near: list[Event], run_lines: list[Event], failure: Fail
     """
     if failure.agent_type is not None:
         return []
-    paths = {path for event in run_lines if event.kind == "agent-output" for path in _PATH.findall(event.value or "")}
+    paths = {path for event in run_lines if event.kind == "agent-output" for path in _PATH.findall(event.value_text)}
     return [
         event
         for event in near

@@ -97,7 +97,7 @@ def _creation_event(incident: Incident, name: str, time_us: int) -> Event | None
     """Return the line that shows that the resource, its group or clone had just been configured."""
     names = {name, *(resource.id for resource in parents_of(incident, name))}
     for event in between(events_of(incident, "transition-aborted"), time_us - PROBE_AND_DECISION, time_us):
-        match = _CREATED.search(event.reason or "")
+        match = _CREATED.search(event.reason_text)
         if match is not None and match[1] in names:
             return event
     return None

@@ -67,7 +67,7 @@ def is_started_again(incident: Incident, failed: FailedScript) -> bool:
         for event in events_of(incident, "resource-script")
         if event.writer == failed.node
         and event.operation in ("start", "stop")
-        and (event.value or "").partition(" ")[0] == failed.name
+        and event.value_text.partition(" ")[0] == failed.name
     ]
     last = max([failed.first, *requests], key=lambda event: (event.time_us or 0, event.file, event.line))
     return last is not failed.first and last.operation == "start"
@@ -80,13 +80,13 @@ def _script_of(event: Event, results: dict[tuple[str, int], Event]) -> str | Non
         below = (results.get((event.file, event.line + step + 1)) for step in range(_MAX_LINES_APART))
         following = next(filter(None, below), None)
         return following and _script_of(following, results)
-    if match := _FAILED_SCRIPT.search(event.value or ""):
+    if match := _FAILED_SCRIPT.search(event.value_text):
         return match["script"]
     if event.kind == "resource-script-not-compliant":
-        return (event.value or "").partition("::")[0] or None
+        return event.value_text.partition("::")[0] or None
     if event.kind != "resource-script-failed":
         return None
-    return (event.value or "").rpartition("/")[2] or None
+    return event.value_text.rpartition("/")[2] or None
 
 
 def _requested_operation(incident: Incident, name: str, results: tuple[Event, ...]) -> str | None:
@@ -96,7 +96,7 @@ def _requested_operation(incident: Incident, name: str, results: tuple[Event, ..
         event
         for event in events_of(incident, "resource-script")
         if first is not None and event.file == first.file and event.line < first.line
-        and (event.value or "").partition(" ")[0] == name
+        and event.value_text.partition(" ")[0] == name
     ]  # fmt: skip
     return requests[-1].operation if requests else None
 
@@ -118,5 +118,5 @@ def _targets(run: list[Event]) -> Iterator[str]:
     for event in run:
         if event.resource and (target_match := _TARGET.search(event.resource)):
             yield target_match["target"]
-        if (match := _FAILED_SCRIPT.search(event.value or "")) and match["arguments"]:
+        if (match := _FAILED_SCRIPT.search(event.value_text)) and match["arguments"]:
             yield match["arguments"].split("::")[0]

@@ -145,8 +145,8 @@ def _fail_count_reasons(incident: Incident, name: str, node: str) -> Iterator[Re
 def _red_health_attributes(incident: Incident, node: str) -> list[tuple[str, Source | Evidence | None]]:
     """Return the health attributes of a node that are red, with their proof: by the logs, then by a status."""
     node_events = (event for event in events_of(incident, "attribute-changed") if event.node == node)
-    changes = distinct_events(event for event in node_events if (event.reason or "").startswith("#health"))
-    logged = {event.reason or "": (event.value, Source(event.file, event.line)) for event in changes}
+    changes = distinct_events(event for event in node_events if event.reason_text.startswith("#health"))
+    logged = {event.reason_text: (event.value, Source(event.file, event.line)) for event in changes}
     red_attributes: list[tuple[str, Source | Evidence | None]] = [
         (name, source) for name, (value, source) in logged.items() if value == "red"
     ]
