@@ -7,6 +7,7 @@ from datetime import timedelta, timezone
 from ha_report.files.rotation import file_order
 from ha_report.files.sudo_arguments import without_private_arguments
 from ha_report.incident.canonical_names import expand_clones_in_statuses, normalise_node_names
+from ha_report.incident.event_lookups import time_or_end
 from ha_report.incident.history.final_status import final_node_states, final_resource_states, last_status
 from ha_report.incident.history.hidden_resources import add_failed_and_inactive
 from ha_report.incident.incident import ALL_TIMES, Incident, Readings, Window
@@ -20,6 +21,7 @@ from ha_report.incident.operations.assign_agent_lines import attribute_agent_lin
 from ha_report.incident.operations.execution import recovery_times
 from ha_report.incident.operations.merge_records import failed_operations
 from ha_report.incident.requested_window import empty_window_caveats
+from ha_report.incident.time_order import follows_within, untimed_first
 from ha_report.incident.time_tolerances import ONE_GATHERING
 from ha_report.times import microseconds
 
@@ -37,7 +39,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
     for snapshot in snapshots:
         snapshot.nodes, snapshot.leftovers = split_off_leftovers(snapshot.nodes)
     agents = {resource: agent for snapshot in snapshots for resource, agent in snapshot.agents.items()}
-    events_by_time = sorted(readings.events, key=lambda event: (event.time_us is not None, event.time_us or 0))
+    events_by_time = sorted(readings.events, key=untimed_first)
     correct_remote_node_names(readings, events_by_time)
     agents |= {
         instance.id: instance.agent
@@ -57,7 +59,7 @@ def build(sources: list[str], readings: Readings, window: Window = ALL_TIMES) ->
         attributes={},
         snapshots=snapshots,
         inputs=readings.inputs,
-        facts=sorted(readings.facts, key=lambda file: (file.time_us is not None, file.time_us or 0, file.file)),
+        facts=sorted(readings.facts, key=lambda file: (untimed_first(file), file.file)),
         window_us=covered_period(readings.inputs, failed),
         zone=zone_of(readings),
         notes=readings.notes,
@@ -100,22 +102,24 @@ def _add_last_state(incident: Incident, agents: dict[str, str]) -> None:
         for snapshot in incident.snapshots:
             snapshot.nodes = [node for node in snapshot.nodes if node.name not in incident.strangers]
     status = last_status(incident)
-    candidates = (*([status.snapshot] if status else []), *reversed(incident.snapshots))  # an excerpt may list no node
+    candidates = incident.snapshots[::-1]  # an excerpt may list no node
+    if status:
+        candidates.insert(0, status.snapshot)
     incident.attributes = next((snapshot.attributes for snapshot in candidates if snapshot.attributes), {})
     incident.nodes = final_node_states(incident)
     incident.resources = final_resource_states(incident, agents)
 
 
-def _event_sort_key(event: Event) -> tuple[bool, int, str, int]:
+def _event_sort_key(event: Event) -> tuple[int, str, int]:
     """Order events by time, those without a time last, then by file and line."""
-    return event.time_us is None, event.time_us or 0, file_order(event.file), event.line
+    return time_or_end(event), file_order(event.file), event.line
 
 
-def _snapshot_sort_key(snapshot: Snapshot) -> tuple[bool, int, int, str]:
+def _snapshot_sort_key(snapshot: Snapshot) -> tuple[int, int, str]:
     """Order snapshots by time; within a second, the one that shows the state best comes last."""
     formats_worst_first = ("cib", "crm_mon-text", "crm_mon-xml")
     rank = formats_worst_first.index(snapshot.format) if snapshot.format in formats_worst_first else 0
-    return snapshot.time_us is not None, snapshot.time_us or 0, rank, snapshot.file
+    return untimed_first(snapshot), rank, snapshot.file
 
 
 def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
@@ -125,7 +129,7 @@ def _last_fail_counts(snapshots: list[Snapshot]) -> list[FailCount]:
     """
     candidates = [snapshot for snapshot in snapshots if snapshot.nodes or snapshot.fail_counts]
     for snapshot in reversed(candidates):
-        if (candidates[-1].time_us or 0) - (snapshot.time_us or 0) > ONE_GATHERING:
+        if not follows_within(snapshot, candidates[-1], ONE_GATHERING):
             break
         if snapshot.fail_counts or snapshot.format != "crm_mon-text" or not snapshot.operations:
             return snapshot.fail_counts

@@ -36,7 +36,7 @@ def normalise_node_names(readings: Readings) -> None:
         return
 
     def canonical(host: str | None) -> str | None:
-        return names.get(host or "", host)
+        return host and names.get(host, host)
 
     readings.events = [
         event._replace(writer=canonical(event.writer), node=canonical(event.node)) for event in readings.events

@@ -58,9 +58,9 @@ def _truncated(event: Event) -> Event:
 
 
 @per_incident
-def written_by(incident: Incident, node: str, kinds: tuple[str, ...] = _COMMON_KINDS) -> list[Event]:
+def written_by(incident: Incident, node: str | None, kinds: tuple[str, ...] = _COMMON_KINDS) -> list[Event]:
     """Return the events of `kinds`, by default a few common ones, in the node's own logs, in order of time."""
-    return _events_by_writer(incident, kinds).get(node, [])
+    return _events_by_writer(incident, kinds).get(node, []) if node else []
 
 
 @per_incident
@@ -214,7 +214,8 @@ def distinct_events(events: Iterable[AnyEvent]) -> list[AnyEvent]:
         attribute = event.reason if event.kind == "attribute-changed" else None
         seconds, call = seen_calls[_MESSAGE_KEY(event), attribute], event.call
         second = None if event.time_us is None else round(event.time_us / SECOND)
-        for near in (None,) if second is None else (second, second - 1, second + 1):
+        near_seconds = (None,) if second is None else (second, second - 1, second + 1)
+        for near in near_seconds:
             # A line without a call id matches any call.
             if near in seconds and (call is None or None in seconds[near] or call in seconds[near]):
                 break

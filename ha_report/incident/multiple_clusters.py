@@ -141,12 +141,12 @@ class _ClusterAssigner:
             owners_by_file[event.file].add(owner)
         for owner, status in snapshots:
             owners_by_file[status.file].add(owner)
-        files = {
-            entry.path: _sole_owner(owners_by_file[entry.path])
-            if owners_by_file[entry.path] - {None}
-            else self.cluster_of(entry.node)
-            for entry in readings.inputs
-        }
+        files = {}
+        for entry in readings.inputs:
+            if owners_by_file[entry.path] - {None}:
+                files[entry.path] = _sole_owner(owners_by_file[entry.path])
+            else:
+                files[entry.path] = self.cluster_of(entry.node)
         lines = {(event.file, event.line): owner for owner, event in events}
         return {
             "events": events,

@@ -47,7 +47,9 @@ class AskedWindow(NamedTuple):
             begin -= _DAY
             if end and end - _DAY >= begin:
                 end = end - _DAY
-        return Window(microseconds(begin) if begin else window.begin_us, microseconds(end) if end else window.end_us)
+        begin_us = microseconds(begin) if begin else window.begin_us
+        end_us = microseconds(end) if end else window.end_us
+        return Window(begin_us, end_us)
 
 
 def _on_day_of(last: datetime, text: str | None) -> datetime | None:

@@ -46,3 +46,12 @@ def follows_within(earlier: MaybeTimed, later: MaybeTimed, limit_us: int) -> boo
     if later.time_us is None:
         return True
     return earlier.time_us is not None and later.time_us - earlier.time_us <= limit_us
+
+
+def latest_rows(rows: Iterable[Row], limit_us: int) -> list[Row]:
+    """Return the rows that are at most `limit_us` older than the latest one, without those that have no time."""
+    timed = with_times(rows)
+    if not timed:
+        return []
+    end_us = max(time_us for time_us, _ in timed)
+    return [row for time_us, row in timed if end_us - time_us <= limit_us]

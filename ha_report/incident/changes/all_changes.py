@@ -77,39 +77,40 @@ def _merge_with_commands(changes: Sequence[Change]) -> Iterator[Change]:
     commands: dict[str | None, list[Change]] = defaultdict(list)
     merged: list[Change] = []
     linked_commands: set[Change] = set()
-    # Some logs have no fractions of a second, so that an effect can seem older than its command.
-    for change in sorted(changes, key=lambda change: change.time_us - (SECOND if change.kind == COMMAND else 0)):
+    for change in sorted(changes, key=_commands_before_effects):
         if change.kind == COMMAND:
             commands[change.node].append(change)
             merged.append(change)
             continue
         recent = islice(reversed(commands[change.node]), _MAX_RECENT_COMMANDS)
         causes = [command for command in recent if _could_have_made(command, change)]
-        command = next(
-            (command for command in causes if command.time_us <= change.time_us), causes[-1] if causes else None
-        )
-        if command is None:
+        if not causes:
             merged.append(change)
-        else:
-            linked_commands.add(command)
-            sources = (*change.sources, *command.sources)
-            since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
-            merged.append(
-                change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources)
-            )
+            continue
+        command = next((command for command in causes if command.time_us <= change.time_us), causes[-1])
+        linked_commands.add(command)
+        sources = (*change.sources, *command.sources)
+        since_us = command.time_us if change.kind in (BOOT, KERNEL) else None
+        merged.append(change._replace(user=command.user, command=command.command, since_us=since_us, sources=sources))
     return (change for change in sorted(merged, key=lambda change: change.time_us) if change not in linked_commands)
+
+
+def _commands_before_effects(change: Change) -> int:
+    """Sort key: some logs have no fractions of a second, so that an effect can seem older than its command."""
+    if change.kind == COMMAND:
+        return change.time_us - SECOND
+    return change.time_us
 
 
 def _could_have_made(command: Change, change: Change) -> bool:
     """Say whether an earlier command on the same node could have made the change."""
-    delay_us, words = change.time_us - command.time_us, (command.command or "").split()
+    delay_us, words = change.time_us - command.time_us, command.command_text.split()
     if change.since_us is not None or change.kind == RULE or delay_us > LONGEST_COMMAND:
         return False
     if change.kind in CONFIGURATION_KINDS or change.kind == TICKET:
         names_subject = not {change.subject, *change.resources}.isdisjoint(words) or _names_setting(words, change)
-        return command.subject in _CIB_TOOLS and delay_us <= (
-            NAMED_COMMAND_CHANGES_CIB if names_subject else COMMAND_CHANGES_CIB
-        )
+        max_delay_us = NAMED_COMMAND_CHANGES_CIB if names_subject else COMMAND_CHANGES_CIB
+        return command.subject in _CIB_TOOLS and delay_us <= max_delay_us
     if change.kind == PACKAGE:
         return _affects_package(command.subject, words, change)
     if change.kind in (BOOT, KERNEL):
@@ -125,5 +126,5 @@ def _affects_package(program: str, words: Sequence[str], change: Change) -> bool
 
 
 def _names_setting(words: Sequence[str], change: Change) -> bool:
-    name = (change.name or "").rpartition(" ")[2]
+    name = change.name_text.rpartition(" ")[2]
     return any(word.partition("=")[0] == name for word in words)

@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.limits import MAX_DIFFS
-from ha_report.incident.event_lookups import events_of
+from ha_report.incident.event_lookups import timed_events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, Source
@@ -74,7 +74,7 @@ def patches_of(incident: Incident) -> list[Patch]:
     """Return the logged changes in order of time, each once, though every node logs it."""
     patches: dict[tuple[int, int], Patch] = {}
     counts: Counter[tuple[str, str | None, int]] = Counter()  # a cluster that is set up anew repeats its epochs
-    diff_events = [event for event in events_of(incident, "cib-diff") if event.time_us is not None][-MAX_DIFFS:]
+    diff_events = timed_events_of(incident, "cib-diff")[-MAX_DIFFS:]
     read_ahead(incident, diff_events)
     for diff_event in diff_events:
         epoch = int(diff_event.value) if diff_event.value else int(diff_event.reason or 0) + 1
@@ -82,7 +82,7 @@ def patches_of(incident: Incident) -> list[Patch]:
         key = epoch, counts[diff_event.file, diff_event.writer, epoch]
         if key not in patches:
             lines, origin = diff_at(incident, diff_event)
-            patch = Patch(diff_event.time_us or 0, epoch, tuple(_edits(lines)), origin)
+            patch = Patch(diff_event.time_us, epoch, tuple(_edits(lines)), origin)
             if not (patch.is_made_by_daemon and origin.operation == "cib_replace"):  # a node that joins gets a copy
                 patches[key] = patch
     return list(patches.values())
@@ -174,7 +174,8 @@ def _edits_by_path(lines: Sequence[_DiffLine]) -> Iterator[Edit]:
         elif detail:
             parts = _ASSIGNMENT.split(detail)
             values = dict(zip(parts[1::2], parts[2::2], strict=True))
-            yield Edit(SET, path, Element("", values if sign == "+" else {}), source, dict.fromkeys(values))
+            new_values = values if sign == "+" else {}
+            yield Edit(SET, path, Element("", new_values), source, dict.fromkeys(values))
         elif sign == "--" and path:
             yield Edit(DELETE, path, Element(""), source)
 
@@ -192,7 +193,10 @@ def _parse_elements(lines: Iterable[_DiffLine]) -> tuple[list[Element], dict[Ele
             element = Element(
                 tag_match["tag"], {name: unescape(value) for name, value in _ATTRIBUTE.findall(line.rest)}
             )
-            (open_elements[-1] if open_elements else roots).append(element)
+            if open_elements:
+                open_elements[-1].append(element)
+            else:
+                roots.append(element)
             sources[element] = line.source
             if not line.rest.rstrip().endswith("/>"):
                 open_elements.append(element)

@@ -36,11 +36,12 @@ def configuration_history(incident: Incident) -> ConfigurationHistory:
     patch_times = {patch.epoch: patch.time_us for patch in patches}
     steps: list[tuple[int, bool, Patch | SavedCib]] = [(patch.time_us, False, patch) for patch in patches]
     steps += [(patch_times.get(cib.revision.epoch, cib.seen_us), True, cib) for cib in saved]
-    changes = [
-        change
-        for _, _, step in sorted(steps, key=lambda step: step[:2])
-        for change in (tracker.apply_patch(step) if isinstance(step, Patch) else tracker.apply_cib(step))
-    ]
+    changes: list[Change] = []
+    for _, _, step in sorted(steps, key=lambda step: step[:2]):
+        if isinstance(step, Patch):
+            changes += tracker.apply_patch(step)
+        else:
+            changes += tracker.apply_cib(step)
     return ConfigurationHistory(
         _without_state_settings(_with_users(changes, saved, patch_times)), tracker.first_resources_us
     )
@@ -107,11 +108,9 @@ class _ConfigurationTracker:
             return
         for change in changes:
             dated = change._replace(time_us=time_us, since_us=None if is_single_epoch and has_write_time else since_us)
-            yield (
-                dated._replace(node=revision.node, user=revision.user, command=revision.client)
-                if is_single_epoch
-                else dated
-            )
+            if is_single_epoch:
+                dated = dated._replace(node=revision.node, user=revision.user, command=revision.client)
+            yield dated
 
     def _note_set_up(self, changes: Sequence[Change]) -> None:
         """Note when resources are added to a cluster that has just elected its first DC, or had none."""
@@ -140,7 +139,5 @@ def _without_state_settings(changes: list[Change]) -> list[Change]:
         if change.kind != SETTING
         or change.resources
         or change.name in _MODE_SETTINGS
-        or not (
-            _STATE_SETTING.fullmatch(change.name or "") or counts[change.subject, change.name] > _MAX_MANUAL_CHANGES
-        )
+        or not (_STATE_SETTING.fullmatch(change.name_text) or counts[change.subject, change.name] > _MAX_MANUAL_CHANGES)
     ]

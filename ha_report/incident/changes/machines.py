@@ -103,8 +103,6 @@ def _boot_changes(incident: Incident) -> Iterator[Change]:
         for before, boot in zip([None, *boots], boots, strict=False):
             change = Change(boot.time_us, BOOT, "booted", node, after=boot.kernel, node=node, sources=(boot.source,))
             is_new_kernel = before and before.kernel and boot.kernel and before.kernel != boot.kernel
-            yield (
-                change._replace(kind=KERNEL, effect=CHANGED, before=before.kernel)
-                if before and is_new_kernel
-                else change
-            )
+            if before and is_new_kernel:
+                change = change._replace(kind=KERNEL, effect=CHANGED, before=before.kernel)
+            yield change

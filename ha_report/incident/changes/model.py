@@ -73,6 +73,16 @@ class Change(NamedTuple):
     sources: tuple[Source, ...] = ()
 
     @property
+    def name_text(self) -> str:
+        """The name as a text to search or split; empty if the change has none."""
+        return self.name or ""
+
+    @property
+    def command_text(self) -> str:
+        """The command as a text to search or split; empty if it is not known."""
+        return self.command or ""
+
+    @property
     def what(self) -> Phrase:
         """Who changed what, without time and node, and without a full stop.  The command is in the lines of `sources`."""
         if self.kind == SETTING:
@@ -89,7 +99,9 @@ class Change(NamedTuple):
     @property
     def sentence(self) -> Phrase:
         """Who changed what and where, without a full stop."""
-        return describe_change(self, None if self.kind in (BOOT, KERNEL) else self.node)
+        if self.kind in (BOOT, KERNEL):
+            return describe_change(self, None)
+        return describe_change(self, self.node)
 
 
 def describe_change(change: Change, nodes: str | None, when: str | None = None) -> Phrase:
@@ -102,7 +114,7 @@ def describe_change(change: Change, nodes: str | None, when: str | None = None) 
 
 def _chown_or_chmod_sentence(change: Change) -> Phrase | None:
     """Return what was done to a file, if the command shows it."""
-    program = (change.command or "").partition(" ")[0].rpartition("/")[2]
+    program = change.command_text.partition(" ")[0].rpartition("/")[2]
     arguments = {"user": change.user, "subject": change.subject, "after": change.after}
     if program == "chown":
         return Phrase("{user|Someone} changed the owner of {subject} (now {after})", **arguments)
@@ -134,8 +146,10 @@ def _mode_sentence(change: Change) -> Phrase | None:
 
 def _timeout_sentence(change: Change) -> Phrase | None:
     """Return the change of an operation of which only the timeout differs."""
-    keyword, _, operation = (change.name or "").partition(" ")
-    before, after = (_TIMEOUT.fullmatch(value or "") for value in (change.before, change.after))
+    if change.before is None or change.after is None:
+        return None
+    keyword, _, operation = change.name_text.partition(" ")
+    before, after = _TIMEOUT.fullmatch(change.before), _TIMEOUT.fullmatch(change.after)
     if keyword != "op" or not before or not after or before.group("head", "tail") != after.group("head", "tail"):
         return None
     arguments = {"user": change.user, "subject": change.subject, "operation": operation.partition(" ")[0]}
@@ -147,12 +161,12 @@ def _timeout_sentence(change: Change) -> Phrase | None:
 
 def _setting_sentence(change: Change) -> Phrase:
     arguments = {"user": change.user, "subject": change.subject or Phrase("the cluster")}
-    before, after = (_name_and_value(change.name or "", value) for value in (change.before, change.after))
+    before, after = (_name_and_value(change.name_text, value) for value in (change.before, change.after))
     if change.effect == DELETED:
         return Phrase("{user|Someone} removed {setting} from {subject}", setting=before, **arguments)
     if change.before is None:
         return Phrase("{user|Someone} set {setting} for {subject}", setting=after, **arguments)
-    if (change.name or "").startswith("op "):
+    if change.name_text.startswith("op "):
         before = _elide_if_long(change.before)
     return Phrase(
         "{user|Someone} set {setting} for {subject} (it was {before})", before=before, setting=after, **arguments
@@ -183,9 +197,10 @@ def _elide_if_long(text: str) -> str:
 def _ban_or_move_sentence(change: Change) -> Phrase | None:
     """Describe a location constraint as a ban or a move; None for any other change."""
     arguments = {"user": change.user, "constraint": change.subject}
-    if change.effect == ADDED and (move := _MOVE.fullmatch(change.after or "")):
+    if change.effect == ADDED and change.after and (move := _MOVE.fullmatch(change.after)):
         return Phrase("{user|Someone} told the cluster to move {resource} to {node}", **arguments, **move.groupdict())
-    if change.effect == CHANGED or not (ban := _BAN.fullmatch(change.after or change.before or "")):
+    statement = change.after or change.before
+    if change.effect == CHANGED or not statement or not (ban := _BAN.fullmatch(statement)):
         return None
     arguments |= ban.groupdict()
     if change.effect == ADDED:

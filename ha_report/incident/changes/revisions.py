@@ -40,7 +40,8 @@ def saved_configurations(incident: Incident) -> list[SavedCib]:
             and node_by_complete_cib[snapshot.file] not in stopped_nodes
         )
         written_us = _written_us(incident, revision)
-        seen_us = snapshot.time_us or (collection_times.get(snapshot.file) if is_current else None) or written_us
+        collected_us = collection_times.get(snapshot.file) if is_current else None
+        seen_us = snapshot.time_us or collected_us or written_us
         if seen_us is not None:
             new = SavedCib(
                 snapshot.file, revision, seen_us, last_seen_us=seen_us, written_us=written_us, is_input=is_input
@@ -53,8 +54,10 @@ def saved_configurations(incident: Incident) -> list[SavedCib]:
 
 def _written_us(incident: Incident, revision: Revision) -> int | None:
     """Return the time in cib-last-written, "Fri Dec 18 23:12:47 2026", which has no zone."""
+    if revision.written is None:
+        return None
     try:
-        _, month, day, clock, year = (revision.written or "").split()
+        _, month, day, clock, year = revision.written.split()
         written = datetime.fromisoformat(f"{year}-{_MONTHS.index(month) + 1:02}-{day:0>2}T{clock}")
         return microseconds(written.replace(tzinfo=incident.zone))
     except (ValueError, OverflowError):

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.model import RULE, TICKET, Change
 from ha_report.incident.cluster_config.lookups import configurations
-from ha_report.incident.event_lookups import events_of
+from ha_report.incident.event_lookups import timed_events_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import Constraint
 from ha_report.incident.model.core import Source
@@ -34,12 +34,12 @@ def ticket_changes(incident: Incident) -> Iterator[Change]:
         if last and not is_logged and change.subject in logged_tickets and change.time_us < last.time_us + STATUS_AGE:
             continue
         states[key] = change
-        if last.after != change.after if last else is_logged:
-            since_us = None if is_logged or last is None else last.time_us
-            before = last.after if last else None
-            yield change._replace(
-                before=before, since_us=since_us, resources=tuple(resources_by_ticket[change.subject])
-            )
+        resources = tuple(resources_by_ticket[change.subject])
+        if last is None and is_logged:
+            yield change._replace(resources=resources)
+        elif last and last.after != change.after:
+            since_us = None if is_logged else last.time_us
+            yield change._replace(before=last.after, since_us=since_us, resources=resources)
 
 
 def _ticket_change(time_us: int, ticket: str, flag: str, source: Source, *, is_set: bool) -> Change:
@@ -48,7 +48,7 @@ def _ticket_change(time_us: int, ticket: str, flag: str, source: Source, *, is_s
 
 
 def _logged_ticket_changes(incident: Incident) -> Iterator[Change]:
-    events = [event for event in events_of(incident, "ticket-changed") if event.time_us is not None]
+    events = timed_events_of(incident, "ticket-changed")
     if not events:
         return
     from ha_report.incident.changes.cib_diffs import diff_at, read_ahead  # noqa: PLC0415 - few clusters have tickets
@@ -60,7 +60,7 @@ def _logged_ticket_changes(incident: Incident) -> Iterator[Change]:
             continue
         for flag, value in _FLAG.findall(event.text):
             source = Source(event.file, event.line)
-            change = _ticket_change(event.time_us or 0, event.value_text, flag, source, is_set=value == "true")
+            change = _ticket_change(event.time_us, event.value_text, flag, source, is_set=value == "true")
             yield change._replace(node=origin.node, command=origin.client)
 
 
@@ -71,9 +71,8 @@ def _saved_ticket_states(incident: Incident) -> Iterator[Change]:
             continue
         for ticket in snapshot.tickets:
             for flag, is_set in (("granted", ticket.is_granted), ("standby", ticket.is_standby)):
-                yield _ticket_change(snapshot.time_us or 0, ticket.name, flag, ticket.source, is_set=is_set)._replace(
-                    since_us=0
-                )
+                change = _ticket_change(snapshot.time_us, ticket.name, flag, ticket.source, is_set=is_set)
+                yield change._replace(since_us=0)
 
 
 def _latest_constraints(incident: Incident) -> tuple[Constraint, ...]:
@@ -85,8 +84,9 @@ def _latest_constraints(incident: Incident) -> tuple[Constraint, ...]:
 def _resources_by_ticket(incident: Incident) -> dict[str, list[str]]:
     resources: dict[str, list[str]] = defaultdict(list)
     for constraint in _latest_constraints(incident):
-        words = constraint.text.split() if constraint.kind == "ticket" else ()
-        for word in words:
+        if constraint.kind != "ticket":
+            continue
+        for word in constraint.text.split():
             resources[word.removeprefix("ticket=").removesuffix(":")] += constraint.resources
     return resources
 
@@ -102,10 +102,12 @@ def rule_date_changes(incident: Incident) -> Iterator[Change]:
 
             try:
                 date = isoparse(f"{match['day']}T{match['clock'] or '00:00'}{match['zone'] or ''}")
-                time_us = microseconds(date if date.tzinfo else date.replace(tzinfo=incident.zone))
+                if not date.tzinfo:
+                    date = date.replace(tzinfo=incident.zone)
+                time_us = microseconds(date)
             except (ValueError, OverflowError):
                 continue
-            if (begin_us or 0) <= time_us <= (end_us or 0):
+            if begin_us <= time_us <= end_us:
                 effect = "ended" if match["order"] == "lt" or match["bound"] == "end" else "began"
                 name, sources = constraint.id or constraint.text, (constraint.source,)
                 yield Change(

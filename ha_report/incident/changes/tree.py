@@ -103,11 +103,11 @@ class Tree:
             now = self._elements.get(key)
             if view and view.element in self._partial and now not in (None, view.element):
                 continue  # it has moved into a group or clone, and what it was before is not known
-            for change, element in _differences(view, None if now is None else self._view(now)):
+            new_view = None if now is None else self._view(now)
+            for change, element in _differences(view, new_view):
                 cites_first_line = change.effect == DELETED or change.kind != SETTING
-                yield change._replace(
-                    sources=(lines[key] if cites_first_line else self._sources.get(element, lines[key]),)
-                )
+                source = lines[key] if cites_first_line else self._sources.get(element, lines[key])
+                yield change._replace(sources=(source,))
 
     def _apply_edit(self, edit: Edit) -> dict[_Key, _ObjectView | None]:
         """Make an edit, and return the objects that it touches as they were before."""
@@ -126,7 +126,9 @@ class Tree:
             target.attrib |= {name: edit.element.attrib[name] for name in ("name", "uname") if edit.element.get(name)}
         before = self._owner_view(target)
         kept = {name: value for name, value in target.attrib.items() if name not in edit.old}
-        target.attrib = (target.attrib if edit.old.keys() <= edit.element.attrib.keys() else kept) | edit.element.attrib
+        if edit.old.keys() <= edit.element.attrib.keys():
+            kept = target.attrib
+        target.attrib = kept | edit.element.attrib
         self._sources[target] = edit.source
         return before
 
@@ -235,9 +237,8 @@ class Tree:
             inner.attrib.keys() <= {"id", *_IDENTIFYING_ATTRIBUTES} for inner in element.iter()
         )
         text = None if is_named_only else _statement(element, is_complete=is_complete)
-        return _ObjectView(
-            element, CONSTRAINT if element.tag in _CONSTRAINT_KEYWORDS else OBJECT, name, {"": _Value(text, element)}
-        )
+        kind = CONSTRAINT if element.tag in _CONSTRAINT_KEYWORDS else OBJECT
+        return _ObjectView(element, kind, name, {"": _Value(text, element)})
 
 
 def _key(element: Element) -> _Key:
@@ -251,7 +252,8 @@ def _is_unique(key: _Key) -> bool:
 
 def _guess_path(element: Element) -> Path | None:
     if element.tag in _RESOURCE_TAGS or element.tag in _CONSTRAINT_KEYWORDS:
-        return ("resources" if element.tag in _RESOURCE_TAGS else "constraints", None), _key(element)
+        section = "resources" if element.tag in _RESOURCE_TAGS else "constraints"
+        return (section, None), _key(element)
     match = _CONVENTIONAL_ID.fullmatch(element.get("id", "")) if element.tag == "nvpair" else None
     if match and match["owner"]:
         return ("resources", None), ("primitive", match["owner"]), (match["tag"], match["set"]), _key(element)
@@ -289,7 +291,10 @@ def _format_attributes(element: Element, *excluded: str) -> str:
     """Return the attributes of an element and of those in it, in the order of their names."""
     values = {name: value for name, value in element.attrib.items() if name not in excluded}
     for inner in element.iterfind(".//*"):
-        values |= {inner.get("name", ""): inner.get("value", "")} if inner.tag == "nvpair" else inner.attrib
+        if inner.tag == "nvpair":
+            values[inner.get("name", "")] = inner.get("value", "")
+        else:
+            values |= inner.attrib
     return " ".join(f"{name}={quoted(value)}" for name, value in sorted(values.items()) if name != "id")
 
 
@@ -311,14 +316,14 @@ def _differences(old: _ObjectView | None, new: _ObjectView | None) -> Iterator[t
     )
     if view.kind != SETTING and not (old and new):
         text = view.values[""].text if "" in view.values else one_line_statement(view.element)
-        change = (
-            object_change._replace(effect=ADDED, after=text)
-            if new
-            else object_change._replace(effect=DELETED, before=text)
-        )
+        if new:
+            change = object_change._replace(effect=ADDED, after=text)
+        else:
+            change = object_change._replace(effect=DELETED, before=text)
         yield change._replace(resources=resources), view.element
         return
-    before, after = old.values if old else {}, new.values if new else {}
+    before = old.values if old else {}
+    after = new.values if new else {}
     for name in before | after:
         was, now = (values[name].text if name in values else None for values in (before, after))
         if values_differ(was, now) or name not in after:

@@ -108,7 +108,9 @@ def preceding_address_stop(incident: Incident, failure: Failure) -> Event | None
     failed_us = failure.time_us
     if failed_us is None:
         return None
-    since_us = failed_us - 2 * (failure.first.interval_ms or 0) * 1000 - DEFAULT_TIMEOUT
+    since_us = failed_us - DEFAULT_TIMEOUT
+    if failure.first.interval_ms:
+        since_us -= 2 * failure.first.interval_ms * 1000
     stops = [
         event
         for event in between(events_of(incident, "operation-result"), since_us, failed_us - 1)

@@ -170,7 +170,8 @@ def members_in(incident: Incident, name: str) -> list[str]:
         resource = resource_of(incident, current := pending.pop())
         if current not in members:  # a damaged file may have a group that contains itself
             members[current] = None
-            pending += reversed(resource.children) if resource else ()
+            if resource:
+                pending += reversed(resource.children)
     return list(members)
 
 
@@ -326,7 +327,9 @@ def migration_threshold_of(incident: Incident, name: str) -> str | None:
     """Return the migration-threshold of a resource; None if no configuration has the resource."""
     defaults = next((configuration.rsc_defaults for configuration in configurations(incident)), {})
     threshold = _meta_of(incident, name, "migration-threshold") or defaults.get("migration-threshold")
-    return threshold or ("INFINITY" if resource_of(incident, name) else None)
+    if threshold:
+        return threshold
+    return "INFINITY" if resource_of(incident, name) else None
 
 
 def sbd_settings(incident: Incident, node: str | None = None) -> dict[str, SbdSetting]:

@@ -57,9 +57,11 @@ _COMMON_WORDS = frozenset(
 
 def programs_of(agent: str | None) -> list[str]:
     """Return the names under which the service of an agent or unit is known to log."""
-    kind, _, unit = (agent or "").partition(":")
+    if agent is None:
+        return []
+    kind, _, unit = agent.partition(":")
     if kind not in SERVICE_CLASSES:
-        return list(_PROGRAMS_OF_AGENTS.get(agent_type(agent) or "", ()))
+        return list(_PROGRAMS_OF_AGENTS.get(agent.rpartition(":")[2], ()))
     name = unit.removesuffix(".service").partition("@")[0]
     return [name, *_PROGRAMS_OF_UNITS.get(name, ())]
 

@@ -153,7 +153,10 @@ def _render_permission(element: Element) -> str:
     conditions = [
         f"{sign}{quoted_value(element.attrib[name])}" for name, sign in ACL_WORDS.items() if name in element.attrib
     ]
-    return " ".join([bare_word(element.get("kind")), *conditions, *([] if path is None else [_xpath(path)])])
+    words = [bare_word(element.get("kind")), *conditions]
+    if path is not None:
+        words.append(_xpath(path))
+    return " ".join(words)
 
 
 def _render_old_permission(element: Element) -> str:
@@ -163,7 +166,9 @@ def _render_old_permission(element: Element) -> str:
     require_only(element, "id", "xpath", *OLD_ACL_WORDS)
     path = element.get("xpath")
     conditions = [f"{name}:{bare_word(element.attrib[name])}" for name in OLD_ACL_WORDS if name in element.attrib]
-    return " ".join([element.tag, *([] if path is None else [_xpath(path)]), *conditions])
+    if path is None:
+        return " ".join([element.tag, *conditions])
+    return " ".join([element.tag, _xpath(path), *conditions])
 
 
 def _xpath(path: str) -> str:

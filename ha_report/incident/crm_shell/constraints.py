@@ -77,7 +77,9 @@ def render_order(element: Element, _references: CibReferences) -> list[str]:
     kind = element.get("kind")
     if kind not in (None, *ORDER_KINDS):
         raise NotExpressible(kind)
-    head = ["order", bare_word(element.get("id")), *([] if kind is None else [f"{kind}:"])]
+    head = ["order", bare_word(element.get("id"))]
+    if kind is not None:
+        head.append(f"{kind}:")
     symmetry = render_attributes(element, "id", "kind", "first", "then", "first-action", "then-action")
     if len(element):
         require_only(element, "id", "kind", "symmetrical")
@@ -104,7 +106,13 @@ def render_ticket(element: Element, _references: CibReferences) -> list[str]:
 def _qualified_resource(element: Element, name: str, qualifier: str) -> str:
     """Return a resource, with its role or action: `c_db:Promoted`."""
     role_or_action = element.get(qualifier)
-    return bare_word(element.get(name)) + (f":{bare_word(role_or_action)}" if role_or_action is not None else "")
+    return _qualified(element.get(name), role_or_action)
+
+
+def _qualified(resource: str | None, role_or_action: str | None) -> str:
+    if role_or_action is None:
+        return bare_word(resource)
+    return f"{bare_word(resource)}:{bare_word(role_or_action)}"
 
 
 def _resource_count(element: Element) -> int:
@@ -157,7 +165,7 @@ def _render_resource_ref(element: Element, qualifier: str | None) -> str:
     require_no_children(element)
     if element.tag != "resource_ref":
         raise NotExpressible(element.tag)
-    return bare_word(element.get("id")) + (f":{bare_word(qualifier)}" if qualifier is not None else "")
+    return _qualified(element.get("id"), qualifier)
 
 
 RENDERERS: dict[str, Renderer] = {

@@ -51,11 +51,10 @@ def render_primitive(element: Element, references: CibReferences) -> list[str]:
     _require_expressible_order(element)
     lines = [f"{keyword} {bare_word(element.get('id'))} {_agent_name(element)}", *description_lines(element)]
     for child in element:
-        lines += (
-            _render_operations(child, references)
-            if child.tag == "operations"
-            else [render_attribute_set(child, SET_KEYWORDS, references)]
-        )
+        if child.tag == "operations":
+            lines += _render_operations(child, references)
+        else:
+            lines.append(render_attribute_set(child, SET_KEYWORDS, references))
     return lines
 
 
@@ -124,9 +123,9 @@ def _render_nvpair(element: Element, references: CibReferences) -> str:
         return _render_nvpair_reference(element, reference, references)
     if name is None or (text is None and name in RESERVED_WORDS):
         raise NotExpressible(name)
-    rendered = render_pair(name, text or "")
     if text is None:
-        return rendered.removesuffix('=""')
+        return render_pair(name, "").removesuffix('=""')
+    rendered = render_pair(name, text)
     if name.startswith(MASKED_NAME_PREFIX):
         return f'{name}="{MASKED_VALUE}"'
     return rendered
@@ -216,7 +215,9 @@ def render_node(element: Element, references: CibReferences) -> list[str]:
     _require_expressible_order(element)
     name, kind = word_without_colon(element.get("uname")), element.get("type")
     rendered = name if element.get("id") == name else f"{_node_id(element)}: {name}"
-    head = f"node {rendered}" + (f":{bare_word(kind)}" if kind not in (None, "normal") else "")
+    head = f"node {rendered}"
+    if kind not in (None, "normal"):
+        head += f":{bare_word(kind)}"
     return [
         head,
         *description_lines(element),

@@ -33,7 +33,8 @@ def render_rule(element: Element, referenced: AbstractSet[str]) -> str:
         require_no_children(element)
         return f"rule $id-ref={bare_word(element.get('id-ref'))}"
     operator = element.get("boolean-op", "and")
-    if operator not in (("and", "or") if len(element) > 1 else ("and",)) or not len(element):
+    allowed = ("and", "or") if len(element) > 1 else ("and",)
+    if operator not in allowed or not len(element):
         raise NotExpressible(operator)
     expressions = f" {operator} ".join(map(_render_expression, element))
     return " ".join(["rule", *_options(element, referenced), expressions])

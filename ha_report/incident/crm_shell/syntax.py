@@ -84,7 +84,8 @@ def _references(configuration: Element) -> CibReferences:
 
 def _sort_key(kind_and_element: tuple[str, Element]) -> tuple[int, str]:
     kind, element = kind_and_element
-    return _RANKS.get(kind, len(STATEMENT_ORDER)), element.get("id", kind if kind == "fencing-topology" else "")
+    default_id = kind if kind == "fencing-topology" else ""
+    return _RANKS.get(kind, len(STATEMENT_ORDER)), element.get("id", default_id)
 
 
 def _objects(configuration: Element) -> Iterator[tuple[str, Element]]:

@@ -50,7 +50,9 @@ def printable(text: str) -> str:
 
 def bare_word(text: str | None) -> str:
     """Return a text that needs no quotes, such as an id.  Raise NotExpressible for any other text."""
-    escaped = printable(text or "")
+    if text is None:
+        raise NotExpressible(text)
+    escaped = printable(text)
     if not (escaped.isascii() and _WORD.fullmatch(escaped)):
         raise NotExpressible(text)
     return escaped

@@ -64,7 +64,8 @@ def ranked(clues: Sequence[Clue], key: Callable[[int], Any], writers: Sequence[o
     turns: Counter[object] = Counter()
     places = {}
     for index in sorted(range(len(clues)), key=key):
-        is_minor, writer = clues[index].is_minor, writers[index] if writers else None
+        is_minor = clues[index].is_minor
+        writer = writers[index] if writers else None
         turns[is_minor, writer] += 1
         places[index] = is_minor, turns[is_minor, writer]
     best = sorted(places, key=places.__getitem__)[:MAX_CLUES]

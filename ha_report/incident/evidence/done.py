@@ -82,7 +82,8 @@ def _changes(incident: Incident, trouble: Trouble, period: TimeRange, used: Used
         if not is_about_it and trouble.resource and _is_of_other_failure(incident, words, period):
             continue
         is_on_node = change.kind in NODE_KINDS
-        if is_about_it or change.time_us >= period.begin_us - (RECENT_COMMAND if is_on_node else 0):
+        look_back_us = RECENT_COMMAND if is_on_node else 0
+        if is_about_it or change.time_us >= period.begin_us - look_back_us:
             is_telling = is_about_it or (is_on_node and change.time_us >= period.begin_us)
             proof = tuple(map(incident.quotes.evidence, change.sources[:2]))
             yield Clue(change.what, proof, instant(change.time_us), is_minor=not is_telling)

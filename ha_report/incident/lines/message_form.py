@@ -111,7 +111,8 @@ def clause_of(text: str) -> str:
         ]
     )
     severe = (line for line in lines if level_of(line) >= LogLevel.ERROR or clarity(line) >= Clarity.REASON)
-    message = _TAGS.sub("", _TIMESTAMP.sub("", next(severe, " ".join(lines)) if len(lines) > 1 else lines[0]))
+    message = next(severe, " ".join(lines)) if len(lines) > 1 else lines[0]
+    message = _TAGS.sub("", _TIMESTAMP.sub("", message))
     message = _LEVEL_PREFIX.sub("", message)
     message = _SEARCH_PATH.sub("…", _POINTER_TO_HELP.sub("", message))
     message = "; ".join(dict.fromkeys(message.split("; ")))  # an agent's output can repeat a line many times

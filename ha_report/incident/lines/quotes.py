@@ -131,11 +131,10 @@ class Quotes:
             for line in self._page(file, page)[::-1]
             if line.line < first
         )
-        pages = (
-            range(last // _PAGE_LINES, self.line_count(file) // _PAGE_LINES + 1)
-            if source.line == 1
-            else _pages_to_search(last, 1)
-        )
+        if source.line == 1:
+            pages = range(last // _PAGE_LINES, self.line_count(file) // _PAGE_LINES + 1)
+        else:
+            pages = _pages_to_search(last, 1)
         later = (line for page in pages for line in self._page(file, page) if line.line > last)
         wanted_before, wanted_after = before - above, after + 1 - (len(near) - above)
         return [

@@ -131,10 +131,12 @@ def is_log_of(incident: Incident, trouble: Trouble, path: str) -> bool:
 
 def _is_named_in_config(incident: Incident, trouble: Trouble, log: str) -> bool:
     """Say whether one of the service's configuration files mentions the path `log`."""
+    if trouble.node is None:
+        return False
     values = (parameters_of(incident, trouble.resource) or {}).values()
     return any(
         log in line.text
-        for path, file in config_files(incident, trouble.node or "").items()
+        for path, file in config_files(incident, trouble.node).items()
         if any(path in value for value in values)
         or any(matches_program_name(part, trouble.speakers) for part in path.split("/"))
         for line in file.lines
@@ -181,7 +183,10 @@ def _split_sections(incident: Incident, file: str, count: int) -> Iterator[_Sect
 
 def _failure_stamps(incident: Incident, trouble: Trouble) -> list[PartialTimestamp]:
     """Return the time of the failure as a service may log it: in the node's time zone, and in UTC."""
-    return [*stamps_of(incident, trouble), *(() if trouble.time_us is None else [stamp_at(trouble.time_us)])]
+    stamps = list(stamps_of(incident, trouble))
+    if trouble.time_us is not None:
+        stamps.append(stamp_at(trouble.time_us))
+    return stamps
 
 
 def _operation_duration_s(incident: Incident, trouble: Trouble) -> int:

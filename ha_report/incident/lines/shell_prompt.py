@@ -28,7 +28,9 @@ def parse_host_prompt(text: str) -> Prompt | None:
     if match is None:
         return None
     command = match["command"] or ""
-    return Prompt(None if _SSH.search(command) else match["host"] or match["bare"], command)
+    if _SSH.search(command):
+        return Prompt(None, command)
+    return Prompt(match["host"] or match["bare"], command)
 
 
 def parse_any_prompt(text: str) -> Prompt | None:

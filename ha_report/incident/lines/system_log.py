@@ -7,12 +7,13 @@ import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterator
 
-from ha_report.incident.event_lookups import time_or_end
+from ha_report.incident.event_lookups import has_time, time_or_end
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.timestamps import DAY_S, are_days_apart, second_of_day_in
 from ha_report.incident.model.core import Event, Evidence, InputFile, Source
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.node_system import denials_near
 from ha_report.incident.operations.failed_and_healthy_periods import good_periods, period_of
@@ -52,13 +53,13 @@ def lines_between(incident: Incident, node: str | None, begin_us: int, end_us: i
     return [(time_us, line) for line, time_us in sorted(time_by_line.items())]
 
 
-def _timed_lines_around(incident: Incident, event: Event, seconds: range) -> Iterator[tuple[Evidence, int]]:
+def _timed_lines_around(incident: Incident, event: TimedEvent, seconds: range) -> Iterator[tuple[Evidence, int]]:
     """Yield the lines around an event that were written within `seconds`, each with its time."""
     anchor = Source(event.file, event.line)
     text = _text_at(incident, anchor)
     if (event_time_of_day := second_of_day_in(text)) is None:
         return
-    event_s = (event.time_us or 0) // SECOND
+    event_s = event.time_us // SECOND
     searched = range(min(event_s, seconds.start), max(event_s + 1, seconds.stop))
 
     def second_of(line: Evidence) -> int | None:
@@ -92,14 +93,14 @@ def _nearest_event_sources(incident: Incident, node: str | None, time_us: int | 
     return (Source(event.file, event.line) for event in _events_near(incident, node, time_us))
 
 
-def _events_near(incident: Incident, node: str | None, time_us: int | None) -> Iterator[Event]:
+def _events_near(incident: Incident, node: str | None, time_us: int | None) -> Iterator[TimedEvent]:
     """Yield for each system log of `node` the event nearest to `time_us`."""
     if time_us is None or node is None:
         return
     for events in _system_log_events(incident).get(node, {}).values():
         index = bisect_left(events, time_us, key=time_or_end)
         nearest = min(events[max(index - 1, 0) : index + 1], key=lambda event: abs(time_or_end(event) - time_us))
-        if abs(time_or_end(nearest) - time_us) <= _NEARBY_S * SECOND:
+        if has_time(nearest) and abs(nearest.time_us - time_us) <= _NEARBY_S * SECOND:
             yield nearest
 
 
@@ -113,9 +114,9 @@ def _system_log_events(incident: Incident) -> dict[str | None, dict[str, list[Ev
 
 def _is_system_log(file: InputFile) -> bool:
     """Say whether all programs write to a log: by its format, or by its usual name."""
-    return (file.format or "").startswith(_SYSTEM_LOG_FORMATS) or any(
-        name in file.path.rsplit("/", 1)[-1] for name in _SYSTEM_LOG_NAMES
-    )
+    if file.format and file.format.startswith(_SYSTEM_LOG_FORMATS):
+        return True
+    return any(name in file.path.rsplit("/", 1)[-1] for name in _SYSTEM_LOG_NAMES)
 
 
 def _matching_lines_near(incident: Incident, anchor: Source, pattern: re.Pattern[str]) -> Iterator[Evidence]:
@@ -173,7 +174,7 @@ def lines_up_to(
     for event in _events_near(incident, node, end_us):
         line_range = max(event.line - _LOOK_BACK_LINES, 1), event.line
         text = _text_at(incident, Source(event.file, event.line))
-        event_time_of_day, event_s = second_of_day_in(text), (event.time_us or 0) // SECOND
+        event_time_of_day, event_s = second_of_day_in(text), event.time_us // SECOND
         if event_time_of_day is None or (
             line_range[0] > 1 and incident.quotes.ranges_needing_full_read(event.file, [line_range])
         ):

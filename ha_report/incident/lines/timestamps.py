@@ -73,7 +73,9 @@ def stamps_of(incident: Incident, trouble: Trouble) -> list[PartialTimestamp]:
     """Return the timestamps of the lines that report a trouble; without any, its time in the zone of the logs."""
     texts = (incident.quotes.evidence(source).text for source in sorted(trouble.sources)[:3])
     logged_stamps = [stamp for text in texts if (stamp := stamp_of(text))]
-    return logged_stamps or ([] if trouble.time_us is None else [stamp_at(trouble.time_us, incident.zone)])
+    if logged_stamps or trouble.time_us is None:
+        return logged_stamps
+    return [stamp_at(trouble.time_us, incident.zone)]
 
 
 def stamp_at(time_us: int, zone: timezone = timezone.utc) -> PartialTimestamp:

@@ -105,7 +105,9 @@ def _join_message(indexes: range, messages: Sequence[str]) -> MultilineMessage:
             hint += f" {message.strip()}"
         else:
             words += f": {addition['words']}" if addition else _continuation(words, message)
-    return MultilineMessage(indexes, indexes[0], clause_of(words) if len(messages) > 1 else words, hint.rstrip(". "))
+    if len(messages) > 1:
+        words = clause_of(words)
+    return MultilineMessage(indexes, indexes[0], words, hint.rstrip(". "))
 
 
 def advice_in(message: str) -> str | None:

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, time_or_end, timed_between, written_by
 from ha_report.incident.grouping import in_runs
+from ha_report.incident.history.time_bounds import last_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.timestamps import DAY_S, second_of_day_in
 from ha_report.incident.model.core import Evidence, Source
@@ -75,7 +76,7 @@ def _node_boots(incident: Incident, node: str) -> list[Boot]:
         boot = max(with_tails, key=lambda report: (bool(report.tail), report.kernel is not None))
         boot = boot._replace(
             kernel=next((report.kernel for report in reports if report.kernel), None),
-            last_us=boot.last_us or max(report.last_us or 0 for report in reports) or None,
+            last_us=boot.last_us or last_of(*(report.last_us for report in reports)),
         )
         if boots:
             boots[-1] = boots[-1]._replace(until_us=boot.last_us or 0)
@@ -106,7 +107,7 @@ def _boot_reports(incident: Incident, node: str, journal_boots: list[ListedBoot]
             boot_events += timed_between(journal_starts, stop.time_us, END_OF_TIME)[:1]
     begin_us, end_us = incident.gathered_since_us, incident.window_us[1]
     for before, row in zip([None, *journal_boots], journal_boots, strict=False):
-        if (before or kernel_starts) and (begin_us or END_OF_TIME) <= row.first_us <= (end_us or 0) + SAME_BOOT:
+        if (before or kernel_starts) and begin_us and end_us and begin_us <= row.first_us <= end_us + SAME_BOOT:
             yield Boot(node, row.first_us, row.source, None, last_us=before.last_us if before else None)
             if not kernel_starts:
                 boot_events += timed_between(journal_starts, row.first_us, row.first_us + KERNEL_REPLAYED)[:1]
@@ -117,7 +118,7 @@ def _boot_reports(incident: Incident, node: str, journal_boots: list[ListedBoot]
 
 def _has_wrong_clock(incident: Incident, boot_event: TimedEvent) -> bool:
     """Say whether a machine booted with a clock that was behind: its log has later times in earlier lines."""
-    events = written_by(incident, boot_event.writer or "")
+    events = written_by(incident, boot_event.writer)
     index = bisect_left(events, boot_event.time_us + ROUNDING, key=time_or_end)
     return any(
         event.file == boot_event.file and event.line < boot_event.line for event in events[index : index + _TAIL_LINES]
@@ -128,7 +129,8 @@ def _is_same_boot(reports: list[Boot], start: Boot) -> bool:
     in_file = [boot for boot in reports if boot.source.file == start.source.file]
     if not in_file:
         return start.time_us - reports[0].time_us <= SAME_BOOT
-    return start.time_us - in_file[0].time_us <= (KERNEL_REPLAYED if start.kernel else 0)
+    max_delay_us = KERNEL_REPLAYED if start.kernel else 0
+    return start.time_us - in_file[0].time_us <= max_delay_us
 
 
 def _with_tail(incident: Incident, boot: Boot) -> Boot:
@@ -145,15 +147,20 @@ def _with_tail_within(incident: Incident, boot: Boot, distance: int) -> Boot:
         return boot
     *lines, first = incident.quotes.line_range(file, max(line - distance, 1), line) or [Evidence(file, line, "")]
     host, booted_s = incident.fields_of(first.text).node, second_of_day_in(first.text)
-    lines = [
-        row for row in lines if second_of_day_in(row.text) is not None and incident.fields_of(row.text).node == host
-    ]
-    while lines and booted_s is not None:
-        silence_s = (booted_s - (second_of_day_in(lines[-1].text) or 0)) % DAY_S
+    if booted_s is None:
+        return boot
+    seconds = {
+        row: second
+        for row in lines
+        if (second := second_of_day_in(row.text)) is not None and incident.fields_of(row.text).node == host
+    }
+    lines = list(seconds)
+    while lines:
+        silence_s = (booted_s - seconds[lines[-1]]) % DAY_S
         if not (boot.kernel and (silence_s <= BEFORE_KERNEL_BANNER_S or silence_s > DAY_S - BEFORE_KERNEL_BANNER_S)):
             is_time_certain = _date_text(lines[-1]) == _date_text(first) or booted_s < silence_s < _HOUR_S
-            last_us = (boot.time_us // SECOND - silence_s) * SECOND
-            return boot._replace(tail=tuple(lines[-_TAIL_LINES:]), last_us=last_us if is_time_certain else None)
+            last_us = (boot.time_us // SECOND - silence_s) * SECOND if is_time_certain else None
+            return boot._replace(tail=tuple(lines[-_TAIL_LINES:]), last_us=last_us)
         lines.pop()
     return boot
 
@@ -168,7 +175,8 @@ def _last_seen_up_us(incident: Incident, node: str) -> int:
     node_files = [file for file in incident.inputs if file.node == node]
     if any(file.marks_stopped_cluster for file in node_files):
         return END_OF_TIME
-    return max((file.last_time_us or 0 for file in node_files if incident.quotes.line_count(file.path)), default=0)
+    ends = (file.last_time_us for file in node_files if file.last_time_us and incident.quotes.line_count(file.path))
+    return max(ends, default=0)
 
 
 def has_booted_since(incident: Incident, node: str, time_us: int | None) -> bool:

@@ -17,6 +17,7 @@ from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.node_network import Ip, ip_of
 from ha_report.incident.nodes.node_views import View, last_views, separate_memberships
 from ha_report.incident.nodes.partitions import Partition, is_blocked_by_lost_quorum, partitions, stops_without_quorum
+from ha_report.incident.time_order import follows_within, untimed_first
 from ha_report.incident.time_tolerances import NEW_MEMBERSHIP
 
 
@@ -49,8 +50,9 @@ def _separated_by_status(incident: Incident) -> SeparatedNodes | None:
     """
     for view, other in permutations(last_views(incident), 2):
         mutual = view.contradicts(other) and other.contradicts(view)
-        later_us = (other.snapshot.time_us or 0) - (view.snapshot.time_us or 0)
-        if mutual or (view.contradicts(other) and 0 <= later_us <= NEW_MEMBERSHIP):
+        is_earlier = untimed_first(other.snapshot) < untimed_first(view.snapshot)
+        is_just_after = not is_earlier and follows_within(view.snapshot, other.snapshot, NEW_MEMBERSHIP)
+        if mutual or (view.contradicts(other) and is_just_after):
             quorate = all(side.snapshot.cluster.quorum is not False for side in (view, other))
             lines = tuple(_node_state_lines(incident, (view, other)))
             return SeparatedNodes((view.node, other.node), quorate, lines, mutual, view.snapshot.time_us)

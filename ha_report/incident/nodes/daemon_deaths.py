@@ -77,7 +77,7 @@ def corosync_stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event
             if event.writer == stop.writer
         ]
         starts = timed_between(
-            written_by(incident, stop.writer or "", ("stack-started",)), time_us - ORDERLY_STOP, time_us - ROUNDING
+            written_by(incident, stop.writer, ("stack-started",)), time_us - ORDERLY_STOP, time_us - ROUNDING
         )
         before = between(stops, max([time_us - ORDERLY_STOP, *(start.time_us for start in starts)]), time_us)
         if lost and all(event.program == COROSYNC for event in before if event.writer == stop.writer):
@@ -87,7 +87,8 @@ def corosync_stops_under_pacemaker(incident: Incident) -> dict[Event, list[Event
 
 def _is_death_logged(event: Event, deaths: list[Event]) -> bool:
     """Say whether the node logged a death around the time that it restarted a daemon."""
-    time_us = event.time_us or 0
+    if (time_us := event.time_us) is None:
+        return False
     return any(
         death.writer == event.writer for death in between(deaths, time_us - DEATH_NOTICED, time_us + DEATH_NOTICED)
     )
@@ -121,12 +122,15 @@ def departures_caused_by(incident: Incident, deaths: list[Event]) -> Iterator[De
 
 def _deaths_causing(deaths: list[Event], departure: Departure) -> Iterator[Event]:
     """Yield the deaths on a node just before it was lost."""
+    if departure.kind not in ("lost", "fenced"):
+        return iter(())
     noticed = _loss_noticed_us(departure)
-    near = between(deaths, noticed - DEATH_NOTICED, noticed + ROUNDING) if departure.kind in ("lost", "fenced") else ()
+    near = between(deaths, noticed - DEATH_NOTICED, noticed + ROUNDING)
     return (death for death in near if death.writer == departure.node)
 
 
 def _loss_noticed_us(departure: Departure) -> int:
     """Return when the other nodes lost a node or requested its fencing."""
-    requests = departure.proof if departure.kind == "fenced" else ()
-    return min((event.time_us or departure.time_us for event in requests), default=departure.time_us)
+    if departure.kind != "fenced":
+        return departure.time_us
+    return min((event.time_us or departure.time_us for event in departure.proof), default=departure.time_us)

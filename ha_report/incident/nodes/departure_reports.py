@@ -42,6 +42,7 @@ _DAEMONS_WITH_PEER_CACHE = ("attrd", "cib", "stonith-ng", "pacemaker-attrd", "pa
 class DepartureReports(NamedTuple):
     """The reports of one departure, with the times of the node's previous and next join."""
 
+    node: str
     reports: list[TimedEvent]
     since_us: int
     back_us: int | None
@@ -56,10 +57,10 @@ def departure_reports(incident: Incident) -> Iterator[DepartureReports]:
             by_node[event.node].append(event)
     for node, events in by_node.items():
         states = states_of_remote(incident, node, events) if node in remote_nodes(incident) else events
-        yield from _group_reports(incident, states)
+        yield from _group_reports(incident, node, states)
 
 
-def _group_reports(incident: Incident, states: list[TimedEvent]) -> Iterator[DepartureReports]:
+def _group_reports(incident: Incident, node: str, states: list[TimedEvent]) -> Iterator[DepartureReports]:
     reports: list[TimedEvent] = []
     since_us, is_away = 0, True
     for event in states:
@@ -67,24 +68,25 @@ def _group_reports(incident: Incident, states: list[TimedEvent]) -> Iterator[Dep
         if event.value in LOST_STATES and "previous=unknown" in event.text:
             is_away = True  # it was fenced before it had joined
         elif event.value in LOST_STATES and not _is_single_daemon_restart(incident, event, states):
-            if reports and _is_new_departure(incident, reports, event):
-                yield DepartureReports(reports, since_us, None)
+            if reports and _is_new_departure(incident, node, reports, event):
+                yield DepartureReports(node, reports, since_us, None)
                 reports, since_us = [], reports[-1].time_us + 1
             reports.append(event)
         elif event.value in MEMBER_STATES and reports and _has_rejoined(incident, reports, event):
-            yield DepartureReports(reports, since_us, time_us)
+            yield DepartureReports(node, reports, since_us, time_us)
             reports, since_us, is_away = [], time_us, False
         elif event.value in MEMBER_STATES and is_away and not reports:
             since_us, is_away = time_us, False
     if reports:
-        yield DepartureReports(reports, since_us, None)
+        yield DepartureReports(node, reports, since_us, None)
 
 
 def _has_rejoined(incident: Incident, reports: list[TimedEvent], event: TimedEvent) -> bool:
     """Say whether a node joined after its loss.  One that restarted before it was missed leaves and joins at once."""
     time_us = event.time_us
     has_peer_cache = event.program in _DAEMONS_WITH_PEER_CACHE  # it names a peer only when that has started
-    if time_us - reports[-1].time_us >= (ROUNDING if has_peer_cache else ROUNDING + 1):
+    min_delay_us = ROUNDING if has_peer_cache else ROUNDING + 1
+    if time_us - reports[-1].time_us >= min_delay_us:
         return True
     ids = {node_id for node_id, name in node_names(incident).items() if name == event.node}
     changes = [
@@ -120,7 +122,7 @@ def _is_single_daemon_restart(incident: Incident, report: TimedEvent, states: li
     return is_only_reporter and any((event.writer, event.program) == (report.writer, report.program) for event in later)
 
 
-def _is_new_departure(incident: Incident, reports: list[TimedEvent], event: TimedEvent) -> bool:
+def _is_new_departure(incident: Incident, node: str, reports: list[TimedEvent], event: TimedEvent) -> bool:
     """Say whether `event` reports a later departure than `reports`.
 
     That is so if it is much later, if the node has restarted, or if the node kept running in another partition.
@@ -128,7 +130,7 @@ def _is_new_departure(incident: Incident, reports: list[TimedEvent], event: Time
     time_us, last_us = event.time_us, reports[-1].time_us
     if time_us - last_us <= NEW_MEMBERSHIP:
         return False
-    node, until_us = event.node or "", time_us - NEW_MEMBERSHIP
+    until_us = time_us - NEW_MEMBERSHIP
     starts = between(written_by(incident, node, ("stack-started",)), last_us, until_us)
     has_restarted = bool(starts) and time_us - last_us > LOSS_REPORTED
     is_new_reporter = all(report.writer != event.writer for report in reports)

@@ -74,7 +74,9 @@ def departures(incident: Incident) -> tuple[Departure, ...]:
 
 def fencings_after(incident: Incident, departure: Departure) -> list[Fencing]:
     """Return the successful fencings of a node that was lost."""
-    attempts = fencings_while_away(incident, departure.time_us, departure.back_us) if departure.kind == "lost" else ()
+    if departure.kind != "lost":
+        return []
+    attempts = fencings_while_away(incident, departure.time_us, departure.back_us)
     return [fencing for fencing in attempts if fencing.succeeded and fencing.node == departure.node]
 
 
@@ -114,8 +116,10 @@ def _lines_of_losses(incident: Incident) -> set[tuple[str, int]]:
     return {(event.file, event.line) for event in (*lost, *fenced)}
 
 
-def _classify_departure(incident: Incident, events: list[TimedEvent], since_us: int, back_us: int | None) -> Departure:
-    node, reported_us = events[0].node or "", events[0].time_us
+def _classify_departure(
+    incident: Incident, node: str, events: list[TimedEvent], since_us: int, back_us: int | None
+) -> Departure:
+    reported_us = events[0].time_us
     time_us = _down_unnoticed_us(incident, node, since_us, reported_us) or reported_us
     if back_us and back_us >= without_pacemaker_since(incident, node):
         back_us = None
@@ -139,7 +143,9 @@ def _classify_departure(incident: Incident, events: list[TimedEvent], since_us: 
     if fenced := _fenced_while_member_proof(incident, unclassified):
         return with_kind("fenced", fenced)
     proof = _unclean_loss_proof(incident, unclassified, reported_us)
-    return with_kind("lost" if proof or not _corosync_reports_leave(incident, events) else "left", proof)
+    if proof or not _corosync_reports_leave(incident, events):
+        return with_kind("lost", proof)
+    return with_kind("left", proof)
 
 
 def _down_unnoticed_us(incident: Incident, node: str, since_us: int, time_us: int) -> int | None:

@@ -52,13 +52,15 @@ def unit_exits_found_by_monitors(incident: Incident, results: Iterable[Event]) -
     for result in results:
         previous = last_results.get((result.resource, result.node))
         last_results[result.resource, result.node] = result
+        if result.time_us is None:
+            continue
         is_found_stopped = result.operation == "monitor" and result.rc == OcfRc.NOT_RUNNING and result.interval_ms != 0
         if is_found_stopped and previous and previous.rc == OcfRc.OK and previous.operation in ("start", "monitor"):
             unit, good_us = unit_name(agent_of(incident, result.base_resource)), previous.time_us or 0
             since_us = good_us
             if previous.operation == "start":
                 since_us -= UNIT_REPORTED
-            recent_ends = timed_between(ends, since_us, result.time_us or 0)
+            recent_ends = timed_between(ends, since_us, result.time_us)
             unit_ends = (
                 end
                 for end in reversed(recent_ends)

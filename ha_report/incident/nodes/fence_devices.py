@@ -14,7 +14,7 @@ from ha_report.incident.cluster_config.lookups import (
     parameters_of,
     properties_of,
 )
-from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, results_of
+from ha_report.incident.event_lookups import END_OF_TIME, between, events_of, file_rank, results_of, time_or_end
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import ConfiguredResource
 from ha_report.incident.model.core import Event, OcfRc, ResourceState, base_name
@@ -57,17 +57,20 @@ def fence_devices(incident: Incident) -> list[str]:
 
 
 def _is_device(resource: ConfiguredResource | ResourceState) -> bool:
-    return (resource.agent or "").startswith("stonith:")
+    return resource.agent is not None and resource.agent.startswith("stonith:")
 
 
 def fencing_is_off(incident: Incident) -> bool:
     """Say whether the configuration turns fencing off."""
-    return (fencing_option(incident, "enabled")[1] or "").lower() in FALSE
+    value = fencing_option(incident, "enabled")[1]
+    return value is not None and value.lower() in FALSE
 
 
 def fences_by_watchdog(incident: Incident) -> bool:
     """Say whether nodes reset themselves by SBD: then no fence device is needed."""
-    timeout = fencing_option(incident, "watchdog-timeout")[1] or ""
+    timeout = fencing_option(incident, "watchdog-timeout")[1]
+    if timeout is None:
+        return False
     return properties_of(incident).get("have-watchdog", "").lower() == "true" and timeout.strip("0smh") != ""
 
 
@@ -125,9 +128,7 @@ def fence_agent_messages(incident: Incident) -> list[Event]:
         if (event.kind != "agent-error" or is_from_fence_agent(event)) and text and not _NOISE.search(text):
             second = None if event.time_us is None else event.time_us // CLOCK_SKEW
             distinct.setdefault((text, event.writer, second), event)
-    return sorted(
-        distinct.values(), key=lambda event: (event.time_us is None, event.time_us or 0, event.file, event.line)
-    )
+    return sorted(distinct.values(), key=lambda event: (time_or_end(event), event.file, event.line))
 
 
 def fence_agent_messages_before(incident: Incident, result: Event) -> list[Event]:
@@ -155,7 +156,7 @@ def fence_agent_text(event: Event) -> str:
 
 def is_from_fence_agent(event: Event) -> bool:
     """Say whether a line was logged by a fence agent or a stonith plugin."""
-    return (event.program or "").startswith(_AGENT_PREFIXES)
+    return event.program is not None and event.program.startswith(_AGENT_PREFIXES)
 
 
 def agent_or_device_of(event: Event) -> str | None:
@@ -180,8 +181,8 @@ def _may_belong_to(event: Event, failure: Failure) -> bool:
     if failure.node is not None and event.writer not in (failure.node, None):
         return False
     program, agent = agent_or_device_of(event), failure.agent_type
-    if program in (None, failure.resource, agent) or event.resource == failure.resource:
+    if program is None or program in (failure.resource, agent) or event.resource == failure.resource:
         return True
     if agent is None:  # the files do not name its agent
-        return (program or "").startswith(_AGENT_PREFIXES)
+        return program.startswith(_AGENT_PREFIXES)
     return "/" in agent and program == "fence_legacy"  # which runs the plugins of cluster-glue

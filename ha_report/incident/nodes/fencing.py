@@ -16,10 +16,11 @@ from ha_report.incident.event_lookups import (
     distinct_events,
     events_of,
     has_time,
+    has_time_and_node,
     logged_about,
     timed_between,
 )
-from ha_report.incident.grouping import grouped, in_runs
+from ha_report.incident.grouping import in_runs
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.model.timed_event import TimedEvent
@@ -93,7 +94,7 @@ def fencing_succeeded(event: Event) -> bool:
     """Say whether a result of fencing is a success."""
     if event.value_text.strip() == "not":  # "was not terminated"; other lines have the node that fenced there
         return False
-    return (event.status or "").lower() in _SUCCESS_WORDS
+    return event.status is not None and event.status.lower() in _SUCCESS_WORDS
 
 
 @per_incident
@@ -134,9 +135,10 @@ def _result_events(incident: Incident) -> list[Event]:
     ]
 
     def is_unfencing_result(result: Event) -> bool:
-        time_us = result.time_us or 0
-        near = () if result.operation else between(results, time_us - ROUNDING, time_us + ROUNDING)
-        return {logged.operation for logged in (result, *near) if logged.node == result.node} - {None} == {_UNFENCING}
+        if result.operation or result.time_us is None:
+            return result.operation == _UNFENCING
+        near = between(results, result.time_us - ROUNDING, result.time_us + ROUNDING)
+        return {logged.operation for logged in near if logged.node == result.node} - {None} == {_UNFENCING}
 
     if any(map(is_unfencing, results)):
         return [result for result in results if not is_unfencing_result(result)]
@@ -185,7 +187,8 @@ def _group_requests(incident: Incident, node: str, lines: list[TimedEvent]) -> I
 
 def fencings_while_away(incident: Incident, left_us: int, back_us: int | None) -> list[Fencing]:
     """Return the attempts to fence any node during an absence; later ones belong to another incident."""
-    return _fencing_index(incident).overlapping(left_us, END_OF_TIME if back_us is None else back_us + FENCING_PENDING)
+    until_us = END_OF_TIME if back_us is None else back_us + FENCING_PENDING
+    return _fencing_index(incident).overlapping(left_us, until_us)
 
 
 @per_incident
@@ -205,8 +208,10 @@ def _results_from_devices(incident: Incident) -> dict[str, list[TimedEvent]]:
 
 def _events_by_target(events: Iterable[Event]) -> dict[str, list[TimedEvent]]:
     """Return the events that have a time by their target, each once and in order."""
-    timed = (event for event in distinct_events(events) if event.node and has_time(event))
-    return grouped(timed, lambda event: event.node or "")
+    by_target: dict[str, list[TimedEvent]] = {}
+    for event in filter(has_time_and_node, distinct_events(events)):
+        by_target.setdefault(event.node, []).append(event)
+    return by_target
 
 
 def _continues_fencing(incident: Incident, node: str, run: list[TimedEvent], event: TimedEvent) -> bool:
@@ -236,7 +241,9 @@ def _build_fencing(incident: Incident, node: str, run: list[TimedEvent]) -> Fenc
         run = between(run, 0, successes[-1].time_us)
     begin, end = run[0].time_us, run[-1].time_us
     request = _request_of(incident, node, begin)
-    since_us = max(begin - FENCE_DEVICE_TO_RESULT, request.time_us - ROUNDING if request else 0)
+    since_us = begin - FENCE_DEVICE_TO_RESULT
+    if request:
+        since_us = max(since_us, request.time_us - ROUNDING)
     near = timed_between(events_of(incident, "fencing-device-result"), since_us, end + FENCING_RESULT_SPREAD)
     devices = [event for event in distinct_events(near) if event.node == node]
     device_failures = [event for event in devices if not device_worked(event)]
@@ -306,7 +313,8 @@ def _rejoined_us(incident: Incident, node: str, result_us: int) -> int | None:
     request_times = _request_times(incident, node)
     index = bisect_right(request_times, result_us - ROUNDING)
     is_recent = index and result_us - request_times[index - 1] <= FENCE_DEVICE_TO_RESULT
-    back_us = _next_join_us(incident, node, request_times[index - 1] + ROUNDING if is_recent else result_us)
+    away_us = request_times[index - 1] + ROUNDING if is_recent else result_us
+    back_us = _next_join_us(incident, node, away_us)
     return back_us and max(back_us, result_us)
 
 

@@ -101,7 +101,8 @@ def packets_for_address(incident: Incident, address: str) -> list[Packet]:
     packets = []
     for rule in _rules_by_receiver(incident).get(address, ()):
         protocol, ports = rule.condition("protocol"), rule.condition("port")
-        packet = Packet("in", protocol.values[0] if protocol else "tcp", _UNNAMED_PORT, receiver=address)
+        protocol_name = protocol.values[0] if protocol else "tcp"
+        packet = Packet("in", protocol_name, _UNNAMED_PORT, receiver=address)
         if ports and (ranges := ports.port_ranges()):
             packet = packet._replace(port=ranges[0].start)
         packets.append(packet)
@@ -197,7 +198,8 @@ def _is_in_networks(address: str | None, values: tuple[str, ...]) -> bool | None
     networks = []
     for value in values:
         base, _, prefix = value.partition("/")
-        network = network_of(base, prefix or (128 if ":" in base else 32))
+        address_bits = 128 if ":" in base else 32
+        network = network_of(base, prefix or address_bits)
         if network is None:
             return None
         networks.append(network)

@@ -65,7 +65,9 @@ def leftover_nodes(incident: Incident) -> list[LeftoverNode]:
 
 def _leftovers_in_status(incident: Incident, snapshots: Iterable[Snapshot]) -> Iterator[LeftoverNode]:
     for snapshot in snapshots:
-        lines = incident.quotes.around(Source(snapshot.file, 1), 0, _MAX_STATUS_LINES) if snapshot.leftovers else []
+        if not snapshot.leftovers:
+            continue
+        lines = incident.quotes.around(Source(snapshot.file, 1), 0, _MAX_STATUS_LINES)
         for node in snapshot.leftovers:
             name = re.escape(node.name)
             entry = re.compile(
@@ -78,7 +80,7 @@ def _leftovers_in_status(incident: Incident, snapshots: Iterable[Snapshot]) -> I
                 tuple(line for line, _ in matches[:1])
                 or tuple(line for line in lines if has_name(line.text, node.name, of_node=True))[:2]
             )
-            node_id = next((match[match.lastgroup or 0] for _, match in matches), None)
+            node_id = next((match["id"] or match["listed"] or match["element"] for _, match in matches), None)
             yield LeftoverNode(node.name, node_id, node.state or "offline", proof)
 
 

@@ -6,12 +6,14 @@ Sources: `memb_state_operational_enter()` of exec/totemsrp.c in corosync, which 
 from collections.abc import Iterator
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import between, events_of, written_by
+from ha_report.incident.event_lookups import between, events_of, timed_events_of, written_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import StackFacts
 from ha_report.incident.model.core import Event
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.node_network import ip_of
+from ha_report.incident.time_order import follows_within
 from ha_report.incident.time_tolerances import CLOCK_SKEW, COROSYNC_TO_PACEMAKER_LOSS, MEMBERSHIP_COMPLETE, ROUNDING
 
 LOST_STATES, MEMBER_STATES = ("lost", "dead"), ("member", "active", "up")  # as a node reports the state of another
@@ -53,18 +55,17 @@ def corosync_only_changes(incident: Incident, reported: list[Event]) -> list[Eve
     names = node_names(incident)
     changes = (
         event._replace(kind="node-state", node=names.get(node_id) or label_for_node_id(node_id), value=state)
-        for event in events_of(incident, "membership", "node-left-unclean")
-        if event.time_us is not None
+        for event in timed_events_of(incident, "membership", "node-left-unclean")
         for node_id, state in member_changes_in(event)
     )
     return [change for change in changes if not _is_reported_by_pacemaker(change, reported)]
 
 
-def _is_reported_by_pacemaker(change: Event, reported: list[Event]) -> bool:
+def _is_reported_by_pacemaker(change: TimedEvent, reported: list[Event]) -> bool:
     """Say whether Pacemaker reports a change, too.  Without names in corosync.conf, it has none for a node that joins."""
-    time_us = change.time_us or 0
+    time_us = change.time_us
     near = between(reported, time_us - ROUNDING, time_us + MEMBERSHIP_COMPLETE)
-    if change.value in MEMBER_STATES and name_if_known(change.node or ""):
+    if change.value in MEMBER_STATES and change.node and name_if_known(change.node):
         return any(report.node != change.writer for report in near)
     return bool(near)
 
@@ -147,8 +148,10 @@ def _joint_memberships(incident: Incident, node: str, other: str) -> list[Event]
 
 def joined_between(incident: Incident, first: Event, second: Event) -> bool:
     """Say whether the nodes that logged two lines formed a new membership between them."""
-    memberships = _joint_memberships(incident, first.writer or "", second.writer or "")
-    return bool(between(memberships, *sorted((first.time_us or 0, second.time_us or 0))))
+    if first.time_us is None or second.time_us is None or not first.writer or not second.writer:
+        return False
+    memberships = _joint_memberships(incident, first.writer, second.writer)
+    return bool(between(memberships, *sorted((first.time_us, second.time_us))))
 
 
 def other_names(incident: Incident, node: str) -> frozenset[str]:
@@ -174,7 +177,7 @@ def second_losses(reports: list[Event]) -> Iterator[Event]:
         reports, lambda report: (report.file, report.writer, report.program, report.node)
     ).values():
         for first, back, second in zip(daemon_reports, daemon_reports[1:], daemon_reports[2:], strict=False):
-            is_immediate = (second.time_us or 0) - (first.time_us or 0) <= CLOCK_SKEW
+            is_immediate = follows_within(first, second, CLOCK_SKEW)
             if (
                 is_immediate
                 and first.value in LOST_STATES

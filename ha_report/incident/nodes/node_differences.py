@@ -112,7 +112,10 @@ def _paths(incident: Incident, node: str) -> _Rows:
     for path, status in statuses_of(incident, node).items():
         is_made_by_service = is_volatile(path) or (is_log_path(path) and status.kind == "file")
         if not is_made_by_service:
-            yield path, (owner_and_mode_of(status) or _PRESENT) if status.exists else MISSING, status.source
+            state = MISSING
+            if status.exists:
+                state = owner_and_mode_of(status) or _PRESENT
+            yield path, state, status.source
 
 
 def _checksums(incident: Incident, node: str) -> _Rows:
@@ -147,7 +150,8 @@ def _routes(incident: Incident, node: str) -> _Rows:
     if not network or not network.is_whole:
         return
     for route in routes_to_others(network):
-        yield route.destination, f"via {route.gateway}" if route.gateway else f"dev {route.interface}", route.source
+        next_hop = f"via {route.gateway}" if route.gateway else f"dev {route.interface}"
+        yield route.destination, next_hop, route.source
 
 
 def _interfaces(incident: Incident, node: str) -> _Rows:

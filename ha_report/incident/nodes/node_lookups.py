@@ -31,8 +31,12 @@ def agent_on(incident: Incident, node: str, agent: str | None) -> Agent | None:
 
 def unit_of(incident: Incident, node: str, agent: str | None) -> UnitFile | None:
     """Return the unit that an agent of the class systemd, service or lsb stands for."""
-    standard, _, name = (agent or "").partition(":")
-    units = system_of(incident, node).unit_files if standard in ("systemd", "service", "lsb") else ()
+    if agent is None:
+        return None
+    standard, _, name = agent.partition(":")
+    if standard not in ("systemd", "service", "lsb"):
+        return None
+    units = system_of(incident, node).unit_files
     return next((row for row in reversed(units) if row.name in (name, f"{name}.service")), None)
 
 

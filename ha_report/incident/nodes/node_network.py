@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import Address, Interface, NetworkFacts, Route
 from ha_report.incident.model.core import Source
+from ha_report.incident.time_order import untimed_first, with_times
 from ha_report.incident.time_tolerances import ONE_GATHERING
 
 Ip = ipaddress.IPv4Address | ipaddress.IPv6Address
@@ -82,8 +83,10 @@ def base_interface_name(interface: str) -> str:
 
 def ip_of(text: str | None) -> Ip | None:
     """Return an address; None if `text` is not an address."""
+    if text is None:
+        return None
     try:
-        return ipaddress.ip_address((text or "").partition("/")[0].partition("%")[0])
+        return ipaddress.ip_address(text.partition("/")[0].partition("%")[0])
     except ValueError:
         return None
 
@@ -140,16 +143,19 @@ def networks_of(incident: Incident, node: str) -> list[NodeNetwork]:
         network.addresses += [new for new in file.facts.addresses if (new.interface, new.address) not in known]
         network.routes += file.facts.routes
     networks = [network for network in folders.values() if network.interfaces or network.addresses or network.routes]
-    return sorted(networks, key=lambda network: (network.time_us is not None, network.time_us or 0))
+    return sorted(networks, key=untimed_first)
 
 
 def network_at(incident: Incident, node: str | None, time_us: int | None) -> NodeNetwork | None:
     """Return the network of `node` nearest to `time_us`; if no time is known, the last one."""
-    networks = networks_of(incident, node) if node is not None else []
-    timed = [network for network in networks if network.time_us is not None]
+    if node is None:
+        return None
+    networks = networks_of(incident, node)
+    timed = with_times(networks)
     if time_us is None or not timed:
         return networks[-1] if networks else None
-    return min(timed, key=lambda network: abs((network.time_us or 0) - time_us))
+    _, nearest = min(timed, key=lambda entry: abs(entry[0] - time_us))
+    return nearest
 
 
 @per_incident
@@ -175,7 +181,8 @@ def route_to(network: NodeNetwork, ip: Ip) -> Route | None:
 
     def prefix(route: Route) -> int:
         if route.destination == "default":
-            return 0 if (":" in (route.gateway or "")) == (ip.version == _IPV6) else -1
+            is_ipv6 = route.gateway is not None and ":" in route.gateway
+            return 0 if is_ipv6 == (ip.version == _IPV6) else -1
         if network_contains(route.destination, ip):
             return ipaddress.ip_network(route.destination, strict=False).prefixlen
         return -1

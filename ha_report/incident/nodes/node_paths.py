@@ -55,7 +55,8 @@ def _paths_created_by(incident: Incident, agent: str, parameter: str) -> frozens
 
 def provider_of(incident: Incident, path: str, consumer: str | None) -> ConfiguredResource | None:
     """Return the resource, other than `consumer`, that mounts the file system or activates the volume group of a path."""
-    configured, excluded = next(configurations(incident), None), resource_of(incident, consumer) if consumer else None
+    configured = next(configurations(incident), None)
+    excluded = resource_of(incident, consumer) if consumer else None
     if not configured:
         return None
     providers = [
@@ -74,7 +75,8 @@ def _provided_length(resource: ConfiguredResource, path: str) -> int:
     if kind in ("LVM", "LVM-activate") and (group := values.get("vgname") or values.get("volgrpname")):
         volume, mapped = values.get("lvname", ""), f"/dev/mapper/{group.replace('-', '--')}-"
         device_prefixes = (f"/dev/{group}/{volume}", mapped + volume.replace("-", "--"))
-        if path in device_prefixes if volume else path.startswith(device_prefixes):
+        is_on_device = path in device_prefixes if volume else path.startswith(device_prefixes)
+        if is_on_device:
             return len(path)
         return 0
     return 0

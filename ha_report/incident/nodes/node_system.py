@@ -7,6 +7,7 @@ from itertools import chain
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Evidence
 from ha_report.incident.model.node_system import PackageChange, PathStatus, SudoCommand, SystemFacts
+from ha_report.incident.time_order import follows_within, untimed_first
 from ha_report.incident.time_tolerances import DENIAL_TO_FAILURE, LONGEST_UPGRADE
 from ha_report.times import SECOND
 
@@ -28,7 +29,7 @@ def system_of(incident: Incident, node: str) -> SystemFacts:
         accounts=tuple({row.name: row for row in merged.accounts}.values()),
         packages=tuple({row.name: row for row in merged.packages}.values()),
         package_changes=tuple(_distinct_changes(merged.package_changes)),
-        sudo_commands=tuple(sorted(_distinct_commands(merged.sudo_commands), key=lambda row: row.time_us or 0)),
+        sudo_commands=tuple(sorted(_distinct_commands(merged.sudo_commands), key=untimed_first)),
     )
 
 
@@ -53,15 +54,16 @@ def _common_checksum_key(incident: Incident) -> str:
 
 
 def _checksum_key(row: PathStatus) -> str:
-    name, dash, _ = (row.checksum or "").partition("-")
-    return name if dash else ""
+    if row.checksum is None or "-" not in row.checksum:
+        return ""
+    return row.checksum.partition("-")[0]
 
 
 def _distinct_changes(changes: Sequence[PackageChange]) -> list[PackageChange]:
     """Return the changes by time.  dpkg repeats what apt logged, with the exact time but without the user."""
     kept: dict[int, PackageChange] = {}
     latest: dict[str, int] = {}
-    for index, change in enumerate(sorted(changes, key=lambda row: (row.time_us or 0, row.user is None))):
+    for index, change in enumerate(sorted(changes, key=lambda row: (untimed_first(row), row.user is None))):
         before, latest[change.package] = latest.get(change.package), index
         earlier = kept.pop(before) if before is not None and _is_repeat(kept[before], change) else change
         kept[index] = change._replace(user=change.user or earlier.user)
@@ -70,13 +72,14 @@ def _distinct_changes(changes: Sequence[PackageChange]) -> list[PackageChange]:
 
 def _is_repeat(earlier: PackageChange, later: PackageChange) -> bool:
     is_alike = (earlier.action, earlier.new_version) == (later.action, later.new_version)
-    return is_alike and (later.time_us or 0) - (earlier.time_us or 0) <= LONGEST_UPGRADE
+    return is_alike and follows_within(earlier, later, LONGEST_UPGRADE)
 
 
 def _distinct_commands(commands: Iterable[SudoCommand]) -> Iterator[SudoCommand]:
     """Yield each command once, from the most complete source: the journal, syslog or the collector."""
-    by_second: dict[tuple[int, str, str], dict[str, list[SudoCommand]]] = defaultdict(lambda: defaultdict(list))
+    by_second: dict[tuple[int | None, str, str], dict[str, list[SudoCommand]]] = defaultdict(lambda: defaultdict(list))
     for row in commands:
-        by_second[(row.time_us or 0) // SECOND, row.user, row.command.partition(" ")[0]][row.source.file].append(row)
+        second = None if row.time_us is None else row.time_us // SECOND
+        by_second[second, row.user, row.command.partition(" ")[0]][row.source.file].append(row)
     for by_file in by_second.values():
         yield from max(by_file.values(), key=lambda rows: sum(len(row.command) for row in rows))

@@ -11,6 +11,7 @@ from ha_report.incident.cluster_config.lookups import known_nodes
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.configuration import MembersSeen, StackFacts
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Snapshot
+from ha_report.incident.time_order import is_after, latest_rows
 from ha_report.incident.time_tolerances import GATHERING_BY_HAND
 
 
@@ -27,7 +28,8 @@ class View(NamedTuple):
     @property
     def shows_itself_as_member(self) -> bool:
         """Whether the node shows itself as an active member."""
-        return (self.state_of(self.node) or "").startswith(ACTIVE_NODE_STATES)
+        state = self.state_of(self.node)
+        return state is not None and state.startswith(ACTIVE_NODE_STATES)
 
     @property
     def members(self) -> tuple[str, ...]:
@@ -36,7 +38,7 @@ class View(NamedTuple):
 
     def is_after(self, time_us: int | None) -> bool:
         """Return whether it is known to have been made after a time."""
-        return time_us is not None and (self.snapshot.time_us or 0) > time_us
+        return time_us is not None and is_after(self.snapshot, time_us)
 
     def contradicts(self, other: "View") -> bool:
         """Return whether this view shows the node of `other` offline, while that node sees itself as a member.
@@ -55,20 +57,22 @@ def last_views(incident: Incident) -> tuple[View, ...]:
     outputs = [snapshot for snapshot in incident.snapshots if snapshot.format.startswith("crm_mon") and snapshot.nodes]
     outputs = outputs or [cib for cib in incident.snapshots if not (cib.time_us or cib.input_name) and cib.shows_state]
     # Lists of nodes that were copied without the heading have no time: then all count as simultaneous.
-    candidates = [snapshot for snapshot in outputs if snapshot.time_us is not None] or outputs
-    end = max((snapshot.time_us or 0 for snapshot in candidates), default=0)
-    last = [snapshot for snapshot in candidates if end - (snapshot.time_us or 0) <= GATHERING_BY_HAND]
+    last = latest_rows(outputs, GATHERING_BY_HAND) or outputs
     files = Counter(snapshot.file for snapshot in last)
-    owners = (
-        (nodes.get(output.file) if files[output.file] == 1 else None) or _reporting_node(output) for output in last
-    )
-    return tuple({node: View(node, snapshot) for node, snapshot in zip(owners, last, strict=True) if node}.values())
+    views = {}
+    for output in last:
+        owner = nodes.get(output.file) if files[output.file] == 1 else None
+        if node := owner or _reporting_node(output):
+            views[node] = View(node, output)
+    return tuple(views.values())
 
 
 def _reporting_node(snapshot: Snapshot) -> str | None:
     """Return the node that printed an output: the DC, or the only node that is online."""
+    if snapshot.cluster.dc:
+        return snapshot.cluster.dc
     online = [node.name for node in snapshot.nodes if not node.is_offline]
-    return snapshot.cluster.dc or (online[0] if len(online) == 1 else None)
+    return online[0] if len(online) == 1 else None
 
 
 class MembershipView(NamedTuple):

@@ -14,6 +14,7 @@ from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.fencing import fencings_while_away
 from ha_report.incident.nodes.membership_changes import node_names
 from ha_report.incident.nodes.remote_nodes import remote_nodes
+from ha_report.incident.time_order import is_after
 from ha_report.incident.time_tolerances import (
     CAUSE_TO_SPLIT,
     CLOCK_SKEW,
@@ -232,7 +233,7 @@ def _has_partition_healed(incident: Incident) -> bool:
         return False
     losses = events_of(incident, "quorum")[-1:]
     return any(
-        partition.end_us is not None and event.writer in partition.cut_off and (event.time_us or 0) <= partition.end_us
+        partition.end_us is not None and event.writer in partition.cut_off and not is_after(event, partition.end_us)
         for event in losses
         for partition in partitions(incident)
     )

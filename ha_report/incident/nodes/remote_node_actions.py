@@ -33,12 +33,11 @@ def correct_remote_node_names(readings: Readings, events_by_time: list[Event]) -
         for event in events_by_time
         if event.kind in _RESULT_KINDS and (node := _remote_of(event, remotes, request_times, result_times))
     }
-    readings.events = [
-        event._replace(node=nodes.get(Source(event.file, event.line), event.node))
-        if event.kind in _RESULT_KINDS
-        else event
-        for event in readings.events
-    ]
+
+    def corrected(event: Event) -> Event:
+        return event._replace(node=nodes.get(Source(event.file, event.line), event.node))
+
+    readings.events = [corrected(event) if event.kind in _RESULT_KINDS else event for event in readings.events]
     readings.records = [record._replace(node=nodes.get(record.source, record.node)) for record in readings.records]
 
 

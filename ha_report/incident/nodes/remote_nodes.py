@@ -98,9 +98,7 @@ def _is_real_loss(incident: Incident, report: TimedEvent, reports: list[TimedEve
     joins = [other.time_us for other in recent if other.writer == report.writer and other.value not in LOST_STATES]
     if joins and time_us - joins[-1] <= ONE_MOMENT:
         return False
-    starts = timed_between(
-        written_by(incident, report.writer or "", ("stack-started",)), time_us - LOSS_REPORTED, time_us
-    )
+    starts = timed_between(written_by(incident, report.writer, ("stack-started",)), time_us - LOSS_REPORTED, time_us)
     return not starts or any(join_us >= starts[-1].time_us for join_us in joins)
 
 

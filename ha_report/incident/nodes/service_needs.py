@@ -48,14 +48,13 @@ def ports_of(incident: Incident, node: str, resource: str) -> list[ListeningPort
     processes = dict(need.thing.partition(" ")[::2] for need in needs_of(incident, node, resource, "process"))
     if processes:
         return [row for row in listeners_on(incident, node) if str(row.pid) in processes]
-    kind = (agent_type(configured.agent if configured else None) or "").removesuffix(".service")
-    programs = {
-        kind,
-        *_PROGRAMS.get(kind, ()),
-    }
-    configured_ports = set()
-    if configured:
-        configured_ports = {value for name, value in configured.parameters.items() if name in ("port", "pgport")}
+    if configured is None:
+        return []
+    programs = set()
+    if kind := agent_type(configured.agent):
+        kind = kind.removesuffix(".service")
+        programs = {kind, *_PROGRAMS.get(kind, ())}
+    configured_ports = {value for name, value in configured.parameters.items() if name in ("port", "pgport")}
     return [row for row in listeners_on(incident, node) if row.process in programs or str(row.port) in configured_ports]
 
 

@@ -127,9 +127,11 @@ def _observer_events_before_loss(incident: Incident, departure: Departure, *kind
 def pause_ms(report: Event) -> float:
     """Return the length of the pause that a line reports; 0 if it cannot be read.  The kernel gives seconds."""
     try:
-        length_ms = float(report.value or 0) * (SECOND_MS if report.kind == "cpu-stuck" else 1)
+        length_ms = float(report.value_text)
     except ValueError:
         return 0.0
+    if report.kind == "cpu-stuck":
+        length_ms *= SECOND_MS
     if length_ms * MILLISECOND < (report.time_us or END_OF_TIME):
         return length_ms
     return 0.0

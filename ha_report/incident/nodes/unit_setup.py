@@ -100,12 +100,16 @@ class Unit(NamedTuple):
 
 def _in_unit_file_syntax(value: str) -> str:
     match = _EXEC_PROPERTY.match(value) or _FILE_PROPERTY.fullmatch(value)
-    return ("-" if match[2] == "yes" else "") + match[1] if match else value
+    if not match:
+        return value
+    return f"-{match[1]}" if match[2] == "yes" else match[1]
 
 
 def unit_name(agent: str | None) -> str | None:
     """Return the unit that an agent of the class systemd or service stands for."""
-    standard, _, name = (agent or "").partition(":")
+    if agent is None:
+        return None
+    standard, _, name = agent.partition(":")
     if standard not in ("systemd", "service") or not name:
         return None
     return name if name.endswith(_UNIT_SUFFIXES) else f"{name}.service"
@@ -136,8 +140,8 @@ def _properties_by_unit(incident: Incident, node: str) -> dict[str, dict[str, li
 
 @per_incident
 def _lines_by_file(incident: Incident, node: str) -> dict[str, list[UnitSetting]]:
-    by_path = grouped(system_of(incident, node).unit_lines, lambda line: line.path or "")
-    return {path: _last_gathered(lines) for path, lines in by_path.items()}
+    by_path = grouped(system_of(incident, node).unit_lines, lambda line: line.path)
+    return {path: _last_gathered(lines) for path, lines in by_path.items() if path}
 
 
 def with_unit_name(incident: Incident, node: str, message: str) -> str:

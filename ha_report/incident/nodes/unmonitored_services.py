@@ -38,12 +38,15 @@ def dead_services(incident: Incident) -> Iterator[DeadService]:
         if state.managed is not False or state.role not in RUNNING or state.node is None:
             continue
         agent = agent_of(incident, state.id, state.agent)
-        if active := unit_on(incident, state.node, unit_name(agent) or "").get_property("ActiveState"):
+        unit = unit_name(agent)
+        if unit and (active := unit_on(incident, state.node, unit).get_property("ActiveState")):
             if active.value in ("inactive", "failed"):
                 yield DeadService(base_name(state.id), state.node, (incident.quotes.evidence(active.source),))
             continue
-        program = _PROGRAMS.get(agent_type(agent) or "")
-        lines = _process_list_lines(incident, state.node) if program else []
+        kind = agent_type(agent)
+        if kind is None or not (program := _PROGRAMS.get(kind)):
+            continue
+        lines = _process_list_lines(incident, state.node)
         if lines and not any(re.search(rf"(?<![\w-])(?:{program})(?![\w-])", line.text) for line in lines):
             yield DeadService(base_name(state.id), state.node, tuple(lines[:1]))
 

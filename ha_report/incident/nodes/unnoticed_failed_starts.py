@@ -33,7 +33,9 @@ class UnnoticedFailedStart(NamedTuple):
 
     def covers(self, time_us: int | None) -> bool:
         """Say whether the cluster was wrong to show the resource as running at a time."""
-        return (time_us or END_OF_TIME) >= (self.since_us or 0) - ROUNDING
+        if not time_us or self.since_us is None:
+            return True
+        return time_us >= self.since_us - ROUNDING
 
 
 @per_incident
@@ -59,7 +61,7 @@ def _failed_start(incident: Incident, resource: str, node: str, unit: Unit) -> U
     gathered_us = next((file.time_us for file in incident.facts if file.file == state.source.file), None)
     if starts and time_or_end(starts[0]) - ROUNDING > (gathered_us or END_OF_TIME):
         return None  # the properties describe an earlier start
-    since_us, output = _first_time_and_output(incident, unit.name, starts)
+    since_us, output = _first_time_and_output(incident, resource, node, unit.name, starts)
     return UnnoticedFailedStart(
         resource,
         node,
@@ -82,32 +84,32 @@ def _successful_starts(incident: Incident, resource: str, node: str) -> list[Eve
 
 
 def _first_time_and_output(
-    incident: Incident, unit: str, starts: list[Event]
+    incident: Incident, resource: str, node: str, unit: str, starts: list[Event]
 ) -> tuple[int | None, tuple[Evidence, ...]]:
     """Return since when the starts have logged the same error as the last one, and the output of the last one."""
     if not starts:
         return None, ()
     copies = (start for start in starts if time_or_end(starts[0]) - time_or_end(start) <= ROUNDING)
-    first = max(copies, key=lambda start: len(_output_of(incident, unit, start)))
-    output = _output_of(incident, unit, first)
+    first = max(copies, key=lambda start: len(_output_of(incident, resource, node, unit, start)))
+    output = _output_of(incident, resource, node, unit, first)
     messages = _messages(incident, output)
     if any(map(is_complaint, messages)):
         for start in [start for start in starts if start.file == first.file]:
-            if _messages(incident, _output_of(incident, unit, start)) != messages:
+            if _messages(incident, _output_of(incident, resource, node, unit, start)) != messages:
                 break
             first = start
     return first.time_us, output
 
 
-def _output_of(incident: Incident, unit: str, start: Event) -> tuple[Evidence, ...]:
+def _output_of(incident: Incident, resource: str, node: str, unit: str, start: Event) -> tuple[Evidence, ...]:
     """Return what a unit's programs logged between systemd's "Starting" and the result of a start."""
-    programs = {unit.removesuffix(".service"), *programs_of_unit(incident, agent_of(incident, start.resource or ""))}
+    programs = {unit.removesuffix(".service"), *programs_of_unit(incident, agent_of(incident, resource))}
     output: list[Evidence] = []
     for line in reversed(incident.quotes.around(Source(start.file, start.line), _LINES_BEFORE_RESULT, 0)):
         fields = incident.fields_of(line.text)
         if fields.program in programs:
             output.append(line)
-        elif with_unit_name(incident, start.node or "", fields.message).startswith(f"Starting {unit}"):
+        elif with_unit_name(incident, node, fields.message).startswith(f"Starting {unit}"):
             return tuple(reversed(output))
     return ()
 

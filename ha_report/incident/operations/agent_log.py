@@ -3,7 +3,7 @@
 import re
 
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import between, events_about
+from ha_report.incident.event_lookups import events_about, timed_between
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, FailedOperation, Source, base_name
 from ha_report.incident.time_tolerances import LOG_LAG, UNKNOWN_TIMEOUT
@@ -15,7 +15,7 @@ _RUN_EVENTS = ("operation-started", "operation-requested", "operation-result")
 
 def begin_of_run(incident: Incident, operation: FailedOperation, end_us: int) -> int | None:
     """Return when the run that ended at `end_us` began; None if the last logged request already has an earlier result."""
-    events = between(
+    events = timed_between(
         events_about(incident, [base_name(operation.resource)], *_RUN_EVENTS), end_us - UNKNOWN_TIMEOUT, end_us
     )
     for event in reversed(events):
@@ -23,7 +23,7 @@ def begin_of_run(incident: Incident, operation: FailedOperation, end_us: int) ->
             continue
         if event.kind != "operation-result":
             return event.time_us
-        if (event.time_us or 0) < end_us - LOG_LAG:
+        if event.time_us < end_us - LOG_LAG:
             break
     return None
 

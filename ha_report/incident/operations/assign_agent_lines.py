@@ -8,13 +8,14 @@ operation that was started last for a resource of that agent.  From resource-age
 
 from collections.abc import Mapping, Sequence
 
-from ha_report.incident.event_lookups import between, time_or_end
+from ha_report.incident.event_lookups import between, has_time, time_or_end
 from ha_report.incident.grouping import grouped
 from ha_report.incident.model.core import Event
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.time_tolerances import LONGEST_OPERATION
 
 _KINDS_WITH_PID = ("operation-started", "operation-ended", "agent-timeout", "agent-killed")
-_Runs = dict[tuple[str | None, str | None], list[Event]]  # the executor's lines, by node and by pid or agent
+_Runs = dict[tuple[str | None, str | None], list[TimedEvent]]  # the executor's lines, by node and by pid or agent
 
 
 def attribute_agent_lines(events: Sequence[Event], agents: Mapping[str, str]) -> list[Event]:
@@ -22,22 +23,24 @@ def attribute_agent_lines(events: Sequence[Event], agents: Mapping[str, str]) ->
 
     `agents` gives the agent of a resource, such as "ocf:heartbeat:IPaddr2".
     """
-    runs = [event for event in events if event.kind in _KINDS_WITH_PID and event.time_us is not None and event.resource]
+    runs = [event for event in events if event.kind in _KINDS_WITH_PID and has_time(event) and event.resource]
     runs.sort(key=time_or_end)
-    started = (run for run in runs if run.kind == "operation-started" and run.resource in agents)
     by_pid = grouped(runs, lambda run: (run.node, run.value))
-    by_agent: _Runs = grouped(started, lambda run: (run.node, agents[run.resource or ""].rpartition(":")[2]))
+    by_agent: _Runs = {}
+    for run in runs:
+        if run.kind == "operation-started" and run.resource in agents:
+            by_agent.setdefault((run.node, agents[run.resource].rpartition(":")[2]), []).append(run)
     return [
-        _with_operation(event, by_pid, by_agent) if event.kind == "agent-error" and event.time_us is not None else event
+        _with_operation(event, by_pid, by_agent) if event.kind == "agent-error" and has_time(event) else event
         for event in events
     ]
 
 
-def _with_operation(event: Event, by_pid: _Runs, by_agent: _Runs) -> Event:
-    time_us = event.time_us or 0
+def _with_operation(event: TimedEvent, by_pid: _Runs, by_agent: _Runs) -> Event:
+    time_us = event.time_us
     window = time_us - LONGEST_OPERATION, time_us + LONGEST_OPERATION
     same_pid = between(by_pid.get((event.node, str(event.pid)), []), *window)  # it is named at the start or at the end
-    run = min(same_pid, key=lambda run: abs((run.time_us or 0) - time_us), default=None)
+    run = min(same_pid, key=lambda run: abs(run.time_us - time_us), default=None)
     if run is None and event.resource is None:
         run = _last_started_run(between(by_agent.get((event.node, event.program), []), *window), event)
     if run is None or event.resource not in (None, run.resource):
@@ -47,8 +50,8 @@ def _with_operation(event: Event, by_pid: _Runs, by_agent: _Runs) -> Event:
     )
 
 
-def _last_started_run(runs: list[Event], event: Event) -> Event | None:
+def _last_started_run(runs: list[TimedEvent], event: TimedEvent) -> TimedEvent | None:
     """Return the run that was started last before the event: by the order of lines in one file, else by time."""
     if earlier_runs := [run for run in runs if run.file == event.file and run.line < event.line]:
         return max(earlier_runs, key=lambda run: run.line)
-    return max(between(runs, 0, event.time_us or 0), key=time_or_end, default=None)
+    return max(between(runs, 0, event.time_us), key=time_or_end, default=None)

@@ -72,7 +72,9 @@ def _jobs_just_before(
 def _utc_offsets_s(incident: Incident, failure: Failure) -> set[int]:
     """Return the possible UTC offsets of the logs of a failure."""
     trouble, step_s = from_failures.trouble_of_failure(incident, failure), ZONE_STEP // SECOND
-    offsets_s = (first.second - (trouble.time_us or 0) // SECOND for first in stamps_of(incident, trouble))
+    if trouble.time_us is None:
+        return {0}
+    offsets_s = (first.second - trouble.time_us // SECOND for first in stamps_of(incident, trouble))
     return {0, *(round(seconds / step_s) * step_s for seconds in offsets_s)}
 
 
@@ -80,7 +82,7 @@ def _job_lines(incident: Incident, failure: Failure) -> list[Evidence]:
     """Return the lines that may be about jobs: around the first failures, at the end of the system logs, and in jobs.txt."""
     first_lines_by_file = (dict(sorted(run.sources, reverse=True)) for run in failure.operations[:_MAX_FAILURES])
     positions = (place for first in first_lines_by_file for place in first.items())
-    has_timers = bool(_units_of_timers(incident, failure.node or ""))
+    has_timers = bool(failure.node and _units_of_timers(incident, failure.node))
     ranges = [(file, line - NEARBY_LINES, line + NEARBY_LINES, has_timers) for file, line in positions]
     for file in incident.inputs:
         is_job_list = file.format == "system-jobs"

@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from operator import attrgetter
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import END_OF_TIME, any_between
+from ha_report.incident.event_lookups import END_OF_TIME, any_between, time_or_end
 from ha_report.incident.model.core import COMPLETE, TIMED_OUT, Event, OcfRc, OperationRecord, base_name
 from ha_report.incident.time_tolerances import (
     LOG_LAG,
@@ -75,8 +75,8 @@ class Execution:
         if record.status == COMPLETE and record.rc is not None:
             self._rcs.add(record.rc)
         self._timed_out |= record.status == TIMED_OUT
-        if record.exec_ms is not None:
-            self._duration_ms = max(record.exec_ms, self._duration_ms or 0)
+        if record.exec_ms is not None and (self._duration_ms is None or record.exec_ms > self._duration_ms):
+            self._duration_ms = record.exec_ms
         if record.time_us is not None:
             self._add_time(record, record.time_us)
 
@@ -137,7 +137,8 @@ def _reporter_key(record: OperationRecord) -> tuple[str, ...] | None:
     """Return a key for a reporter that gives each failure one time; None for those that repeat a failure later."""
     if record.moment == "reported" or record.reported_by == "agent":
         return None
-    return record.reported_by, record.moment, record.source.file if record.moment == "end" else ""
+    file = record.source.file if record.moment == "end" else ""
+    return record.reported_by, record.moment, file
 
 
 class RecoveryTimes(NamedTuple):
@@ -167,7 +168,8 @@ def recovery_times(events: Iterable[Event]) -> RecoveryTimes:
             starts[event.node, base_name(event.resource)].append(event.time_us)
         elif event.kind == "action-planned" and event.operation == "Recover":
             nodes = event.value_text.replace("Started", "").split()
-            recoveries[nodes[0] if nodes else None, base_name(event.resource)].append(event.time_us)
+            node = nodes[0] if nodes else None
+            recoveries[node, base_name(event.resource)].append(event.time_us)
     return RecoveryTimes(starts, recoveries)
 
 
@@ -200,7 +202,7 @@ def executions_of(records: list[OperationRecord], recoveries: RecoveryTimes) -> 
 def _merge_order(record: OperationRecord) -> tuple[object, ...]:
     """Return a sort key: records with a call first, each kind by its reporter, and the agents' last."""
     is_merged_late = record.call is None or record.reported_by == "agent"
-    return is_merged_late, REPORTER_RANK[record.reported_by], record.time_us is None, record.time_us or 0, record.source
+    return is_merged_late, REPORTER_RANK[record.reported_by], time_or_end(record), record.source
 
 
 def _repeated_execution(
@@ -216,13 +218,16 @@ def _repeated_execution(
 
 def _max_distances(records: list[OperationRecord]) -> tuple[int, int]:
     """Return the longest time between two records of one execution: for any records, and for those with a call."""
-    duration_ms = max((record.exec_ms or 0 for record in records), default=0)
-    timed_out = any(record.status == TIMED_OUT for record in records)
-    max_distance_us = max(SNAPSHOT_LAG + duration_ms * 1000, UNKNOWN_TIMEOUT if timed_out else 0)
+    duration_ms = max((record.exec_ms for record in records if record.exec_ms), default=0)
+    max_distance_us = SNAPSHOT_LAG + duration_ms * 1000
+    if any(record.status == TIMED_OUT for record in records):
+        max_distance_us = max(max_distance_us, UNKNOWN_TIMEOUT)
     if len({record.moment for record in records}) == 1:
         max_distance_us = LOG_LAG
     kinds = {record.reported_by in SNAPSHOT_REPORTERS for record in records if record.call is not None}
-    return max_distance_us, max(max_distance_us, MAX_ZONE_OFFSET) if len(kinds) > 1 else max_distance_us
+    if len(kinds) > 1:
+        return max_distance_us, max(max_distance_us, MAX_ZONE_OFFSET)
+    return max_distance_us, max_distance_us
 
 
 class _ExecutionIndex:

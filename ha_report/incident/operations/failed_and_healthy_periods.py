@@ -47,7 +47,9 @@ def period_of(incident: Incident, failure: Failure) -> TimeRange | None:
     duration_us = _timeout_us(incident, failure) if failure.timed_out else DEFAULT_TIMEOUT
     if failure.operation != "monitor" or failure.is_probe:
         return TimeRange(begin_of_run(incident, failure.first, end_us) or end_us - duration_us, end_us)
-    begin_us = end_us - duration_us - min((failure.first.interval_ms or 0) * 1000, LONGEST_MONITOR_INTERVAL)
+    begin_us = end_us - duration_us
+    if failure.first.interval_ms:
+        begin_us -= min(failure.first.interval_ms * 1000, LONGEST_MONITOR_INTERVAL)
     starts = _start_times(incident, failure.resource, failure.node)
     if index := bisect_right(starts, end_us):
         begin_us = max(begin_us, _start_period(incident, failure, failure.node, starts[index - 1]).begin_us)

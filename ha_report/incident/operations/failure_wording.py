@@ -66,16 +66,13 @@ def reported_reason(incident: Incident, failure: Failure) -> str | None:
         errors = [agent_message(event) for event in lines if event.kind == "agent-error"]
         informative = [message for message in errors if not _ONLY_SAYS_FAILED.search(message)]
         better_reason = _clearest_reason(informative) if _ONLY_SAYS_FAILED.search(failure.reason) else None
-        return (shortened(better_reason) if better_reason else elide_middle(failure.reason, _LONGEST_REASON)).rstrip(
-            "."
-        )
+        if better_reason:
+            return shortened(better_reason).rstrip(".")
+        return elide_middle(failure.reason, _LONGEST_REASON).rstrip(".")
     logged = [agent_message(event) for event in lines if event.kind != "agent-output"]
     printed = [agent_message(event) for event in lines if event.kind == "agent-output"]
-    reason = (
-        _clearest_reason(logged)
-        or _clearest_reason(printed)
-        or ("" if failure.timed_out or is_unit_state else failure.reason)
-    )
+    fallback = "" if failure.timed_out or is_unit_state else failure.reason
+    reason = _clearest_reason(logged) or _clearest_reason(printed) or fallback
     return shortened(reason) or None
 
 

@@ -138,10 +138,12 @@ def lines_of_agent(incident: Incident, failure: Failure) -> tuple[Event, ...]:
     """Return what the agent logged in the first failed run, each text once, in order."""
     if failure.time_us is None:
         return _agent_lines_by_position(incident, failure) or _pasted_agent_lines(incident, failure)
-    begin = failure.time_us - (OUTPUT_BEFORE_TIMEOUT if failure.timed_out else OUTPUT_BEFORE_RESULT)
+    look_back_us = OUTPUT_BEFORE_TIMEOUT if failure.timed_out else OUTPUT_BEFORE_RESULT
+    begin = failure.time_us - look_back_us
     if failure.timed_out:
         began = begin_of_run(incident, failure.first, failure.time_us)
-        begin = begin if began is None else began - SECOND  # the agent's times have no fraction
+        if began is not None:
+            begin = began - SECOND  # the agent's times have no fraction
     kinds = (*_AGENT_KINDS, *_FENCE_DEVICE_KINDS) if failure.is_fence_device else _AGENT_KINDS
     lines = map(_with_printed_level, between(events_of(incident, *kinds), begin, failure.time_us + OUTPUT_AFTER_RESULT))
     near = [event for event in lines if not _is_noise(event)]
@@ -186,13 +188,10 @@ def _only_pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
 def is_result_logged(incident: Incident, failure: Failure) -> bool:
     """Say whether a log has the result of the operation; a status has only its start time, often in another zone."""
     failed_us = failure.time_us
-    results = (
-        ()
-        if failed_us is None
-        else between(
-            results_of(incident, failure.resource), failed_us - OUTPUT_AFTER_RESULT, failed_us + OUTPUT_AFTER_RESULT
-        )
-    )
+    results = []
+    if failed_us is not None:
+        span = failed_us - OUTPUT_AFTER_RESULT, failed_us + OUTPUT_AFTER_RESULT
+        results = between(results_of(incident, failure.resource), *span)
     return any(event.program and Source(event.file, event.line) in failure.sources for event in results)
 
 
@@ -249,9 +248,10 @@ def _may_belong_to(event: Event, failure: Failure) -> bool:
     if event.node not in (failure.node, None) and event.writer != failure.node:
         return False
     if event.kind == "unexplained":
-        return event.program == "sbd" and (failure.agent_type or "").endswith("sbd")
+        return event.program == "sbd" and failure.agent_type is not None and failure.agent_type.endswith("sbd")
     if event.kind == "fence-agent-output":
-        plugin = "fence_legacy" if "/" in (failure.agent_type or "") else None  # which runs the plugins of cluster-glue
+        is_plugin = failure.agent_type is not None and "/" in failure.agent_type
+        plugin = "fence_legacy" if is_plugin else None  # which runs the plugins of cluster-glue
         return event.value in (failure.agent_type, failure.resource, plugin)
     if event.resource is None and (failure.agent_type is None or event.program != failure.agent_type):
         return False
@@ -313,7 +313,7 @@ def is_harmless_probe_failure(incident: Incident, failure: Failure) -> bool:
     That is normal where nodes have different tasks.
     """
     is_not_installed = failure.is_probe and (
-        failure.rc == OcfRc.NOT_INSTALLED or (failure.first.status or "") == "Not installed"
+        failure.rc == OcfRc.NOT_INSTALLED or failure.first.status == "Not installed"
     )
     if not is_not_installed:
         return False

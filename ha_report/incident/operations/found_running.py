@@ -15,6 +15,7 @@ from ha_report.incident.model.core import Event, OcfRc, base_name
 from ha_report.incident.nodes.conflicting_memberships import separated_nodes
 from ha_report.incident.nodes.daemon_deaths import daemon_deaths
 from ha_report.incident.nodes.partitions import partitions
+from ha_report.incident.time_order import untimed_first
 from ha_report.incident.time_tolerances import PROBE_AND_DECISION
 from ha_report.times import SECOND
 
@@ -26,15 +27,11 @@ class FoundRunning(NamedTuple):
     """A resource that probes found running although the cluster had not started it, with one probe for each node."""
 
     resource: str
+    nodes: list[str]  # on which it was found
     probes: tuple[Event, ...]
     creation_event: Event | None  # the change that added it to the configuration
     active_twice_event: Event | None  # the scheduler's message that it is active twice
     is_on_several_nodes: bool  # several nodes had it running, though it may run on one only and was never started
-
-    @property
-    def nodes(self) -> list[str]:
-        """The nodes on which it was found."""
-        return [probe.node or "" for probe in self.probes]
 
 
 def found_running(incident: Incident) -> Iterator[FoundRunning]:
@@ -62,34 +59,42 @@ def _is_probe_finding_it_active(event: Event) -> bool:
 
 def _found_by_probes(incident: Incident, name: str) -> FoundRunning | None:
     probes: dict[str, Event] = {}
-    start_times: dict[str, int] = {}
-    for event in sorted(results_of(incident, name), key=lambda event: (event.time_us or 0, file_rank(event.file))):
+    starts: dict[str, Event] = {}
+    for event in sorted(results_of(incident, name), key=lambda event: (untimed_first(event), file_rank(event.file))):
         if event.node is None:
             continue
         if event.operation in ("start", "promote", "migrate_from") and event.rc == OcfRc.OK:
-            start_times[event.node] = event.time_us or 0
-        elif _is_probe_finding_it_active(event) and not _was_started(incident, event, start_times.get(event.node)):
+            starts[event.node] = event
+        elif _is_probe_finding_it_active(event) and not _was_started(incident, event, starts.get(event.node)):
             probes.setdefault(event.node, event)
     if not probes:
         return None
     first, last = next(iter(probes.values())), [*probes.values()][-1]
-    was_started_before = any(time_us < (first.time_us or 0) for time_us in start_times.values())
-    has_other_nodes = len(probes) > 1 or bool(start_times.keys() - probes.keys())
+    was_started_before = any(untimed_first(start) < untimed_first(first) for start in starts.values())
+    has_other_nodes = len(probes) > 1 or bool(starts.keys() - probes.keys())
     is_uncloned = clone_of(incident, name) == name
+    creation_event = active_twice_event = None
+    if not was_started_before and first.time_us is not None:
+        creation_event = _creation_event(incident, name, first.time_us)
+    if has_other_nodes and is_uncloned and last.time_us is not None:
+        active_twice_event = _active_twice_event(incident, name, last.time_us)
     return FoundRunning(
-        name,
-        tuple(probes.values()),
-        None if was_started_before else _creation_event(incident, name, first.time_us or 0),
-        _active_twice_event(incident, name, last.time_us or 0) if has_other_nodes and is_uncloned else None,
+        resource=name,
+        nodes=list(probes),
+        probes=tuple(probes.values()),
+        creation_event=creation_event,
+        active_twice_event=active_twice_event,
         is_on_several_nodes=is_uncloned and not was_started_before and len(probes) > 1,
     )
 
 
-def _was_started(incident: Incident, probe: Event, started_us: int | None) -> bool:
+def _was_started(incident: Incident, probe: Event, start: Event | None) -> bool:
     """Say whether the cluster had started the resource on that node since the node's cluster last started."""
-    if started_us is None:
+    if start is None:
         return False
-    stack_starts = between(events_of(incident, "stack-started"), started_us, probe.time_us or 0)
+    if probe.time_us is None:
+        return True
+    stack_starts = between(events_of(incident, "stack-started"), untimed_first(start), probe.time_us)
     return not any(event.writer == probe.node for event in stack_starts)
 
 
@@ -105,4 +110,6 @@ def _creation_event(incident: Incident, name: str, time_us: int) -> Event | None
 
 def _active_twice_event(incident: Incident, name: str, time_us: int) -> Event | None:
     near = between(events_of(incident, "active-twice"), time_us - SECOND, time_us + PROBE_AND_DECISION)
-    return next((event for event in near if base_name((event.resource or "").rpartition(":")[2]) == name), None)
+    return next(
+        (event for event in near if event.resource and base_name(event.resource.rpartition(":")[2]) == name), None
+    )

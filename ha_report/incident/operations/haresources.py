@@ -12,6 +12,7 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
+from ha_report.incident.time_order import follows_within, untimed_first
 from ha_report.incident.time_tolerances import ONE_AGENT_RUN
 
 _TARGET = lazy_compile(r"_(?P<target>\d+\.\d+\.\d+\.\d+(?:/\S*)?|/\S+)$")
@@ -37,8 +38,13 @@ class FailedScript(NamedTuple):
 
 def is_from_haresources_script(event: Event) -> bool:
     """Say whether a line comes from an agent that was run by a resource script, not by Pacemaker."""
-    name = event.resource or ""
-    return event.program is not None and name.startswith(f"{event.program}_") and _TARGET.search(name) is not None
+    if event.program is None or event.resource is None:
+        return False
+    return event.resource.startswith(f"{event.program}_") and _TARGET.search(event.resource) is not None
+
+
+def _log_order(event: Event) -> tuple[int, str, int]:
+    return untimed_first(event), event.file, event.line
 
 
 def failed_scripts(incident: Incident) -> list[FailedScript]:
@@ -50,13 +56,13 @@ def failed_scripts(incident: Incident) -> list[FailedScript]:
     by_line = {(result.file, result.line): result for result in results}
     # Errors just before the result of a script may have been copied without their program.
     lines += (event for event in events_of(incident, "daemon-warning") if results and event.program is None)
-    ordered = sorted([*lines, *results], key=lambda event: (event.time_us or 0, event.file, event.line))
+    ordered = sorted([*lines, *results], key=_log_order)
     scripts = grouped(ordered, lambda event: (_script_of(event, by_line), event.writer))
     return [
         _build_failed_script(incident, name, node, run)
         for (name, node), events in scripts.items()
         if name is not None
-        for run in in_runs(events, lambda run, event: (event.time_us or 0) - (run[-1].time_us or 0) <= ONE_AGENT_RUN)
+        for run in in_runs(events, lambda run, event: follows_within(run[-1], event, ONE_AGENT_RUN))
     ]
 
 
@@ -69,7 +75,7 @@ def is_started_again(incident: Incident, failed: FailedScript) -> bool:
         and event.operation in ("start", "stop")
         and event.value_text.partition(" ")[0] == failed.name
     ]
-    last = max([failed.first, *requests], key=lambda event: (event.time_us or 0, event.file, event.line))
+    last = max([failed.first, *requests], key=_log_order)
     return last is not failed.first and last.operation == "start"
 
 

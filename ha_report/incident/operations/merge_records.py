@@ -13,6 +13,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.model.core import COMPLETE, FailedOperation, OperationRecord, base_name
 from ha_report.incident.operations.execution import REPORTER_RANK, Execution, RecoveryTimes, executions_of, record_rank
 from ha_report.incident.operations.return_codes import NO_RESULT_YET
+from ha_report.incident.time_order import untimed_first
 from ha_report.times import utc
 
 _T = TypeVar("_T")
@@ -97,7 +98,9 @@ def _first_known(values: Iterable[_T | None]) -> _T | None:
 def _status(records: list[OperationRecord]) -> str | None:
     """Return the execution status.  "complete" has the lowest priority, as some reporters only assume it."""
     statuses = [record.status for record in records if record.status is not None and record.reported_by != "agent"]
-    return next((status for status in statuses if status != COMPLETE), statuses[0] if statuses else None)
+    if not statuses:
+        return None
+    return next((status for status in statuses if status != COMPLETE), statuses[0])
 
 
 def _exit_reason(records: list[OperationRecord]) -> str | None:
@@ -105,5 +108,5 @@ def _exit_reason(records: list[OperationRecord]) -> str | None:
     reason = _first_known(record.exit_reason for record in records if record.reported_by != "agent")
     agent_records = [record for record in records if record.reported_by == "agent"]
     if reason is None and agent_records:
-        return max(agent_records, key=lambda record: (record.time_us or 0, record.source)).exit_reason
+        return max(agent_records, key=lambda record: (untimed_first(record), record.source)).exit_reason
     return reason

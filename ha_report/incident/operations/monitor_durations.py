@@ -45,8 +45,9 @@ def _timeout_us(incident: Incident, resource: str, time_us: int) -> int:
     configured = resource_at(incident, resource, time_us)
     if not configured:
         return LONGEST_OPERATION
-    limits = [operation.timeout_ms or 0 for operation in configured.operations if operation.name == "monitor"]
-    return max(limits, default=0) * MILLISECOND or LONGEST_OPERATION
+    monitors = (operation for operation in configured.operations if operation.name == "monitor")
+    limits_us = [monitor.timeout_ms * MILLISECOND for monitor in monitors if monitor.timeout_ms]
+    return max(limits_us, default=LONGEST_OPERATION)
 
 
 def _failed_at(incident: Incident, resource: str, node: str | None, time_us: int) -> list[FailedOperation]:

@@ -11,6 +11,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import TIMED_OUT, Event, FailedOperation, Source, base_name
 from ha_report.incident.operations.haresources import is_from_haresources_script
+from ha_report.incident.time_order import follows_within, known_times, untimed_first
 from ha_report.incident.time_tolerances import ONE_AGENT_RUN
 from ha_report.times import utc
 
@@ -59,7 +60,7 @@ def _has_error_after(run: list[Event], request: Event | None) -> bool:
 def _unanswered_requests(results: list[Event]) -> dict[str, Event]:
     """Return the request for each resource's last operation, if the log ends before its result."""
     requests: dict[str, Event] = {}
-    for event in sorted(results, key=lambda event: event.time_us or 0):
+    for event in sorted(results, key=untimed_first):
         name = event.base_resource
         if event.kind == "action-requested" and event.operation not in ("monitor", "notify"):
             requests[name] = event
@@ -100,7 +101,7 @@ def _group_into_runs(events: Iterable[Event]) -> Iterator[list[Event]]:
     for event in events:
         key = (event.base_resource, event.node or event.writer, event.operation)
         run = open_runs.get(key)
-        if run is not None and (event.time_us or 0) - (run[-1].time_us or 0) <= ONE_AGENT_RUN:
+        if run is not None and follows_within(run[-1], event, ONE_AGENT_RUN):
             run.append(event)
         else:
             open_runs[key] = [event]
@@ -111,13 +112,16 @@ def _group_into_runs(events: Iterable[Event]) -> Iterator[list[Event]]:
 def _without_duplicates(runs: list[list[Event]]) -> Iterator[list[Event]]:
     """Yield the runs, without those of no known operation that are near a run with a known one."""
     with_operation = grouped((run for run in runs if run[0].operation is not None), _resource_and_node)
-    begins = {key: sorted(run[0].time_us or 0 for run in same_runs) for key, same_runs in with_operation.items()}
-    for run in runs:
-        begin_us = run[0].time_us or 0
-        if run[0].operation is not None or not any_between(
-            begins.get(_resource_and_node(run), []), begin_us - ONE_AGENT_RUN, begin_us + ONE_AGENT_RUN
-        ):
-            yield run
+    begins = {key: sorted(known_times(run[0] for run in same_runs)) for key, same_runs in with_operation.items()}
+    untimed = {key for key, same_runs in with_operation.items() if any(run[0].time_us is None for run in same_runs)}
+
+    def is_near_known_run(run: list[Event]) -> bool:
+        key, begin_us = _resource_and_node(run), run[0].time_us
+        if begin_us is None:
+            return key in untimed
+        return any_between(begins.get(key, []), begin_us - ONE_AGENT_RUN, begin_us + ONE_AGENT_RUN)
+
+    return (run for run in runs if run[0].operation is not None or not is_near_known_run(run))
 
 
 def _resource_and_node(run: list[Event]) -> tuple[str, str | None]:

@@ -11,9 +11,10 @@ from ha_report.incident.cluster_config.lookups import resource_of, states_of
 from ha_report.incident.history.model import ResourcePeriod
 from ha_report.incident.history.run_intervals import next_start
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import PROMOTED, RUNNING, OperationRecord, Snapshot, Source
+from ha_report.incident.model.core import PROMOTED, RUNNING, Source
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
+from ha_report.incident.time_order import latest_rows, with_times
 from ha_report.incident.time_tolerances import STALE_FAILURE, STATUSES_OF_ALL_NODES
 
 _RECOVERED_BY_RESTART = ("start", "monitor", "reload", "reload-agent")  # not "stop": that may fail again
@@ -24,40 +25,32 @@ class StaleFailure(NamedTuple):
 
     failure: Failure
     status_line: Source  # the line of the last crm_mon
-    failed_us: int | None  # the time of the failure in that line
+    failed_us: int  # the time of the failure in that line
     restart: ResourcePeriod | None  # the successful start; None: only crm_mon shows that it runs
     is_only_in_status: bool  # the failure is in no log
 
 
 def stale_failures(incident: Incident) -> Iterator[StaleFailure]:
     """Yield the old failures that are over but still listed by the last crm_mon."""
-    old_records = {
-        record.source: record for snapshot in _latest_statuses(incident) for record in _old_records(snapshot)
-    }
+    failure_times = dict(_old_status_lines(incident))
     files = {snapshot.file for snapshot in incident.snapshots}
     for failure in failures(incident):
-        status_line = min(failure.sources & old_records.keys(), default=None)
+        status_line = min(failure.sources & failure_times.keys(), default=None)
         if status_line is None or not _runs_again(incident, failure):
             continue
-        since = next_start(incident, failure.resource, failure.node, old_records[status_line].time_us or 0)
+        since = next_start(incident, failure.resource, failure.node, failure_times[status_line])
         if since is not None or _running_proves_recovery(incident, failure):
             is_only_in_status = all(source.file in files for source in failure.sources)
-            yield StaleFailure(failure, status_line, old_records[status_line].time_us, since, is_only_in_status)
+            yield StaleFailure(failure, status_line, failure_times[status_line], since, is_only_in_status)
 
 
-def _latest_statuses(incident: Incident) -> list[Snapshot]:
-    """Return the last outputs of crm_mon, of all nodes."""
-    timed = [
-        status for status in incident.snapshots if status.format.startswith("crm_mon") and status.time_us is not None
-    ]
-    end = max((snapshot.time_us or 0 for snapshot in timed), default=0)
-    return [snapshot for snapshot in timed if end - (snapshot.time_us or 0) <= STATUSES_OF_ALL_NODES]
-
-
-def _old_records(snapshot: Snapshot) -> Iterator[OperationRecord]:
-    for record in snapshot.operations:
-        if record.time_us is not None and (snapshot.time_us or 0) - record.time_us >= STALE_FAILURE:
-            yield record
+def _old_status_lines(incident: Incident) -> Iterator[tuple[Source, int]]:
+    """Yield the line and the time of each old operation in the last outputs of crm_mon, of all nodes."""
+    statuses = (status for status in incident.snapshots if status.format.startswith("crm_mon"))
+    for status_us, status in with_times(latest_rows(statuses, STATUSES_OF_ALL_NODES)):
+        for failed_us, record in with_times(status.operations):
+            if status_us - failed_us >= STALE_FAILURE:
+                yield record.source, failed_us
 
 
 def _runs_again(incident: Incident, failure: Failure) -> bool:
