@@ -9,8 +9,10 @@ from typing import TYPE_CHECKING, NamedTuple
 from ha_report.incident.cluster_config.cib_tree import Element
 from ha_report.incident.cluster_config.lookups import primitives_in
 from ha_report.incident.history.last_state import resource_location
+from ha_report.incident.history.time_bounds import last_of
 from ha_report.incident.incident import per_incident
 from ha_report.incident.model.core import Source
+from ha_report.incident.time_order import known_times
 from ha_report.placement.cib.elements import child, children
 from ha_report.placement.cib.values import whole_number
 from ha_report.placement.reasons.reason import NodeVerdict, PlacementAnswer, Reason, SchedulerResult
@@ -114,9 +116,7 @@ def evaluate_cib(incident: Incident, state: StateFile) -> EvaluatedCib:
 
 def time_of(incident: Incident, state: StateFile) -> datetime | None:
     """Return the time of a CIB, or the last time in the files; rules on the time of day go by local time."""
-    time_us = state.time_us or max(
-        [incident.window_us[1] or 0, *(snapshot.time_us or 0 for snapshot in incident.snapshots)]
-    )
+    time_us = state.time_us or last_of(incident.window_us[1], *known_times(incident.snapshots))
     return instant(time_us).astimezone(incident.zone) if time_us else None
 
 

@@ -32,14 +32,16 @@ class ClusterModel:
 
     def node(self, name: str | None) -> Node | None:
         """Return the node with a name, ignoring case."""
-        lower = (name or "").lower()
-        if not lower:
+        if not name:
             return None
+        lower = name.lower()
         return next((node for node in self.nodes if node.name.lower() == lower), None)
 
     def resource(self, name: str | None) -> Resource | None:
         """Return the resource whose id or history id is `name`."""
-        return self.by_id.get(name or "") or self.by_history_id.get(name or "")
+        if name is None:
+            return None
+        return self.by_id.get(name) or self.by_history_id.get(name)
 
     def add_score_on_all_nodes(self, resource: Resource, score: int) -> None:
         """Add a score for a resource on all nodes."""

@@ -96,8 +96,10 @@ def _was_ticket_lost(incident: Incident, ticket: str) -> bool:
     """Return whether this site held a ticket until booth reported an error, or until somebody ran crm_ticket."""
     held = [fact for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket]
     changes = [change for change in changes_of(incident) if (change.kind, change.subject) == (TICKET, ticket)]
-    if changes and changes[-1].user and "crm_ticket" in (changes[-1].command or ""):
+    if changes and changes[-1].user and "crm_ticket" in changes[-1].command_text:
         return True
+    if not held:
+        return False
     rows = [row for row in daemon_symptoms() if "boothd" in row.programs and row.severity == "error"]
-    events = between(events_of(incident, "daemon-warning"), held[-1].span[0], END_OF_TIME) if held else []
+    events = between(events_of(incident, "daemon-warning"), held[-1].span[0], END_OF_TIME)
     return any(event.program in row.programs and row.search(event.text) for event in events for row in rows)

@@ -5,12 +5,13 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import primitives_in
-from ha_report.incident.event_lookups import distinct_events, events_of
+from ha_report.incident.event_lookups import distinct_events, timed_events_of
 from ha_report.incident.facts.all_facts import facts_of_node
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.run_intervals import moves as moves_of_history
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event, Source
+from ha_report.incident.model.core import Source
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.story.build_story import common_reason
 from ha_report.incident.time_tolerances import DECISION_AFTER_FENCING, INPUT_SAVED
 from ha_report.incident.wording.statements import Statement, describe_start
@@ -43,7 +44,7 @@ def moves(incident: Incident, name: str) -> list[Move]:
     planned = _planned_actions(incident, name)
     inputs = [time_us for time_us, _ in scheduler_inputs(incident)]
     if planned:
-        times = [event.time_us or 0 for event in planned]
+        times = [event.time_us for event in planned]
         inputs = [
             input_us for input_us in inputs if any(-SECOND <= time_us - input_us <= INPUT_SAVED for time_us in times)
         ]
@@ -71,21 +72,16 @@ def _moves_without_decision(incident: Incident, name: str, decided: Sequence[Mov
             cause = _preceding_event(incident, {name, first}, before.node, end_us + INPUT_SAVED)
             reason = Reason("event", cause.text) if cause else Reason("log", _NO_DECISION)
             source = (cause and cause.sources[0]) or after.source
-            unexplained.append(
-                Move(end_us if after.first.is_exact else after.begin_us, before.node, after.node, (reason,), source)
-            )
+            moved_us = end_us if after.first.is_exact else after.begin_us
+            unexplained.append(Move(moved_us, before.node, after.node, (reason,), source))
     return unexplained
 
 
-def _planned_actions(incident: Incident, name: str) -> list[Event]:
+def _planned_actions(incident: Incident, name: str) -> list[TimedEvent]:
     """Return the logged scheduler actions that start, stop or move a resource or its members."""
     names = {name, *primitives_in(incident, name)}
-    events = distinct_events(events_of(incident, "action-planned"))
-    return [
-        event
-        for event in events
-        if event.time_us is not None and event.operation in _PLACEMENT_ACTIONS and event.base_resource in names
-    ]
+    events = distinct_events(timed_events_of(incident, "action-planned"))
+    return [event for event in events if event.operation in _PLACEMENT_ACTIONS and event.base_resource in names]
 
 
 def _moves_from_input(incident: Incident, name: str, time_us: int) -> Iterator[Move]:
@@ -102,8 +98,10 @@ def _moves_from_input(incident: Incident, name: str, time_us: int) -> Iterator[M
             reasons = Explainer(placement).why_not(unit, before)
         else:
             reasons = _lifted_obstacle(incident, name, after, time_us)
-        source = Source(state.file, reasons[0].line or 1 if reasons else 1)
-        yield Move(time_us, before.name if before else None, after.name if after else None, reasons, source)
+        line = reasons[0].line if reasons else None
+        from_node = before.name if before else None
+        to_node = after.name if after else None
+        yield Move(time_us, from_node, to_node, reasons, Source(state.file, line or 1))
 
 
 def _target_node(placement: SchedulerResult, unit: list[Resource]) -> Node | None:
@@ -133,10 +131,10 @@ def _lifted_obstacle(incident: Incident, name: str, node: Node | None, time_us: 
     return (Reason("no-longer", text),)
 
 
-def _move_from_log(incident: Incident, name: str, event: Event) -> Move | None:
+def _move_from_log(incident: Incident, name: str, event: TimedEvent) -> Move | None:
     """Return a move as the log has it, such as "Move r_ip (node01 -> node02) due to node availability"."""
     nodes = _ROLES.sub(" ", event.value_text).split()
-    if not nodes or event.time_us is None:
+    if not nodes:
         return None
     before = nodes[0] if event.operation != "Start" else None
     after = None if event.operation == "Stop" else nodes[-1]
@@ -146,20 +144,21 @@ def _move_from_log(incident: Incident, name: str, event: Event) -> Move | None:
     if cause is not None:
         reason = Reason("event", cause.text, cause.sources[0].line)
         return Move(event.time_us, before, after, (reason,), cause.sources[0])
-    text = (
-        Phrase('The scheduler\'s log gives the reason "{reason}"', reason=event.reason)
-        if event.reason
-        else Phrase("The scheduler's log gives no reason, and its input for this time is missing")
-    )
+    if event.reason:
+        text = Phrase('The scheduler\'s log gives the reason "{reason}"', reason=event.reason)
+    else:
+        text = Phrase("The scheduler's log gives no reason, and its input for this time is missing")
     source = Source(event.file, event.line)
     return Move(event.time_us, before, after, (Reason("log", text),), source)
 
 
 def _preceding_event(incident: Incident, names: set[str], node: str | None, time_us: int) -> Statement | None:
     """Return what happened to a resource or its node just before the scheduler's decision."""
+    if node is None:
+        return None
     facts = [
         fact
-        for fact in facts_of_node(incident, node or "", FactKind.FAILED, *_NODE_UNAVAILABLE_KINDS)
+        for fact in facts_of_node(incident, node, FactKind.FAILED, *_NODE_UNAVAILABLE_KINDS)
         if fact.time_us is not None and 0 <= time_us - fact.time_us <= DECISION_AFTER_FENCING
         if fact.sources and (fact.kind in _NODE_UNAVAILABLE_KINDS or fact.resource in names)
     ]

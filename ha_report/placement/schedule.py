@@ -231,7 +231,8 @@ def _apply_threshold(cluster: ClusterModel, resource: Resource, node: Node) -> N
         for inner in resource.children:
             _apply_threshold(cluster, inner, node)
     elif is_banned_by_fail_count(cluster, resource, node):
-        (resource if resource.unique else resource.top).add_score(node, -INFINITY)
+        banned = resource if resource.unique else resource.top
+        banned.add_score(node, -INFINITY)
 
 
 def _apply_exclusive_discovery(resource: Resource, node: Node) -> None:

@@ -80,7 +80,9 @@ def without_node(root: Element, node: Node, *, keeps_quorum: bool = True) -> Ele
 def with_failure(root: Element, failure: SimulatedFailure) -> Element:
     """Return the CIB after an operation has failed; after a start, the cluster has stopped the resource again."""
     name = failure.resource.history_id or failure.resource.id
-    results = [(failure.task, failure.interval_ms, failure.rc), *([("stop", 0, 0)] if failure.task == "start" else [])]
+    results = [(failure.task, failure.interval_ms, failure.rc)]
+    if failure.task == "start":
+        results.append(("stop", 0, 0))
     count = {f"fail-count-{name}#{failure.task}_{failure.interval_ms}": "INFINITY"}
     return _map_node_state(
         root, failure.node, lambda state: _with_attributes(_with_results(state, name, results), count)
@@ -137,7 +139,9 @@ def with_started(root: Element, resources: Iterable[Resource]) -> Element:
 
 
 def _with_start(root: Element, resource: Resource, node: Node) -> Element:
-    results = [("start", 0, 0), *([("promote", 0, 0)] if resource.next_role == Role.PROMOTED else [])]
+    results = [("start", 0, 0)]
+    if resource.next_role == Role.PROMOTED:
+        results.append(("promote", 0, 0))
     return _map_node_state(root, node, lambda state: _with_results(state, resource.id, results))
 
 

@@ -162,11 +162,10 @@ def compatible_instance(
 ) -> Resource | None:
     """Return the instance of `clone` on the dependent's node, or on its best allowed node if it is unassigned."""
     node = dependent.only_node()
-    nodes = (
-        [node]
-        if node is not None
-        else [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
-    )
+    if node is not None:
+        nodes = [node]
+    else:
+        nodes = [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
     return next(
         (
             instance
@@ -236,11 +235,10 @@ def _apply_with_bundle(dependent: Resource, bundle: Resource, colocation: Coloca
 
 def _compatible_container(dependent: Resource, bundle: Resource) -> Resource | None:
     node = dependent.only_node()
-    nodes = (
-        [node]
-        if node and node.host
-        else [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
-    )
+    if node and node.host:
+        nodes = [node]
+    else:
+        nodes = [node_score.node for node_score in best_nodes_first(dependent.node_scores, None)]
     containers = [replica.container for replica in bundle.replicas]
     return next(
         (

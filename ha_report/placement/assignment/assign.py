@@ -102,9 +102,8 @@ class Assigner:
         if not resource.managed:
             resource.next_role = resource.role
             node = resource.current_node
-            assign_to_node(
-                resource, NodeScore(node, node.score) if node else None, force=True, stop_if_fail=stop_if_fail
-            )
+            chosen = NodeScore(node, node.score) if node else None
+            assign_to_node(resource, chosen, force=True, stop_if_fail=stop_if_fail)
         elif is_on(cluster.options, "stop-all-resources"):
             assign_to_node(resource, None, force=True, stop_if_fail=stop_if_fail)
         else:

@@ -34,7 +34,7 @@ def colocation_attribute(node: Node | None, colocation: Colocation, resource: Re
         return node.key  # by far the most frequent case
     if node is not None and node.launcher is not None and resource is not None:
         is_inside = node.is_in_bundle and resource.outermost.child is resource.top
-        if is_inside or (resource.meta.get("container-attribute-target") or "").lower() == "host":
+        if is_inside or resource.meta.get("container-attribute-target", "").lower() == "host":
             node = node.launcher.assigned_to
     value = node.attributes.get(colocation.attribute) if node is not None else None
     return value.lower() if value is not None else None
@@ -96,7 +96,8 @@ def _add_non_group_scores(
         )
     if any_node_allowed(new_scores):
         score_options = score_options._replace(only_active=True)
-        for next_colocation in this_with(source) if score_options.upwards else with_this(source):
+        colocations = this_with(source) if score_options.upwards else with_this(source)
+        for next_colocation in colocations:
             if score_options.upwards or has_influence(next_colocation):
                 other = next_colocation.primary if score_options.upwards else next_colocation.dependent
                 new_scores = with_colocated_scores(

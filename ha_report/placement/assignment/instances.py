@@ -97,7 +97,7 @@ def assign_instances(cluster: ClusterModel, assign: Assign, collective: Resource
     for node_score in collective.node_scores.values():
         node_score.count = 0
         available += node_score.node.is_available
-    optimal_per_node = max(collective.instance_max // available if available else 0, 1)
+    optimal_per_node = max(collective.instance_max // available, 1) if available else 1
     assigned = 0
     for instance in instances:
         if assigned < collective.instance_max and instance.unassigned:

@@ -44,7 +44,7 @@ def promotion_score(resource: Resource, node: Node) -> int | None:
 
 def _promotion_attribute(resource: Resource, node: Node, name: str) -> str | None:
     launcher = node.launcher
-    if launcher is not None and (resource.meta.get("container-attribute-target") or "").lower() == "host":
+    if launcher is not None and resource.meta.get("container-attribute-target", "").lower() == "host":
         host = next(iter(launcher.active_on), None) if resource.unassigned else launcher.assigned_to
         return host.attributes.get(f"master-{name}") if host is not None else None
     return node.attributes.get(f"master-{name}")

@@ -90,7 +90,7 @@ def _add_pattern_locations(cluster: ClusterModel, element: Element, pattern: str
     for resource in list(cluster.resources):
         match = compiled.search(resource.id)
         if (match is None) == is_inverted:
-            groups = [match[0], *(group or "" for group in match.groups())] if match is not None else []
+            groups = [match[0], *match.groups("")] if match is not None else []
             _add_locations_for(cluster, element, resource, groups=groups)
 
 
@@ -148,7 +148,7 @@ def _add_configured_location(
         return
     if constraint_role in (Role.STARTED, Role.UNPROMOTED):
         constraint_role = Role.UNKNOWN
-    probes = _PROBES.get((element.attrib.get("resource-discovery") or "").lower(), Probes.ALWAYS)
+    probes = _PROBES.get(element.attrib.get("resource-discovery", "").lower(), Probes.ALWAYS)
     nodes = {node.id: node for node in cluster.nodes if node.id in scores}
     rule = None if source is element else source
     add_location(

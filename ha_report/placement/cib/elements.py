@@ -41,7 +41,8 @@ class IndexedCib:
             element = waiting.pop()
             if "id" in element.attrib and element.tag != "node_state":
                 self._by_id.setdefault((element.tag, element.attrib["id"]), element)
-            waiting += element.children if element.tag != "lrm" else ()  # nothing refers to the history
+            if element.tag != "lrm":  # nothing refers to the history
+                waiting += element.children
 
     def with_root(self, root: Element) -> IndexedCib:
         """Return a changed copy of the CIB, whose references still lead to the elements of this one."""

@@ -53,19 +53,22 @@ def _recorded_fail_count(resource: Resource, node: Node) -> EffectiveFailCount:
         name = base_name(name)
     for attribute, value in node.attributes.items():
         match = _FAILURE_ATTRIBUTE.match(attribute) if name in attribute else None
-        if match is None or (match[2] if resource.unique else base_name(match[2])) != name:
+        if match is None:
+            continue
+        failed_name = match[2] if resource.unique else base_name(match[2])
+        if failed_name != name:
             continue
         if match[1] == "fail-count":
             count, line = score_sum(count, score_of(value)), line_of(value) or line
-        else:
-            last_failure = max(last_failure, whole_number(value) or 0)
+        elif failed_at := whole_number(value):
+            last_failure = max(last_failure, failed_at)
     return EffectiveFailCount(count, last_failure, line)
 
 
 def blocks_on_failure(cluster: ClusterModel, resource: Resource, node: Node) -> bool:
     """Return whether an operation failed on the node for which the configuration has on-fail=block."""
     blocking = (
-        operation for operation in resource.operations if (operation.attrib.get("on-fail") or "").lower() == "block"
+        operation for operation in resource.operations if operation.attrib.get("on-fail", "").lower() == "block"
     )
     name = base_name(resource.id)
     return any(
@@ -88,5 +91,5 @@ def _is_failure_of_operation(entry: Element, configured: Element, name: str) -> 
 
 def expected_rc(entry: Element) -> int:
     """Return the return code that the cluster expected of an operation; -1 where the history does not have it."""
-    match = _TRANSITION_KEY.match(entry.attrib.get("transition-key") or "")
+    match = _TRANSITION_KEY.match(entry.attrib.get("transition-key", ""))
     return int(match[1]) if match else -1

@@ -171,7 +171,8 @@ def _find_or_add_instance(cluster: ClusterModel, node: Node, clone: Resource, na
                 break
         elif not active_nodes + pending and not node_has_instance and inactive is None and not instance.blocked:
             inactive = _primitive_named(instance, name)
-    primitive = primitive or (None if node_has_instance else inactive)
+    if not primitive and not node_has_instance:
+        primitive = inactive
     is_node_lost = (not node.online or node.unclean) and not node.is_guest
     if (
         primitive is not None

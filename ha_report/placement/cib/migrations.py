@@ -72,9 +72,8 @@ def apply_migration_failure(cluster: ClusterModel, resource: Resource, node: Nod
     if here is None or other is None or here.lower() != node.name.lower():
         return
     resource.role = Role.STARTED
-    counterpart = _find_history_entry(
-        cluster, resource, other, "migrate_from" if task == "migrate_to" else "migrate_to", here, rc=0
-    )
+    other_task = "migrate_from" if task == "migrate_to" else "migrate_to"
+    counterpart = _find_history_entry(cluster, resource, other, other_task, here, rc=0)
     departure, arrival = (entry, counterpart) if task == "migrate_to" else (counterpart, entry)
     if _is_unknown_on(cluster, resource, other) or _has_newer_state(cluster, resource, other, departure, arrival):
         return

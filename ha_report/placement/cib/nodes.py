@@ -96,7 +96,7 @@ def shutdown_requested(node: Node) -> bool:
 
 def _update_online_state(cluster: ClusterModel, node: Node, element: Element) -> None:
     node.shutdown = shutdown_requested(node)
-    node.expected_up = not node.shutdown and (element.attrib.get("expected") or "").lower() == "member"
+    node.expected_up = not node.shutdown and element.attrib.get("expected", "").lower() == "member"
     if is_on(cluster.options, "fencing-enabled"):
         node.online = _determine_online_with_fencing(cluster, node, element)
     else:
@@ -126,7 +126,7 @@ def _determine_online_without_fencing(cluster: ClusterModel, node: Node, element
     if _member_since(cluster, element) <= 0:
         return False
     if _peer_since(element) > 0:
-        return (element.attrib.get("join") or "").lower() == "member"
+        return element.attrib.get("join", "").lower() == "member"
     if node.expected_up:
         mark_for_fencing(node, "process-gone")
     return False

@@ -54,13 +54,15 @@ def compare_age(first: Element, second: Element, *, same_node: bool = True) -> i
     if (same_node and first.attrib.get("id") == second.attrib.get("id")) or first_call == second_call == -1:
         return 0
     if first_call >= 0 and second_call >= 0:
-        return (three_way_compare(first_call, second_call) if same_node else 0) or _compare_by_time(first, second)
+        if same_node and first_call != second_call:
+            return three_way_compare(first_call, second_call)
+        return _compare_by_time(first, second)
     return _compare_by_transition(first, second, first_call, second_call)
 
 
 def _compare_by_transition(first: Element, second: Element, first_call: int, second_call: int) -> int:
     """Compare two operations of which one is pending and has no call id yet."""
-    magic = [_TRANSITION_MAGIC.match(element.attrib.get("transition-magic") or "") for element in (first, second)]
+    magic = [_TRANSITION_MAGIC.match(element.attrib.get("transition-magic", "")) for element in (first, second)]
     if magic[0] is None or magic[1] is None:
         return 0
     if magic[0][3] != magic[1][3] or magic[0][2] == magic[1][2]:
@@ -130,7 +132,7 @@ def _configured_on_fail(cluster: ClusterModel, resource: Resource, task: str, in
         meta |= element.attrib
     defaults = cluster.document.section("configuration", "op_defaults")
     add_settings(meta, defaults, "meta_attributes", cluster.document, rule_input)
-    value = (meta.get("on-fail") or meta.get("on_fail") or "").lower() or None
+    value = (meta.get("on-fail") or meta.get("on_fail", "")).lower() or None
     if task == "stop" and value in ("demote", "standby", "stop"):
         return None  # they need a stop that works
     if task == "demote" and value is None:
@@ -143,7 +145,7 @@ def _configured_on_fail(cluster: ClusterModel, resource: Resource, task: str, in
 def _is_promoted_monitor(element: Element) -> bool:
     return (
         element.attrib.get("name") == "monitor"
-        and (element.attrib.get("role") or "").lower() in _PROMOTED
+        and element.attrib.get("role", "").lower() in _PROMOTED
         and milliseconds(element.attrib.get("interval")) > 0
     )
 

@@ -62,7 +62,9 @@ def read_resource(
 
 def read_settings(cluster: ClusterModel, element: Element, parent: Resource | None, instance: str = "") -> Resource:
     """Read a resource without its children."""
-    name = element.attrib["id"] + (f":{instance}" if instance else "")
+    name = element.attrib["id"]
+    if instance:
+        name += f":{instance}"
     merged = _with_template(cluster, element)
     resource = Resource(name, merged, KINDS[element.tag], parent)
     _set_meta(cluster, resource)
@@ -80,11 +82,13 @@ def read_settings(cluster: ClusterModel, element: Element, parent: Resource | No
 def _with_template(cluster: ClusterModel, element: Element) -> Element:
     """Merge a primitive with its template; the primitive's settings take precedence."""
     reference = element.attrib.get("template")
-    templates = children(cluster.document.section("configuration", "resources"), "template") if reference else ()
+    if not reference:
+        return element
+    templates = children(cluster.document.section("configuration", "resources"), "template")
     template = next((candidate for candidate in templates if candidate.attrib.get("id") == reference), None)
     if template is None:
         return element
-    users = cluster.templates.setdefault(reference or "", [])
+    users = cluster.templates.setdefault(reference, [])
     if element.attrib["id"] not in users:
         users.append(element.attrib["id"])
     attributes = {**template.attrib, **element.attrib}
@@ -119,7 +123,9 @@ def _set_operations(cluster: ClusterModel, resource: Resource) -> None:
 
 def _operation_key(element: Element) -> tuple[str | None, str | None]:
     role = element.attrib.get("role", "").lower()
-    return element.attrib.get("name"), None if role in ("", "started", "slave", "unpromoted") else role
+    if role in ("", "started", "slave", "unpromoted"):
+        return element.attrib.get("name"), None
+    return element.attrib.get("name"), role
 
 
 def _apply_meta_attributes(cluster: ClusterModel, resource: Resource) -> None:
@@ -150,7 +156,7 @@ def _is_unique(resource: Resource) -> bool:
 def _effective_requires(cluster: ClusterModel, resource: Resource) -> str:
     """Return the effective value of `requires`: nothing, quorum, fencing or unfencing."""
     fencing_enabled = is_on(cluster.options, "fencing-enabled")
-    value = (resource.meta.get("requires") or "").lower()
+    value = resource.meta.get("requires", "").lower()
     if value in ("nothing", "quorum", "fencing"):
         return value
     if value == "unfencing":

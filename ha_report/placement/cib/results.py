@@ -299,7 +299,8 @@ def _apply_failure(
     if result.status == HARD:
         _ban_from_node(result, "hard-error")
     elif result.status == FATAL:
-        cluster.add_score_on_all_nodes(resource if resource.unique else resource.top, -INFINITY)
+        banned = resource if resource.unique else resource.top
+        cluster.add_score_on_all_nodes(banned, -INFINITY)
         _record_ban(result, None, "fatal-error")
     return max(on_fail, strategy), result.entry
 

@@ -58,7 +58,7 @@ def expand_submatches(text: str, groups: Sequence[str]) -> str:
 
 
 def _attribute_matches(element: Element, rule_input: RuleInput) -> bool:
-    name, operation = element.attrib.get("attribute"), (element.attrib.get("operation") or "").lower()
+    name, operation = element.attrib.get("attribute"), element.attrib.get("operation", "").lower()
     if name is None:
         return False
     actual = rule_input.node_attributes.get(expand_submatches(name, rule_input.groups))
@@ -74,7 +74,7 @@ def _attribute_matches(element: Element, rule_input: RuleInput) -> bool:
 
 
 def _reference_value(element: Element, rule_input: RuleInput) -> str | None:
-    value = element.attrib.get("value") or ""
+    value = element.attrib.get("value", "")
     source = (element.attrib.get("value-source") or "literal").lower()
     if source == "param":
         return rule_input.parameters.get(value)
@@ -92,17 +92,15 @@ def _comparison_type(element: Element, operation: str, actual: str | None, refer
 
 def misleading_type(element: Element, rule_input: RuleInput) -> tuple[str, str] | None:
     """Return the comparison type that is used and the one probably intended, or None if they give the same result."""
-    operation = (element.attrib.get("operation") or "").lower()
+    operation = element.attrib.get("operation", "").lower()
     actual = rule_input.node_attributes.get(expand_submatches(element.attrib.get("attribute", ""), rule_input.groups))
     reference = _reference_value(element, rule_input)
     if operation not in ("lt", "lte", "gt", "gte") or not all(
-        _NUMERAL.fullmatch(value or "") for value in (actual, reference)
+        value and _NUMERAL.fullmatch(value) for value in (actual, reference)
     ):
         return None
-    used, other = (
-        _comparison_type(element, operation, actual, reference),
-        "version" if "." in f"{actual}{reference}" else "integer",
-    )
+    used = _comparison_type(element, operation, actual, reference)
+    other = "version" if "." in f"{actual}{reference}" else "integer"
     results = {_COMPARISONS[operation](_compare_as(actual, reference, kind), 0) for kind in (used, other)}
     is_doubtful = used == "string" or not element.attrib.get("type")
     return (used, other) if is_doubtful and len(results) > 1 else None
@@ -184,7 +182,8 @@ def _is_in_range(text: str, value: int) -> bool:
     match = _RANGE.fullmatch(text.strip())
     if match is None:
         return False
-    low, high = match[1], match[2] if "-" in text else match[1]
+    low = match[1]
+    high = match[2] if "-" in text else low
     return (not low or value >= int(low)) and (not high or value <= int(high))
 
 

@@ -50,12 +50,14 @@ def line_of(value: str | None) -> int | None:
 
 def is_true(text: str | None) -> bool:
     """Return whether the cluster reads a text as true."""
-    return (text or "").lower() in _TRUE
+    return text is not None and text.lower() in _TRUE
 
 
 def boolean(text: str | None) -> bool | None:
     """Parse a Pacemaker boolean; None if `text` is not one."""
-    lower = (text or "").lower()
+    if text is None:
+        return None
+    lower = text.lower()
     if lower in _TRUE:
         return True
     return False if lower in _FALSE else None
@@ -64,7 +66,9 @@ def boolean(text: str | None) -> bool | None:
 @lru_cache(maxsize=1024)  # a history repeats few values thousands of times
 def whole_number(text: str | None) -> int | None:
     """Return the whole number with which a text begins."""
-    match = _NUMBER.match(text or "")
+    if text is None:
+        return None
+    match = _NUMBER.match(text)
     return int(match[1]) if match else None
 
 
@@ -112,7 +116,7 @@ def milliseconds(text: str | None) -> int:
         return 0
     iso = _ISO_DURATION.fullmatch(text)
     if iso:
-        days, hours, minutes, seconds = (int(part or 0) for part in iso.groups())
+        days, hours, minutes, seconds = map(int, iso.groups("0"))
         return (((days * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000
     match = _INTERVAL.match(text)
     return int(int(match[1]) * _UNITS_MS.get(match[2].lower(), 0)) if match else 0

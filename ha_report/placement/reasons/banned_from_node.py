@@ -152,8 +152,9 @@ def _failure_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> I
         ban for instance in instances for ban in instance.bans if ban.node is node and ban.why in _NODE_BAN_TEXTS
     ):
         has_invalid_parameter = ban.why == "probe-failed" and ban.rc == OcfRc.INVALID_PARAM  # nothing is missing
+        why = "hard-error" if has_invalid_parameter else ban.why
         text = fill_placeholders(
-            _NODE_BAN_TEXTS["hard-error" if has_invalid_parameter else ban.why],
+            _NODE_BAN_TEXTS[why],
             resource=name,
             node=node.name,
             result=_RC_TEXTS.get(ban.rc, "unknown error"),
@@ -165,16 +166,17 @@ def _failure_reasons(cluster: ClusterModel, resource: Resource, node: Node) -> I
     if banned_instance is not None:
         count = fail_count(cluster, banned_instance, node, launched=True)
         words = {"resource": name, "node": node.name, "count": format_score(count.failures)}
-        text = (
-            Phrase("{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words)
-            if count.failures >= INFINITY
-            else Phrase(
+        if count.failures >= INFINITY:
+            text = Phrase(
+                "{resource} failed on {node}, and may not run there until a clean-up (fail count {count})", **words
+            )
+        else:
+            text = Phrase(
                 "{resource} failed too often on {node}: its fail count is {count}, and its migration-threshold is"
                 " {threshold}",
                 threshold=str(banned_instance.migration_threshold),
                 **words,
             )
-        )
         yield Reason("fail-count", text, count.line, resource=name, node=node.name)
 
 

@@ -60,10 +60,8 @@ def _colocation_reasons(colocation: Colocation, resource: Resource, node: Node, 
         for candidate in primary_nodes
     ):
         return
-    name, other = (
-        configured_id(colocation.dependent if colocation.explicit else resource),
-        configured_id(colocation.primary),
-    )
+    dependent = colocation.dependent if colocation.explicit else resource
+    name, other = configured_id(dependent), configured_id(colocation.primary)
     because = explain(colocation.primary, node)
     words = {"resource": name, "other": other, "nodes": listed(candidate.name for candidate in primary_nodes)}
     if colocation.primary_role == Role.PROMOTED and primary_nodes:

@@ -130,7 +130,9 @@ class Explainer:
     def _why_unpromoted(self, unit: list[Resource], node: Node) -> tuple[Reason, ...]:
         reasons: list[Reason] = []
         for inner in (member.contained_or_self for member in unit):
-            inner_node = (inner.assigned_to if inner.is_bundled else None) or node  # the inside of its container
+            inner_node = node
+            if inner.is_bundled and inner.assigned_to:
+                inner_node = inner.assigned_to  # the inside of its container
             reasons += promotion_reasons(self._placement, inner, inner_node, self._why_stopped_everywhere)
         return tuple(_distinct(reasons))
 
@@ -249,9 +251,9 @@ class Explainer:
         Only the first dependency is followed, so that the explanation does not branch.
         """
         units = _units(resource)
+        first_unit = units[0] if units else None
         unit = next(
-            (candidate for candidate in units if all(node in member.nodes() for member in candidate)),
-            units[0] if units else None,
+            (candidate for candidate in units if all(node in member.nodes() for member in candidate)), first_unit
         )
         if unit is None or (unit[0], node.id) in self._in_progress or len(self._in_progress) >= _MAX_DEPTH:
             return ()

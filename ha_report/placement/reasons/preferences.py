@@ -108,7 +108,8 @@ def _location_preferences(resource: Resource, chosen: Node, node: Node) -> Itera
     for member in members:
         for ancestor, location, score in locations_of(member, chosen):
             other = location.scores.get(node.id, 0)
-            if score > other and ancestor in (member, *([group] if member is members[0] and group is not None else [])):
+            applies = ancestor == member or (member is members[0] and ancestor == group)
+            if score > other and applies:
                 text = Phrase(
                     "The constraint {id} prefers {chosen} for {resource} (score {score})",
                     id=location.id,

@@ -69,7 +69,8 @@ class SchedulerResult(NamedTuple):
     def score(self, resource: Resource, node: Node) -> int:
         """Return the score of a node for a primitive when the scheduler decided."""
         node_score = resource.node_scores.get(node.id)
-        return self.assigner.scores.get((resource, node.id), node_score.score if node_score is not None else -INFINITY)
+        default = node_score.score if node_score is not None else -INFINITY
+        return self.assigner.scores.get((resource, node.id), default)
 
 
 def links_of(reason: Reason) -> Iterator[Reason]:

@@ -58,7 +58,7 @@ def _reasons_on_node(incident: Incident, name: str, node: str) -> Iterator[Reaso
     yield from _fail_count_reasons(incident, name, node)
     yield from bans_on(incident, name, node)
     properties = properties_of(incident)
-    if properties.get("node-health-strategy", "none" if properties else None) != "none":
+    if not properties or properties.get("node-health-strategy", "none") != "none":
         for attribute, line in _red_health_attributes(incident, node):
             yield _with_source(health_reason(name, node, attribute, "red", None), line)
     if properties.get("symmetric-cluster", "true").lower() not in TRUE and not constraints(incident, "location"):
