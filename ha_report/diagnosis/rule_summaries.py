@@ -44,7 +44,9 @@ def generic_text(template: str, *, is_sentence: bool = False) -> str:
 
 def cause_in_words(rule: str, symptom: str | None = None) -> str:
     """Describe a finding's symptom or rule. The id of an unknown rule is returned unchanged."""
-    return _symptom_titles().get(symptom or "") or _rule_summaries().get(rule, rule)
+    if symptom and (title := _symptom_titles().get(symptom)):
+        return title
+    return _rule_summaries().get(rule, rule)
 
 
 def without_values(template: str) -> str:

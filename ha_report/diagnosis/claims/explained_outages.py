@@ -47,8 +47,9 @@ def _resources_queued_behind(incident: Incident, names: set[str]) -> set[str]:
 
 
 def _has_run_since(incident: Incident, finding: Finding) -> bool:
-    name = base_name(finding.resource or "")
-    return bool(name and finding.time and is_superseded(incident, name, microseconds(finding.time)))
+    if not (finding.resource and finding.time):
+        return False
+    return is_superseded(incident, base_name(finding.resource), microseconds(finding.time))
 
 
 @per_incident

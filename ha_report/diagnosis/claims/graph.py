@@ -107,8 +107,8 @@ def covered_message_edges(claims: Claims) -> Iterator[Edge]:
         if finding.severity == "error" and finding.claim.topic != Topic.MESSAGE
     }
     for target, message in claims.items():
-        if message.claim.topic == Topic.MESSAGE:
-            causes = follows[message.symptom or ""]
+        if message.claim.topic == Topic.MESSAGE and message.symptom:
+            causes = follows[message.symptom]
             source = next((number for number, error in errors.items() if _covers(error, message, causes)), None)
             if source is not None:
                 yield Edge(source, Relation.COVERS, target)
@@ -217,12 +217,10 @@ def _faulty_objects(incident: Incident, finding: Finding) -> list[str]:
     """Return the mount point or address that a failed resource provides, and the object proved to be faulty."""
     if finding.severity != "error" or finding.claim.topic is not Topic.FAULT:
         return []
-    parameters = parameters_of(incident, base_name(finding.resource or "")) or {}
-    return [
-        object_name
-        for object_name in (parameters.get("directory"), parameters.get("ip"), finding.claim.faulty)
-        if object_name
-    ]
+    objects = [finding.claim.faulty]
+    if finding.resource and (parameters := parameters_of(incident, base_name(finding.resource))):
+        objects = [parameters.get("directory"), parameters.get("ip"), *objects]
+    return [name for name in objects if name]
 
 
 def _mentioned_objects(finding: Finding) -> Iterator[str]:

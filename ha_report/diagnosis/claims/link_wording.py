@@ -95,7 +95,7 @@ def _causes_on_other_nodes(incident: Incident, findings: Sequence[Finding]) -> I
             is_other_fault
             and other.node not in nodes
             and not other.claim.over_us
-            and is_down_now(incident, other.resource or "")
+            and is_down_now(incident, first.resource)
         ):
             nodes.add(other.node)
             sentence = Phrase("There is a second cause: {why}.", why=other.title)

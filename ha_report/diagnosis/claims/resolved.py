@@ -8,6 +8,7 @@ from ha_report.incident.facts.all_facts import fact_with_id, facts_of, facts_of_
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.later_recovery import cluster_recovered_after_finding
 from ha_report.incident.history.run_intervals import next_start
+from ha_report.incident.history.time_bounds import is_same_or_later
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.operations.folded_failures import failures, failures_of_resource
@@ -35,10 +36,13 @@ def with_recovery_time(incident: Incident, finding: Finding) -> Finding:
         for problem in daemon_problems(incident)
         if (problem.symptom.id, problem.node) == (finding.symptom, finding.node)
     )
-    ends = [_recovery_us(incident, problem) or 0 for problem in problems]
-    if ends and all(ends):
-        return finding._replace(claim=finding.claim._replace(over_us=max(ends)))
-    return finding
+    ends = []
+    for problem in problems:
+        end_us = _recovery_us(incident, problem)
+        if not end_us:
+            return finding
+        ends.append(end_us)
+    return finding._replace(claim=finding.claim._replace(over_us=max(ends, default=None)))
 
 
 def without_needless_repair(incident: Incident, finding: Finding) -> Finding:
@@ -77,7 +81,10 @@ def _is_repaired_probe(incident: Incident, finding: Finding) -> bool:
     if not resource_failures or not all(failure.is_probe for failure in resource_failures):
         return False
     runs = facts_of_resource(incident, name, FactKind.RAN)
-    return bool(runs) and all((failure.time_us or 0) < runs[0].span[0] for failure in resource_failures)
+    ran_us = runs[0].begin.earliest_us if runs else None
+    if not ran_us:
+        return False
+    return not any(is_same_or_later(failure.time_us, ran_us) for failure in resource_failures)
 
 
 def _is_noise(incident: Incident, finding: Finding) -> bool:

@@ -148,7 +148,9 @@ def _correction_steps(
 
 def service_config_files(incident: Incident, trouble: Trouble, *, only_protected: bool = False) -> list[ConfigFile]:
     """Return the first few configuration files that are named after the service or referenced by its parameters."""
-    files = config_files(incident, trouble.node or "").values()
+    if not trouble.node:
+        return []
+    files = config_files(incident, trouble.node).values()
     paths = [value for value in (parameters_of(incident, trouble.resource) or {}).values() if value[:1] == "/"]
     matching = (
         file

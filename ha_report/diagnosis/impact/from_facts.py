@@ -13,6 +13,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import UNPROMOTED
 from ha_report.incident.results.finding import Aspect, Finding, Part
+from ha_report.incident.time_order import untimed_first
 from ha_report.incident.time_tolerances import MAX_FLAPPING_INTERVAL, SETTLED
 from ha_report.incident.wording.resource_sentences import UNPROMOTED_RUN
 from ha_report.incident.wording.statements import (
@@ -128,7 +129,7 @@ def _recurring_groups(causes: Sequence[Fact]) -> Iterator[list[Fact]]:
 
 def _latest_per_subject(facts: Iterable[Fact]) -> list[Fact]:
     """Keep the latest fact for each subject: a move replaces the outage, and a fencing result replaces the request."""
-    ordered = sorted(facts, key=lambda fact: (fact.lasts, displayed_time(fact).time_us or 0, fact.kind in TRANSFERS))
+    ordered = sorted(facts, key=lambda fact: (fact.lasts, untimed_first(displayed_time(fact)), fact.kind in TRANSFERS))
     latest = {_subject_key(fact): fact for fact in ordered}
     return [fact for fact in ordered if latest[_subject_key(fact)] is fact]
 
@@ -136,7 +137,7 @@ def _latest_per_subject(facts: Iterable[Fact]) -> list[Fact]:
 def _subject_key(fact: Fact) -> tuple[object, ...]:
     if fact.kind in (FactKind.DOWN, FactKind.UNSEEN, *TRANSFERS):
         return FactKind.DOWN, fact.resource
-    if fact.kind is FactKind.FENCING_REQUESTED and (fact.follows or "").startswith(FactKind.FAILED.value):
+    if fact.kind is FactKind.FENCING_REQUESTED and fact.follows and fact.follows.startswith(FactKind.FAILED.value):
         return fact.kind, fact.node  # it connects the failure with the fencing, so the result does not replace it
     if fact.kind in _FENCING_KINDS:
         return FactKind.FENCED, fact.node

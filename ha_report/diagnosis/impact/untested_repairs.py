@@ -41,5 +41,7 @@ def _changes_before_restart(incident: Incident, failure: Failure, restarted: Col
 
 
 def _were_repeated(incident: Incident, failure: Failure, repairs: list[Change], node: str) -> bool:
-    later = (change for change in changes_on_node(incident, node) if change.time_us > (failure.time_us or 0))
+    if failure.time_us is None:
+        return False
+    later = (change for change in changes_on_node(incident, node) if change.time_us > failure.time_us)
     return {change.what for change in repairs} <= {change.what for change in later}

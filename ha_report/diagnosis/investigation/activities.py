@@ -72,7 +72,7 @@ def changes_on_node(incident: Incident, node: str) -> list[Change]:
     return [
         change
         for change in changes
-        if change.kind in (COMMAND, FILE, PACKAGE) and not _IGNORED_COMMAND.match(change.command or "")
+        if change.kind in (COMMAND, FILE, PACKAGE) and not _IGNORED_COMMAND.match(change.command_text)
     ]
 
 
@@ -107,8 +107,8 @@ def _activity_of_change(change: Change) -> Activity:
             clause = Phrase("{user} changed {name}", user=change.user, name=name)
         else:
             clause = Phrase("{name} was changed", name=name)
-    elif name in FILE_UTILITIES and (target := (change.command or "").split()[-1]).startswith("/"):
-        moved = [word for word in (change.command or "").split()[1:-1] if name == "mv" and word.startswith("/")]
+    elif name in FILE_UTILITIES and (target := change.command_text.split()[-1]).startswith("/"):
+        moved = [word for word in change.command_text.split()[1:-1] if name == "mv" and word.startswith("/")]
         clause = Phrase("{user} changed {name}", user=change.user, name=target)
         if moved:
             clause = Phrase("{user} moved {name}", user=change.user, name=moved[0])
@@ -116,10 +116,8 @@ def _activity_of_change(change: Change) -> Activity:
         clause = Phrase("{user} ran {name}", user=change.user, name=request[0])
     else:
         clause = Phrase("{user} ran {name}", user=change.user, name=name)
-    text = change.command if change.kind == COMMAND else change.subject
-    return Activity(
-        name, clause, change.time_us, [(text or "", source) for source in change.sources[:1]], change=change
-    )
+    text = change.command_text if change.kind == COMMAND else change.subject
+    return Activity(name, clause, change.time_us, [(text, source) for source in change.sources[:1]], change=change)
 
 
 def _logged_activities(incident: Incident, node: str, end_us: int, since_us: int) -> Iterator[Activity]:

@@ -8,9 +8,19 @@ from typing import NamedTuple
 from ha_report.diagnosis.investigation.pasted_lines import unresolved_lines
 from ha_report.diagnosis.investigation.symptom_match import has_usable_values
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import END_OF_TIME, MAX_TEXT_LENGTH, between, events_of, file_rank, written_by
+from ha_report.incident.event_lookups import (
+    END_OF_TIME,
+    MAX_TEXT_LENGTH,
+    between,
+    events_of,
+    file_rank,
+    has_time_and_writer,
+    timed_between,
+    written_by,
+)
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.ended_units import failed_unit_events, is_about_other_unit
 from ha_report.incident.nodes.membership_changes import label_for_node_id, node_names
@@ -40,7 +50,7 @@ class DaemonProblem(NamedTuple):
     node: str | None  # the node that logged it
     names: Mapping[str, str]  # values in the message
     events: tuple[Event, ...]  # in order of time, each report once
-    restarted: Event | None  # the next successful start of the cluster on that node
+    restarted: TimedEvent | None  # the next successful start of the cluster on that node
     consequences: tuple[Event, ...] = ()  # reports of problems that followed from it
 
     @property
@@ -119,11 +129,9 @@ def _reported_problems(incident: Incident) -> list[DaemonProblem]:
 
 def _was_retried(incident: Incident, event: Event) -> bool:
     """Say whether sbd only waited for its disk at boot: Pacemaker, which starts after it, followed."""
-    if event.time_us is None or "otherwise retrying" not in event.text:
+    if not has_time_and_writer(event) or "otherwise retrying" not in event.text:
         return False
-    starts = between(
-        written_by(incident, event.writer or "", ("stack-started",)), event.time_us, event.time_us + LATEST_JOIN
-    )
+    starts = between(written_by(incident, event.writer, ("stack-started",)), event.time_us, event.time_us + LATEST_JOIN)
     return any(start.program == "pacemakerd" for start in starts)
 
 
@@ -185,12 +193,10 @@ def _is_expected(incident: Incident, problem: DaemonProblem) -> bool:
 
 def _kept_running(incident: Incident, report: Event) -> bool:
     """Say whether a process that reported a fatal error nevertheless joined the cluster and kept running."""
-    if report.time_us is None or report.pid is None:
+    if not has_time_and_writer(report) or report.pid is None:
         return False
     kinds = ("membership", "dc-set", "stack-stopped")
-    soon = between(
-        written_by(incident, report.writer or "", kinds), report.time_us, report.time_us + DAEMON_REACTION_TIME
-    )
+    soon = between(written_by(incident, report.writer, kinds), report.time_us, report.time_us + DAEMON_REACTION_TIME)
     later = [event for event in soon if event.file == report.file and event.line > report.line]
     return any(event.pid == report.pid for event in later) and all(event.kind != "stack-stopped" for event in later)
 
@@ -266,19 +272,17 @@ def _disk_of_servant(program: str | None, text: str) -> dict[str, str]:
     return {"disk": match[1]} if match else {}
 
 
-def _next_successful_start(incident: Incident, last: Event) -> Event | None:
+def _next_successful_start(incident: Incident, last: Event) -> TimedEvent | None:
     """Return the node's first successful cluster start after `last`."""
     if last.time_us is None:
         return None
-    later = between(events_of(incident, "stack-started"), last.time_us + 1, END_OF_TIME - 1)
+    later = timed_between(events_of(incident, "stack-started"), last.time_us + 1, END_OF_TIME)
     return next(
         (event for event in later if event.writer == last.writer and _joined_cluster_after(incident, event)), None
     )
 
 
-def _joined_cluster_after(incident: Incident, start: Event) -> bool:
-    start_us = start.time_us or 0
-    joined = between(
-        events_of(incident, "membership", "node-state", "controller-state"), start_us, start_us + LATEST_JOIN
-    )
+def _joined_cluster_after(incident: Incident, start: TimedEvent) -> bool:
+    reports = events_of(incident, "membership", "node-state", "controller-state")
+    joined = between(reports, start.time_us, start.time_us + LATEST_JOIN)
     return any(event.writer == start.writer for event in joined)

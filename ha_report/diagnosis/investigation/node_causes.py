@@ -10,7 +10,7 @@ from ha_report.diagnosis.investigation.network_cards import card_fault
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import COMMAND, PACKAGE
-from ha_report.incident.event_lookups import between, events_of, quotes
+from ha_report.incident.event_lookups import between, events_of, quotes, timed_between
 from ha_report.incident.facts.episodes import Episode
 from ha_report.incident.facts.model import Fact, distinct_sources
 from ha_report.incident.facts.of_stalls import stall_seconds
@@ -196,9 +196,11 @@ class Suspect(NamedTuple):
 
 def links_down_us(incident: Incident, time_us: int) -> int:
     """Return when the links went down, given when the cluster reported the loss after its token and consensus timeouts."""
-    events = between(events_of(incident, "link-lost"), time_us - LONGEST_TOKEN, time_us)
-    last_us = events[-1].time_us or 0 if events else time_us
-    return next((event.time_us or 0 for event in between(events, last_us - LINK_REPORTED, last_us)), time_us)
+    events = timed_between(events_of(incident, "link-lost"), time_us - LONGEST_TOKEN, time_us)
+    if not events:
+        return time_us
+    last_us = events[-1].time_us
+    return between(events, last_us - LINK_REPORTED, last_us)[0].time_us
 
 
 def suspect_of_loss(incident: Incident, nodes: Iterable[str], time_us: int) -> Suspect | None:

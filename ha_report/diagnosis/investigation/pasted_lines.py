@@ -147,17 +147,13 @@ def _lines_near_troubles(incident: Incident, lines: list[PastedLine]) -> Iterato
         line.stamp for line in lines if line.is_made_by_daemon and (line.is_sure or not is_cluster_active)
     )
     last_stamps = () if is_cluster_active else _last_stamps(incident)
-    stamps = chain(
-        cluster_stamps,
-        last_stamps,
-        *(stamps_of(incident, trouble) for trouble in failed),
-    )
+    stamps = chain(cluster_stamps, last_stamps, *(stamps_of(incident, trouble) for trouble in failed))
     minutes = {_minute_of(stamp) for stamp in stamps if stamp}
     is_near = cache(
         lambda minute: any(minute.is_near(other, PASTED_TOGETHER_S, PASTED_TOGETHER_S) for other in minutes)
     )
     for line in lines:
-        is_related = line.is_made_by_daemon or matches_program_name((line.writer or "").lower(), speakers)
+        is_related = line.is_made_by_daemon or (line.writer and matches_program_name(line.writer.lower(), speakers))
         if line.stamp is None or is_related or is_near(_minute_of(line.stamp)):
             yield line
 

@@ -41,6 +41,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.history.last_state import cluster_nodes, resource_location
 from ha_report.incident.history.remaining_effects import end_of_failures
 from ha_report.incident.history.run_intervals import run_intervals_of
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.nodes.node_paths import status_of
@@ -219,7 +220,7 @@ def _is_from_repair(inquiry: Inquiry, fault: Fault) -> bool:
         return False
     if fault.kind == "other-content" and fault.confidence == LIKELY:
         return False  # the service names this file as one that it cannot parse
-    return (status.changed_us or 0) > onset_of(inquiry.incident, inquiry.resource, failed_us)
+    return is_later(status.changed_us, onset_of(inquiry.incident, inquiry.resource, failed_us))
 
 
 def _may_be_newer(inquiry: Inquiry, fault: Fault) -> bool:

@@ -35,7 +35,7 @@ from ha_report.incident.lines.service_logs import errors_in_service_log, service
 from ha_report.incident.lines.system_log import hosts_near, lines_between
 from ha_report.incident.lines.timestamps import stamp_of, stamps_of
 from ha_report.incident.lines.whole_messages import is_stack_frame, whole_messages
-from ha_report.incident.model.core import Event, Evidence, Source, base_name
+from ha_report.incident.model.core import Event, Evidence, Source
 from ha_report.incident.nodes.unit_setup import unit_name, unit_on
 from ha_report.incident.operations.agent_log import agent_line_message, agent_lines_before_result
 from ha_report.incident.operations.folded_failures import agent_message, failures, failures_at, is_result_logged
@@ -132,9 +132,7 @@ def _start_output(incident: Incident, trouble: Trouble, node: str | None, period
     if trouble.operation != "monitor":
         return []
     output = (event for event in between(events_of(incident, "agent-output"), *period) if event.writer == node)
-    own = (
-        event for event in output if event.operation == "start" and base_name(event.resource or "") == trouble.resource
-    )
+    own = (event for event in output if event.operation == "start" and event.base_resource == trouble.resource)
     return [line._replace(origin=MessageOrigin.SERVICE, speaker=trouble.agent_type) for line in _agent_messages(own)]
 
 
@@ -356,8 +354,9 @@ def _may_concern(incident: Incident, trouble: Trouble, line: PastedLine) -> bool
         return line.is_sure and not is_understood
     if line.source in trouble.sources or (is_understood and line.writer != "kernel"):
         return False
-    is_other_program = line.stamp and line.writer and not line.agent and not is_from_resource
-    return not (is_other_program and _origin(incident, trouble.speakers, line.writer or "", line.message) is None)
+    if line.stamp and line.writer and not line.agent and not is_from_resource:  # of another program
+        return _origin(incident, trouble.speakers, line.writer, line.message) is not None
+    return True
 
 
 def _origin(incident: Incident, names: frozenset[str], program: str, text: str) -> MessageOrigin | None:

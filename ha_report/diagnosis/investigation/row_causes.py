@@ -301,12 +301,13 @@ def _resource_values(incident: Incident, trouble: Trouble, nodes: str | None) ->
         plug = names.get("plug") or names.get("port") or names.get("pcmk_host_list", "").split(" ")[0]
         names |= {"agent": trouble.agent_type, "plug": plug}
     node = trouble.node or Phrase("the node")
+    agent = agent_of(incident, trouble.resource) if trouble.resource else None
     return names | {
         "resource": trouble.resource or Phrase("the resource"),
         "node": node,
         "nodes": nodes or node,
         "operation": trouble.operation or "operation",
-        "agent_type": agent_type(agent_of(incident, trouble.resource)) or "" if trouble.resource else "",
+        "agent_type": agent_type(agent) or "",
         "time_us": str(trouble.time_us or ""),
     }
 
@@ -387,8 +388,9 @@ def _lines_about_account(inquiry: Inquiry) -> list[str]:
 def _steps_after_reboot(inquiry: Inquiry, symptom: Symptom) -> tuple[str, ...]:
     """Return the step for something that was in use on a node that has booted since: nothing is left to stop."""
     failed_us = inquiry.trouble.time_us
-    boots = boots_by_node(inquiry.incident).get(inquiry.node, ()) if symptom.in_use and failed_us else ()
-    if inquiry.trouble.operation != "stop" or not any(boot.time_us > (failed_us or 0) for boot in boots):
+    if not (symptom.in_use and failed_us and inquiry.trouble.operation == "stop"):
+        return ()
+    if not any(boot.time_us > failed_us for boot in boots_by_node(inquiry.incident).get(inquiry.node, ())):
         return ()
     words = {"node": inquiry.node, "resource": inquiry.resource}
     return (

@@ -245,7 +245,9 @@ def names_other_unit(symptom: Symptom, match: re.Match[str], agent: str | None) 
 
     A required unit is accepted if systemd's message names both.
     """
-    standard, _, name = (agent or "").partition(":")
+    if agent is None:
+        return False
+    standard, _, name = agent.partition(":")
     if standard not in SERVICE_CLASSES or symptom.is_site_specific or "unit" not in symptom.title_names:
         return False
     agent_unit = _service_name(name)

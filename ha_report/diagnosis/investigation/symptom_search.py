@@ -179,7 +179,10 @@ def _is_about_parameter(trouble: Trouble, symptom: Symptom) -> bool:
 
 def _is_agent_silent(incident: Incident, trouble: Trouble) -> bool:
     """Say whether the agent of a failed operation names no cause, in any words."""
-    return trouble.failure is not None and clarity(reported_reason(incident, trouble.failure) or "") < Clarity.EVENT
+    if trouble.failure is None:
+        return False
+    reason = reported_reason(incident, trouble.failure)
+    return reason is None or clarity(reason) < Clarity.EVENT
 
 
 def _pasted_symptom(incident: Incident, trouble: Trouble) -> FoundSymptom | None:

@@ -27,6 +27,7 @@ from ha_report.incident.changes.model import FILE, PACKAGE, Change
 from ha_report.incident.cluster_config.service_names import VENDOR_AGENTS
 from ha_report.incident.event_lookups import quotes
 from ha_report.incident.history.run_intervals import run_intervals_of
+from ha_report.incident.history.time_bounds import is_same_or_later
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import is_complaint
 from ha_report.incident.lines.named_things import Error, Message
@@ -200,7 +201,7 @@ def _find_port_holders(search: _Search) -> Iterator[Trigger]:
     for holder in filter(None, (listener_on(search.incident, search.node, port) for port in ports)):
         for activity in search.activities:
             lines = " ".join(search.incident.quotes.evidence(source).text for _, source in activity.texts[:2])
-            is_named = has_name(lines, str(holder.port)) and (holder.process or "") in lines
+            is_named = has_name(lines, str(holder.port)) and (holder.process is None or holder.process in lines)
             if not activity.is_stop and (f"[{holder.pid}]: " in lines or is_named):
                 yield Trigger(activity)
 
@@ -233,7 +234,7 @@ def _find_mentions_of_subject(search: _Search) -> Iterator[Trigger]:
 def _changed_before_failure_us(search: _Search, subject: str) -> int | None:
     """Return when an object was changed, unless a later repair attempt overwrote that time."""
     changed_us = _changed_us(search, subject)
-    if changed_us and changed_us <= (search.trouble.time_us or 0):
+    if changed_us and is_same_or_later(search.trouble.time_us, changed_us):
         return changed_us
     return None
 

@@ -33,8 +33,9 @@ def attribute_setters(incident: Incident) -> dict[str | None, ConfiguredResource
     """Return the resource that sets each node attribute."""
     setters: dict[str | None, ConfiguredResource] = {}
     for resource in configured_resources(incident):
-        if default := _DEFAULT_NAMES.get(agent_type(resource.agent) or ""):
-            default = default.format(interface=resource.parameters.get("interface", ""), id=resource.id)
+        agent = agent_type(resource.agent)
+        if agent in _DEFAULT_NAMES:
+            default = _DEFAULT_NAMES[agent].format(interface=resource.parameters.get("interface", ""), id=resource.id)
             setters.setdefault(resource.parameters.get("name") or default, resource)
     return setters
 

@@ -42,21 +42,23 @@ def last_promotion_us(incident: Incident, name: str) -> int:
 
 def _concerns(incident: Incident, change: Change, reason: Reason) -> bool:
     if reason.kind == "firewall":
-        return change.node == reason.node and bool(_CHANGES_FIREWALL.match(change.command or ""))
+        return change.node == reason.node and bool(_CHANGES_FIREWALL.match(change.command_text))
     if change.kind == SETTING:
         return _changes_setting_of(change, reason)
     if change.kind == COMMAND:  # a transient attribute is not part of the configuration
-        words = {word.rpartition("=")[2].strip("'\"") for word in (change.command or "").split()}
+        words = {word.rpartition("=")[2].strip("'\"") for word in change.command_text.split()}
         return reason.kind in ("node-attribute", "health") and {reason.name, reason.value} <= words
     if change.kind == FILE:
-        return reason.kind == "no-promotion-score" and _is_edit_after_promotion(incident, change, reason.resource or "")
+        if reason.kind != "no-promotion-score" or reason.resource is None:
+            return False
+        return _is_edit_after_promotion(incident, change, reason.resource)
     if change.kind == TICKET:
         return change.subject == reason.name
     return change.subject == reason.element
 
 
 def _changes_setting_of(change: Change, reason: Reason) -> bool:
-    keyword, _, name = (change.name or "").partition(" ")
+    keyword, _, name = change.name_text.partition(" ")
     if reason.kind in _KINDS_SET_BY_AGENT:
         return keyword == "params" and change.subject == reason.resource
     if reason.kind == "capacity":  # any resource may have used up the capacity

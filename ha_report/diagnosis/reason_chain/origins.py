@@ -20,6 +20,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import bare_message
 from ha_report.incident.model.core import has_name
 from ha_report.incident.nodes.remote_nodes import remote_nodes
+from ha_report.incident.time_order import untimed_first
 from ha_report.incident.wording.phrases import shortened
 from ha_report.placement.cib.values import is_true
 from ha_report.placement.cib_at_time import latest_evaluation
@@ -108,7 +109,9 @@ def _not_measured_reason(incident: Incident, setter: str, reason: Reason, *, is_
 
 def _promotion_score_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the agent's latest warning about the node since the last promotion, or else the latest logged there."""
-    name, node = reason.resource or "", reason.node or ""
+    name, node = reason.resource, reason.node
+    if name is None or node is None:
+        return
     starts = (fact.span[0] for fact in facts_of_resource(incident, name, FactKind.RAN) if fact.node == node)
     since_us = max([last_promotion_us(incident, name), *starts])
     warnings = events_about(incident, [name], "agent-warning", "agent-error")
@@ -120,7 +123,9 @@ def _promotion_score_origins(incident: Incident, reason: Reason) -> Iterator[Rea
 
 
 def _ticket_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
-    state, ticket = latest_evaluation(incident), reason.name or ""
+    state, ticket = latest_evaluation(incident), reason.name
+    if ticket is None:
+        return
     recorded = state.placement.cluster.tickets.get(ticket, {}) if state else {}
     grant_times = (fact.span[0] for fact in facts_of(incident, FactKind.TICKET) if fact.detail == ticket)
     if is_true(recorded.get("granted")):
@@ -144,7 +149,9 @@ def daemon_problem_reasons(incident: Incident, program: str, since_us: int) -> I
     """Yield the problems that a daemon has reported since `since_us`: errors first, and newest first."""
     problems = (problem for problem in daemon_problems(incident) if program in problem.symptom.programs)
     recent = (problem for problem in problems if time_or_end(problem.events[-1]) >= since_us)
-    for problem in sorted(recent, key=lambda problem: (problem.severity != "error", -(problem.last_us or 0))):
+    for problem in sorted(
+        recent, key=lambda problem: (problem.severity != "error", -untimed_first(problem.events[-1]))
+    ):
         yield _reason_from_problem(incident, problem)
 
 
@@ -179,8 +186,10 @@ def why_no_device_vote(incident: Incident) -> Iterator[Reason]:
 
 def _capacity_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield the resource that takes most of the capacity which another one lacks on a node."""
-    state, name = latest_evaluation(incident), reason.name or ""
-    resources = [part for top in state.placement.cluster.resources for part in top.walk()] if state else []
+    state, name = latest_evaluation(incident), reason.name
+    if state is None or name is None:
+        return
+    resources = [part for top in state.placement.cluster.resources for part in top.walk()]
     placed = (
         resource
         for resource in resources
@@ -218,7 +227,9 @@ def _pending_fencing_origins(incident: Incident, reason: Reason) -> Iterator[Rea
 
 def _connection_origins(incident: Incident, reason: Reason) -> Iterator[Reason]:
     """Yield why a remote node's connection, or a guest node's container, is down."""
-    name = reason.resource or ""
+    name = reason.resource
+    if name is None:
+        return
     causes = _why_stopped(incident, name)
     since_us = max((fact.span[0] for fact in facts_of_resource(incident, name, FactKind.RAN)), default=0)
     problems = [problem for problem in daemon_problems(incident) if remote_node_of(incident, problem) == name]

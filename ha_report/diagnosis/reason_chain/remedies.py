@@ -126,7 +126,7 @@ def _capacity_steps(incident: Incident, reason: Reason) -> Iterable[str]:
         "Move other resources away, lower the requirements of {resource}, or raise a node's {name} if it"
         " has more. Check the current utilization:",
         resource=_resource(reason),
-        name=reason.name or "",
+        name=reason.name,
     )
     yield show_utilization(incident)
 
@@ -160,13 +160,13 @@ def _allow_promotion_steps(incident: Incident, reason: Reason) -> Iterable[str]:
 
 def _promotion_ban_steps(incident: Incident, reason: Reason) -> Iterable[str]:
     """Yield what to do about a ban of the promoted role; crm-fence-peer.sh of drbd-utils sets one to protect data."""
-    if (reason.element or "").startswith(DRBD_CONSTRAINT_PREFIX):
+    if reason.element and reason.element.startswith(DRBD_CONSTRAINT_PREFIX):
         yield Phrase(
             "Do not remove this constraint: the data on {node} may be outdated. Reconnect DRBD, which removes the"
             " constraint when the data is in sync.",
             node=_node(reason),
         )
-    elif (reason.element or "").startswith(MOVE_CONSTRAINT_PREFIXES):
+    elif reason.element and reason.element.startswith(MOVE_CONSTRAINT_PREFIXES):
         yield from _clear_move_steps(incident, reason)
     else:
         yield from _constraint_steps(incident, reason)

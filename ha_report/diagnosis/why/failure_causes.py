@@ -7,11 +7,13 @@ from collections.abc import Iterable
 from ha_report.diagnosis.claim_subjects import failures_of_each
 from ha_report.diagnosis.engine import findings_of
 from ha_report.diagnosis.reason_chain.remedies import is_after_failure
+from ha_report.incident.history.time_bounds import is_same_or_later
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import base_name
 from ha_report.incident.operations.failure_wording import reported_reason
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Finding
+from ha_report.incident.time_order import untimed_first
 from ha_report.placement.reasons.reason import PlacementAnswer, Reason
 from ha_report.times import SECOND
 from ha_report.translation import Phrase
@@ -33,12 +35,15 @@ def with_failure_causes(
 
 def _cause(incident: Incident, reason: Reason, until_us: int | None) -> Reason | None:
     """Return the title of the finding about the failure behind a reason, or else what the agent reported."""
+    if reason.resource is None:
+        return None
     matching = [
-        (failure.time_us or 0, number)
+        (untimed_first(failure), number)
         for number, failure in enumerate(failures(incident))
-        if base_name(failure.resource) == base_name(reason.resource or "")
+        if base_name(failure.resource) == base_name(reason.resource)
         and reason.node in (None, failure.node)
-        and (until_us is None or (failure.time_us or 0) < until_us + SECOND)  # scheduler inputs have whole seconds
+        # Scheduler inputs have whole seconds.
+        and (until_us is None or not is_same_or_later(failure.time_us, until_us + SECOND))
     ]
     if not matching:
         return None

@@ -93,7 +93,7 @@ def may_come_with_storage(inquiry: Inquiry, path: str) -> bool:
 def start_proof(incident: Incident, resource: str, fault: Fault) -> tuple[Source, ...]:
     """Return the line of the parameter that names the faulty thing, and the lines that show the fault."""
     configured = resource_of(incident, resource)
-    parameter_source = configured.parameter_sources.get(fault.parameter or "") if configured else None
+    parameter_source = configured.parameter_sources.get(fault.parameter) if configured and fault.parameter else None
     fault_sources = (Source(line.file, line.line) for part in fault.parts for line in part.proof)
     return tuple(filter(None, (parameter_source, *fault_sources)))
 

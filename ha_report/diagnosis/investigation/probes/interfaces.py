@@ -201,5 +201,5 @@ def step_to_add_interface(nodes: str, segment: str, peer_hint: str = "") -> str:
 
 def connected_route_command(address: str | None) -> Command:
     """Return the command that shows the connected route to an address."""
-    route = networking.CONNECTED_ROUTE_IPV6 if ":" in (address or "") else networking.CONNECTED_ROUTE
+    route = networking.CONNECTED_ROUTE_IPV6 if address and ":" in address else networking.CONNECTED_ROUTE
     return route.fill(ip=address or "ADDRESS")

@@ -164,4 +164,4 @@ def _is_executed(inquiry: Inquiry, path: str, message: Message) -> bool:
     if status is None:
         # A shell says the same of a file into which it cannot redirect output.
         return is_program_path(path) or (_EXECUTION_WORDS.search(message.words) is not None and not is_log_path(path))
-    return status.kind == "file" and bool((status.mode or 0) & _OWNER_EXECUTE)
+    return status.kind == "file" and status.mode is not None and bool(status.mode & _OWNER_EXECUTE)

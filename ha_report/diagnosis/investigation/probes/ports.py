@@ -129,7 +129,8 @@ def _steps_to_free_port(inquiry: Inquiry, holder: ListeningPort, process: str) -
         )
         return inquiry.on_node(step, system.UNIT.fill(unit=str(holder.pid)))
     step = Phrase("Stop {process} on {node}, or give it another port. To identify it:", **words)
-    return inquiry.on_node(step, system.PROCESS.fill_or_none({"pid": str(holder.pid or "")}) or networking.LISTENERS)
+    command = system.PROCESS.fill(pid=str(holder.pid)) if holder.pid else networking.LISTENERS
+    return inquiry.on_node(step, command)
 
 
 def connection_faults(inquiry: Inquiry) -> Iterator[Fault | None]:
@@ -193,7 +194,11 @@ def is_on_all_addresses(listener: ListeningPort) -> bool:
 
 
 def _belongs_to_service(inquiry: Inquiry, listener: ListeningPort) -> bool:
-    return matches_program_name((listener.process or "").lower(), inquiry.service_names)
+    return _has_process_named(listener, inquiry.service_names)
+
+
+def _has_process_named(listener: ListeningPort, names: frozenset[str]) -> bool:
+    return listener.process is not None and matches_program_name(listener.process.lower(), names)
 
 
 def _owning_resource(inquiry: Inquiry, listener: ListeningPort) -> str | None:
@@ -203,13 +208,13 @@ def _owning_resource(inquiry: Inquiry, listener: ListeningPort) -> str | None:
 
 
 def _possible_owning_resources(inquiry: Inquiry, listener: ListeningPort) -> set[str]:
-    incident, process = inquiry.incident, (listener.process or "").lower()
+    incident = inquiry.incident
     return {
         resource.id
         for configuration in configurations(incident)
         for resource in configuration.resources
         if resource.agent and resource.id != inquiry.resource
-        if matches_program_name(process, service_names(incident, resource.id, resource.agent))
+        if _has_process_named(listener, service_names(incident, resource.id, resource.agent))
         or resource.parameters.get("port") == str(listener.port)
     }
 

@@ -12,6 +12,7 @@ from ha_report.incident.cluster_config.lookups import configurations
 from ha_report.incident.cluster_config.service_names import matches_program_name
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.run_intervals import run_intervals_of
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.lines.named_things import Error, Message
 from ha_report.incident.model.core import has_name
 from ha_report.incident.model.node_system import ConfigLine
@@ -111,10 +112,12 @@ def stale_value_faults(inquiry: Inquiry) -> Iterator[Fault]:
     if configured:
         current = {value for resource in configured.resources for value in resource.parameters.values()}
     for change in changes_of(incident):
-        kind, _, name = (change.name or "").partition(" ")
-        old = change.before or ""
+        old = change.before
+        if not old or not change.after:
+            continue
+        kind, _, name = change.name_text.partition(" ")
         is_in_period = run.begin_us < change.time_us and (change.since_us or change.time_us) <= failed_us
-        if kind != "params" or not is_in_period or not change.after or old in current or not _OLD_VALUE.fullmatch(old):
+        if kind != "params" or not is_in_period or old in current or not _OLD_VALUE.fullmatch(old):
             continue
         if stale := [line for line in lines if has_name(line.text, old)][:_MAX_LINES]:
             words = {"old": old, "new": change.after, "name": name, "other": change.subject, "node": inquiry.node}
@@ -263,7 +266,7 @@ def _rejected_line_fault(inquiry: Inquiry, message: Message, path: str, number: 
     file = config_files(inquiry.incident, inquiry.node).get(path)
     line = next((line for line in file.lines if line.number == number), None) if file else None
     status = status_of(inquiry.incident, inquiry.node, path)
-    if line is None or (status and (status.modified_us or 0) > inquiry.failed_us):  # edited since
+    if line is None or (status and is_later(status.modified_us, inquiry.failed_us)):  # edited since
         step = Phrase(
             "Correct line {line} of {path} on {node}. To see that line:", line=number, path=path, node=inquiry.node
         )

@@ -92,7 +92,7 @@ def _hung_io_faults(
     recent = between(events, inquiry.failed_us - STORAGE_ERROR_NOTICED, END_OF_TIME)
     tasks = (event for event in recent if event.kind == "task-blocked")
     blocked = [
-        event for event in tasks if (match := _THREAD.fullmatch(event.reason or "")) and (match[1] or match[2]) in stack
+        event for event in tasks if (match := _THREAD.fullmatch(event.reason_text)) and (match[1] or match[2]) in stack
     ]
     if not suspended:
         return
@@ -138,7 +138,7 @@ def _file_system_of(event: Event) -> str | None:
 
 def _disk_of(event: Event, stack: dict[str, Source | None]) -> str | None:
     """Return the device of an I/O error, if that device or one of its partitions is in `stack`."""
-    disk = event.value or ""
+    disk = event.value_text
     if not any(re.fullmatch(rf"{re.escape(disk)}(?:(?<=\d)p\d+|(?<!\d)\d+)?", name) for name in stack):
         return None
     return disk

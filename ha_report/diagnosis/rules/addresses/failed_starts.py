@@ -136,9 +136,8 @@ def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
         )
         problem = Phrase("{lack}{unset}", lack=problem, unset=_unset_parameter_clause(first.parameters))
         if not first.nic:
-            name = next(
-                (name for name, _ in interfaces_in_segment(incident, first.address or "").values()), "INTERFACE"
-            )
+            interfaces = interfaces_in_segment(incident, first.address) if first.address else {}
+            name = next((name for name, _ in interfaces.values()), "INTERFACE")
             step = Phrase("Alternatively, if the interface has the same name on every node, set nic:")
             remedy += (step, *set_parameter(incident, resource, "nic", name))
     parts, sources = _evidence(incident, attempts, "ip")

@@ -17,17 +17,19 @@ from ha_report.diagnosis.investigation.pasted_lines import named_resources
 from ha_report.diagnosis.investigation.symptom_match import FoundSymptom
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
-from ha_report.incident.event_lookups import END_OF_TIME, quotes
+from ha_report.incident.event_lookups import quotes
 from ha_report.incident.facts.of_nodes import absent_facts
 from ha_report.incident.history.absences import absence_at
 from ha_report.incident.history.later_recovery import end_of_set_up, is_during_set_up
 from ha_report.incident.history.remaining_effects import membership_after, rejoined_after_boot
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Evidence, Source, base_name
 from ha_report.incident.nodes.partitions import partitions
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.found_running import found_running
 from ha_report.incident.results.finding import Aspect, Claim, Finding, Part, Topic
+from ha_report.incident.time_order import is_after
 from ha_report.incident.troubles import from_failures
 from ha_report.incident.troubles.model import TroubleKind
 from ha_report.knowledge.confidence import CERTAIN
@@ -67,7 +69,7 @@ def _adjust_for_membership(incident: Incident, problem: DaemonProblem, finding: 
         return finding._replace(claim=finding.claim._replace(over_us=back_us))
     if member is None or not (down == NODE_DOWN or (down == DAEMON_DOWN and first.program in _MEMBERSHIP_DAEMONS)):
         return finding
-    has_stayed = down == DAEMON_DOWN and (member.begin_us or END_OF_TIME) < (first.time_us or 0)
+    has_stayed = down == DAEMON_DOWN and member.begin_us and is_after(first, member.begin_us)
     if has_stayed or finding.severity != "error":
         words = {"program": first.program, "node": problem.node}
         title = Phrase(
@@ -76,7 +78,7 @@ def _adjust_for_membership(incident: Incident, problem: DaemonProblem, finding: 
             **words,
         )
         return finding._replace(severity="notice", title=title, cause="", remedy=(), verify=())
-    is_back = (member.begin_us or 0) > (problem.last_us or 0)
+    is_back = problem.last_us is not None and is_later(member.begin_us, problem.last_us)
     return finding._replace(claim=finding.claim._replace(over_us=member.begin_us if is_back else None))
 
 
@@ -125,9 +127,8 @@ def _finding(incident: Incident, problem: DaemonProblem, frame: FindingFrame) ->
         Phrase("Start with the error of {program} on {node}.", program=error.speaker, node=names["node"])
         for error in concurrent_errors
     )
-    return investigate_draft(
-        incident, draft, trouble, frame._replace(before=card.remedy if card else tuple(first_steps)), symptom_match
-    )
+    before = card.remedy if card else tuple(first_steps)
+    return investigate_draft(incident, draft, trouble, frame._replace(before=before), symptom_match)
 
 
 def _concurrent_error_parts(incident: Incident, problem: DaemonProblem) -> Iterator[Part]:
@@ -143,7 +144,7 @@ def _history_parts(incident: Incident, problem: DaemonProblem) -> Iterator[Part]
     if problem.last_us != problem.first_us:
         yield Part(Aspect.CAUSE, Phrase("It was reported {count} times.", count=len(problem.events)))
     if problem.restarted is not None and problem.symptom.down != FAULT:
-        absence = absence_at(incident, problem.node, problem.restarted.time_us or 0)
+        absence = absence_at(incident, problem.node, problem.restarted.time_us)
         if absence:
             yield from end_parts([absent_facts(incident)[absence]])
 

@@ -16,12 +16,13 @@ from ha_report.diagnosis.investigation.daemon_problems import daemon_problems
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import parameters_of
-from ha_report.incident.event_lookups import distinct_events, events_of, logged_during, quotes
+from ha_report.incident.event_lookups import distinct_events, events_of, has_time, logged_during, quotes
 from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.episodes import episodes
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_daemons import death_facts
 from ha_report.incident.facts.of_failures import failed_facts
+from ha_report.incident.grouping import grouped
 from ha_report.incident.history.remaining_effects import rejoined_after_boot
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, base_name
@@ -81,7 +82,8 @@ def _exited_with_known_error(incident: Incident, daemon: str, exits: list[Event]
         (event.writer, event.time_us // SECOND) for event in reports if event.program == daemon and event.time_us
     }
     return all(
-        end.kind == "daemon-respawned" and (end.writer, (end.time_us or 0) // SECOND) in reported_at for end in exits
+        end.kind == "daemon-respawned" and has_time(end) and (end.writer, end.time_us // SECOND) in reported_at
+        for end in exits
     )
 
 
@@ -177,7 +179,9 @@ def _respawn_sentences(daemon: str, related_events: list[Event]) -> Iterator[str
 
 def _hang_reports(incident: Incident, daemon: str, death: Event) -> list[Event]:
     """Return the reports that the daemon was unresponsive before it died; pacemakerd kills such daemons."""
-    reports = logged_during(incident, death.writer, (outage_of_daemon(death)[0], death.time_us or 0), "daemon-hung")
+    if not has_time(death):
+        return []
+    reports = logged_during(incident, death.writer, (outage_of_daemon(death)[0], death.time_us), "daemon-hung")
     return [event for event in reports if event.value == daemon]
 
 
@@ -206,9 +210,9 @@ def killed_by_agent(incident: Incident) -> Iterator[Finding]:
     """Say that an agent sent a signal to daemons of the cluster, which terminated the cluster software on its node."""
     signals = [event for event in distinct_events(events_of(incident, "process-signalled")) if event.resource]
     hits = [(event, daemon, proof) for event in signals for daemon, proof in _signalled_daemons(incident, event)]
-    for resource, node in dict.fromkeys((event.resource or "", event.writer) for event, _, _ in hits):
-        hits_of_agent = [hit for hit in hits if (hit[0].resource, hit[0].writer) == (resource, node)]
-        yield _killed_by_agent_finding(incident, resource, hits_of_agent)
+    for (resource, _), hits_of_agent in grouped(hits, lambda hit: (hit[0].resource, hit[0].writer)).items():
+        if resource:
+            yield _killed_by_agent_finding(incident, resource, hits_of_agent)
 
 
 def _signalled_daemons(incident: Incident, signal: Event) -> Iterator[tuple[str, Event | None]]:
@@ -216,7 +220,7 @@ def _signalled_daemons(incident: Incident, signal: Event) -> Iterator[tuple[str,
     if (command := _COMMAND.search(signal.text)) is not None:
         yield command["daemon"], None
         return
-    numbers = {int(number) for number in re.findall(r"\d+", signal.value or "")}
+    numbers = {int(number) for number in re.findall(r"\d+", signal.value_text)}
     caught = logged_during(incident, signal.writer, outage_of_daemon(signal), "signal-caught")
     nearby = incident.event_rows if signal.time_us is None else caught
     events_by_daemon = {
@@ -224,7 +228,7 @@ def _signalled_daemons(incident: Incident, signal: Event) -> Iterator[tuple[str,
         for event in nearby
         if event.pid in numbers and event.writer == signal.writer and event.program in _DAEMONS
     }
-    yield from ((name or "", event) for name, event in events_by_daemon.items())
+    yield from events_by_daemon.items()
 
 
 def _killed_by_agent_finding(incident: Incident, resource: str, hits: list[tuple[Event, str, Event | None]]) -> Finding:

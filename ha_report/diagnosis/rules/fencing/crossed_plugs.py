@@ -6,10 +6,10 @@ from ha_report.diagnosis.advice import list_fence_plugs, set_parameter
 from ha_report.diagnosis.findings.fact_sentences import fact_parts
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import parameters_of, resource_of
-from ha_report.incident.event_lookups import events_of, logged_during, quotes
+from ha_report.incident.event_lookups import events_of, has_time_and_node, logged_during, quotes
 from ha_report.incident.facts.episodes import episodes, reset_span
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import Event
+from ha_report.incident.model.timed_event import NodeEvent
 from ha_report.incident.nodes.departures import Departure
 from ha_report.incident.nodes.fence_devices import fence_devices, host_map
 from ha_report.incident.nodes.fencing import fencing_succeeded
@@ -31,7 +31,9 @@ def wrong_node_fenced(incident: Incident) -> Iterator[Finding]:
             yield _finding(incident, device, plugs, *hit)
 
 
-def _misdirected_fencings(incident: Incident, device: str, plugs: dict[str, str]) -> Iterator[tuple[Event, Departure]]:
+def _misdirected_fencings(
+    incident: Incident, device: str, plugs: dict[str, str]
+) -> Iterator[tuple[NodeEvent, Departure]]:
     """Yield each successful fencing after which a different node was lost, together with that loss."""
     if not plugs:
         return
@@ -47,13 +49,13 @@ def _misdirected_fencings(incident: Incident, device: str, plugs: dict[str, str]
         ]
         if victim.kind == "shutdown" or any(result.node == victim.node for result in successes):
             continue
-        for result in successes:
-            if result.node and plugs.get(result.node) and plugs[result.node] in (victim.node, plugs.get(victim.node)):
+        for result in filter(has_time_and_node, successes):
+            if plugs.get(result.node) and plugs[result.node] in (victim.node, plugs.get(victim.node)):
                 yield result, victim
 
 
-def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event, loss: Departure) -> Finding:
-    target, victim, device = result.node or "", loss.node, resource_of(incident, name)
+def _finding(incident: Incident, name: str, plugs: dict[str, str], result: NodeEvent, loss: Departure) -> Finding:
+    target, victim, device = result.node, loss.node, resource_of(incident, name)
     words = {"target": target, "victim": victim, "device": name, "plug": plugs[target]}
     map_source = device.parameter_sources.get(_HOST_MAP) if device else None
     return Finding(
@@ -65,7 +67,7 @@ def _finding(incident: Incident, name: str, plugs: dict[str, str], result: Event
             Part(Aspect.MEANING, Phrase("A node that this device reports as fenced may still be running.")),
         ),
         node=victim,
-        time=utc(min(result.time_us or 0, loss.time_us)),
+        time=utc(min(result.time_us, loss.time_us)),
         claim=Claim(nodes=(victim, target)),
         evidence=quotes(incident, [map_source, result, loss.reports[0]]),
         remedy=(

@@ -54,7 +54,7 @@ _MESSAGE_PREFIX = lazy_compile(
 )
 _MAX_MESSAGE_LENGTH = 240  # characters of an agent's words in a title
 # Return codes of cluster-glue's plugins (include/stonith/stonith.h); fence_legacy prints nothing else.
-_PLUGIN_RC_MEANINGS = {
+_PLUGIN_RC_MEANINGS: dict[int | None, str] = {
     1: Phrase("its configuration is wrong"),
     2: Phrase("the device cannot be reached, or refuses the login"),
     3: Phrase("a parameter is not valid"),
@@ -112,7 +112,7 @@ def _broken_device_finding(incident: Incident, failures: list[Failure]) -> Findi
     else:
         result = Phrase("its agent returned {answer}", answer=return_code_text(first))
     words = first.reason or device_error(trouble)
-    slow_disk = first.timed_out and "sbd" in (first.agent or "")
+    slow_disk = first.timed_out and first.agent is not None and "sbd" in first.agent
     risk = Phrase("The cluster probably cannot fence with this device until it is repaired.")
     remedy: list[str] = []
     if slow_disk:
@@ -296,7 +296,7 @@ def device_error(trouble: Trouble) -> str | None:
     messages: list[str] = []
     for event in trouble.reports:
         if event.kind == "fencing-plugin-failed" and event.pid is not None:
-            return _PLUGIN_RC_MEANINGS.get(event.rc or 0, Phrase("the plugin reports an internal error"))
+            return _PLUGIN_RC_MEANINGS.get(event.rc, Phrase("the plugin reports an internal error"))
         text = _MESSAGE_PREFIX.sub("", fence_agent_text(event)).rstrip(".")
         if text and not text.isdigit():
             if len(text) > _MAX_MESSAGE_LENGTH:

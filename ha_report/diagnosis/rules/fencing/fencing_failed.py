@@ -138,9 +138,10 @@ def _failure_fact(incident: Incident, fencing: Fencing) -> Fact | None:
     if failed := failure_of_fencing(incident, fencing):
         return failed
     for answer in fencing.device_lines:
-        agents = {agent_type(agent_of(incident, answer.value or "")), *map(agent_or_device_of, fencing.agent_lines)} - {
-            None
-        }
+        agents: set[str | None] = set(map(agent_or_device_of, fencing.agent_lines))
+        if answer.value:
+            agents.add(agent_type(agent_of(incident, answer.value)))
+        agents.discard(None)
         if agents and agents.isdisjoint(_AGENTS_EXPECTED_TO_FAIL):
             tried = facts_during(incident, (answer.time_us or 0, answer.time_us or 0), FactKind.DEVICE_TRIED)
             return next((fact for fact in tried if fact.node == fencing.node and fact.how == "failed"), None)
@@ -227,7 +228,8 @@ def _device_finding(incident: Incident, attempt: DeviceAttempt) -> Finding:
 
 def _combine_levels(device_findings: list[Finding]) -> Finding:
     """Combine the findings for several devices into one, keeping each device's cause, message and steps."""
-    first, devices = device_findings[0], tuple(device_finding.resource or "" for device_finding in device_findings)
+    first = device_findings[0]
+    devices = tuple(finding.resource for finding in device_findings if finding.resource)
     causes = [
         Phrase("First, {why}.", why=first.title),
         *(Phrase("Then {why}.", why=device_finding.title) for device_finding in device_findings[1:]),
@@ -279,7 +281,7 @@ def _is_state_known(incident: Incident, name: str) -> bool:
 
 
 def _earlier_failure_parts(incident: Incident, attempt: DeviceAttempt) -> Iterator[Part]:
-    if attempt.earlier_failure is not None and not device_has_worked(incident, attempt.device or ""):
+    if attempt.earlier_failure is not None and not (attempt.device and device_has_worked(incident, attempt.device)):
         yield from fact_parts(incident, [failed_facts(incident)[attempt.earlier_failure]])
 
 

@@ -115,13 +115,13 @@ def _reasons_clause(incident: Incident, blocking: Obstacles) -> str:
         blocking.roots[0],
         [root for root in blocking.roots if not (is_node_state(root) or is_by_design(root))],
     )
-    kinds, nodes = {root.kind for root in main_roots}, listed(root.node or "" for root in main_roots)
+    kinds = {root.kind for root in main_roots}
     if clauses := root_clauses(main_roots):
         why: str = listed(clauses) if len(listed(clauses)) <= _LONGEST_REASONS else clauses[0]
     elif kinds == {"opt-in"}:
         why = Phrase("the cluster is opt-in (symmetric-cluster=false), and no location constraint allows a node")
     elif kinds and kinds <= {*BAN_KINDS} and not blocking.links:
-        why = Phrase("banned from {nodes}", nodes=nodes)
+        why = Phrase("banned from {nodes}", nodes=listed(root.node for root in main_roots if root.node))
     else:
         return first.text
     absent = {root.node for root in blocking.roots if is_node_state(root)}
@@ -141,19 +141,17 @@ def leftover_constraint_findings(incident: Incident, explained: set[str | None])
     leftovers: dict[str, list[Constraint]] = {}
     for constraint in constraints(incident, "location"):
         if (
-            (constraint.id or "").startswith(MOVE_CONSTRAINT_PREFIXES)
+            constraint.id
+            and constraint.id.startswith(MOVE_CONSTRAINT_PREFIXES)
             and constraint.node
             and constraint.resources
             and constraint.resources[0] not in holders
         ):
             leftovers.setdefault(constraint.resources[0], []).append(constraint)
     for name, move_constraints in leftovers.items():
-        banned_from = listed(
-            constraint.node or "" for constraint in move_constraints if constraint.score in MINUS_INFINITY
-        )
-        pinned_to = listed(
-            constraint.node or "" for constraint in move_constraints if constraint.score not in MINUS_INFINITY
-        )
+        scores = [(constraint.node, constraint.score) for constraint in move_constraints if constraint.node]
+        banned_from = listed(node for node, score in scores if score in MINUS_INFINITY)
+        pinned_to = listed(node for node, score in scores if score not in MINUS_INFINITY)
         clauses = []
         if banned_from:
             clauses.append(Phrase("is banned from {nodes}", nodes=banned_from))
@@ -216,8 +214,8 @@ def failure_ban_findings(incident: Incident) -> Iterator[Finding]:
     if not events_of(incident, "banned-by-failures"):
         return
     for ban in facts_at_end(incident, FactKind.BANNED):
-        name = ban.resource or ""
-        if ban.how != "failures" or name in explained or states_of(incident, name):
+        name = ban.resource
+        if name is None or ban.how != "failures" or name in explained or states_of(incident, name):
             continue
         yield Finding(
             severity="warning",
@@ -238,8 +236,8 @@ def drbd_constraint_findings(incident: Incident, findings: Sequence[Finding]) ->
     """Yield a finding for each DRBD constraint that forbids a promotion, unless one of `findings` quotes it."""
     quoted = {Source(line.file, line.line) for other in findings for line in other.evidence}
     for constraint in constraints(incident, "location"):
-        name = constraint.id or ""
-        if not name.startswith(DRBD_CONSTRAINT_PREFIX) or constraint.source in quoted:
+        name = constraint.id
+        if name is None or not name.startswith(DRBD_CONSTRAINT_PREFIX) or constraint.source in quoted:
             continue
         for clone in constraint.resources[:1]:
             yield Finding(

@@ -33,6 +33,7 @@ from ha_report.incident.nodes.node_views import last_views
 from ha_report.incident.nodes.partitions import is_blocked_by_lost_quorum, is_quorum_known
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Claim, Finding
+from ha_report.incident.time_order import untimed_first
 from ha_report.incident.wording.phrases import abbreviated_list, listed
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, CERTAIN, LIKELY
 from ha_report.placement.reasons.reason import Reason, links_of
@@ -281,7 +282,7 @@ def _has_wait_ended(incident: Incident, waiting: Event) -> bool:
     for end in reversed(events_of(incident, *_WAIT_END_KINDS)):
         if end.writer == waiting.writer and end.value not in _NO_QUORUM_VALUES:
             is_next = end.time_us == waiting.time_us and end.file == waiting.file and end.line > waiting.line
-            if is_next or (end.time_us or 0) > (waiting.time_us or 0):
+            if is_next or untimed_first(end) > untimed_first(waiting):
                 return True
     return False
 

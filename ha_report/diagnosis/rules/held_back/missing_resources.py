@@ -82,13 +82,13 @@ def missing_replica_findings(incident: Incident) -> Iterator[Finding]:
             title=Phrase(
                 "{resource} is stopped on {nodes}: no replica would be able to take over from {promoted}",
                 resource=name,
-                nodes=listed(node or "" for node in stopped),
+                nodes=listed(stopped),
                 promoted=instance.node,
             ),
             cause=Phrase("These files do not show why."),
             resource=name,
             node=stopped[0],
-            evidence=status_line_of(incident, stopped[0] or "", "topped"),
+            evidence=status_line_of(incident, stopped[0], "topped"),
             remedy=(
                 Phrase("Check the fail counts:"),
                 watch(incident),
@@ -96,7 +96,7 @@ def missing_replica_findings(incident: Incident) -> Iterator[Finding]:
             ),
             verify=(Phrase("It must run on both nodes:"), watch(incident)),
         )
-        bans = tuple(ban for node in stopped for ban in bans_on(incident, name, node or ""))
+        bans = tuple(ban for node in stopped for ban in bans_on(incident, name, node))
         if bans:
             finding = _with_bans(incident, finding, Obstacles("", bans, is_after_failure=False))
         yield finding
@@ -113,7 +113,7 @@ def _with_bans(incident: Incident, finding: Finding, bans: Obstacles) -> Finding
     )
 
 
-def _nodes_up(incident: Incident) -> set[str | None]:
+def _nodes_up(incident: Incident) -> set[str]:
     """Return the nodes that a status shows online, or on which a resource runs."""
     online = {node.name for node in incident.nodes if node.lowercase_state == "online"}
-    return online | {state.node for state in incident.resources if state.runs}
+    return online | {state.node for state in incident.resources if state.runs and state.node}

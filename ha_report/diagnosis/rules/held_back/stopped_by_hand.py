@@ -99,7 +99,7 @@ def unmanaged_running_findings(incident: Incident) -> Iterator[Finding]:
     if not states or (len(states) == len([state for state in incident.resources if state.runs]) and not stopping):
         return
     names = list(dict.fromkeys(base_name(state.id) for state in states))
-    nodes = list(dict.fromkeys(state.node or "" for state in states))
+    nodes = list(dict.fromkeys(state.node for state in states if state.node))
     blocked_members = _earlier_in_groups(incident, names)
     examples = Phrase(", such as {names}", names=listed(blocked_members)) if blocked_members else ""
     waits = Phrase(

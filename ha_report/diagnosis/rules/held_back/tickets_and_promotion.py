@@ -189,7 +189,7 @@ def _promotion_ban_sentence(bans: list[Constraint]) -> str:
         " {constraints} forbids it on some nodes.",
         constraints=listed(constraint.id or constraint.text for constraint in bans),
     )
-    if any((constraint.id or "").startswith(DRBD_CONSTRAINT_PREFIX) for constraint in bans):
+    if any(constraint.id and constraint.id.startswith(DRBD_CONSTRAINT_PREFIX) for constraint in bans):
         text += Phrase(
             " DRBD added that itself when it lost the other node, and removes it once the data is in sync again."
         )

@@ -61,11 +61,11 @@ def lone_report(incident: Incident, findings: Sequence[Finding]) -> Iterator[Fin
     quoted = {(line.file, line.line) for finding in findings for line in finding.evidence}
     reported_nodes = {finding.node for finding in findings if finding.node and finding.time}
     for symptom in event_symptoms():
-        if (incident.snapshots or not is_alone) and not symptom.beside_status:
+        if symptom.event is None or ((incident.snapshots or not is_alone) and not symptom.beside_status):
             continue
         events = [
             event
-            for event in events_of(incident, symptom.event or "")
+            for event in events_of(incident, symptom.event)
             if _matches_symptom(symptom, event) and _is_still_relevant(incident, event)
         ]
         if symptom.severity != "error":  # an existing notice about the node is more specific
@@ -148,12 +148,12 @@ def _finding(incident: Incident, symptom: Symptom, events: list[Event], frame: F
 
 def _with_leftover_constraints(incident: Incident, finding: Finding) -> Finding:
     """Add any constraints left by a move or ban of the resource that appear in the pasted text."""
+    if finding.resource is None:
+        return finding
     lines = [line for text in pasted_text(incident).values() for line in text]
     lines_by_constraint = {match[0]: line for line in lines if (match := _LEFTOVER.search(line.text))}
-    leftovers = {
-        name: line for name, line in lines_by_constraint.items() if _is_constraint_of(name, finding.resource or "")
-    }
-    if not leftovers or finding.resource is None:
+    leftovers = {name: line for name, line in lines_by_constraint.items() if _is_constraint_of(name, finding.resource)}
+    if not leftovers:
         return finding
     return finding._replace(
         cause=Phrase(

@@ -87,7 +87,7 @@ def _cluster_errors(incident: Incident, covered: set[str]) -> list[_ErrorGroup]:
         if normalized_text not in covered and not (
             is_during_set_up(event.time_us, set_up_us) or is_harmless(event.text)
         ):
-            writer = base_name(event.resource or "") or event.program or crashed_script(event.text)
+            writer = event.base_resource or event.program or crashed_script(event.text)
             groups[writer, event.writer, normalized_text].append(event)
     ranked = sorted(
         groups.items(), key=lambda pair: (pair[1][0].level != "crit", -clarity(pair[1][0].text), -len(pair[1]))
@@ -123,7 +123,7 @@ def _unresolved_lines(incident: Incident, error_groups: Sequence[_ErrorGroup]) -
     return [
         line
         for line in (*unresolved_lines(incident), *lines)
-        if line.writer not in with_results and not (with_results and "/" in (line.writer or ""))
+        if line.writer not in with_results and not (with_results and line.writer and "/" in line.writer)
     ]
 
 
@@ -186,15 +186,15 @@ def _explained_messages(incident: Incident, findings: Sequence[Finding]) -> set[
         node: [symptom for symptom in daemon_symptoms() if symptom.id in reported]
         for node, reported in symptoms.items()
     }
-    errors = [finding for finding in findings if finding.resource and finding.severity == "error"]
-    subjects = {base_name(finding.resource or "") for finding in errors}
-    solved = {base_name(finding.resource or "") for finding in errors if finding.confidence == CERTAIN}
+    errors = [finding for finding in findings if finding.severity == "error"]
+    subjects = {base_name(finding.resource) for finding in errors if finding.resource}
+    solved = {base_name(finding.resource) for finding in errors if finding.resource and finding.confidence == CERTAIN}
     normalized_texts = {
         _normalized(event) for failure in failures(incident) for event in lines_of_agent(incident, failure)
     }
     for event, normalized_text in _errors(incident).items():
         covered = solved if event.kind.startswith("agent-") else subjects
-        is_reaction = base_name(event.resource or "") in covered
+        is_reaction = event.base_resource in covered
         if (
             is_reaction
             or Source(event.file, event.line) in quoted

@@ -20,6 +20,7 @@ from ha_report.incident.event_lookups import (
     events_of,
     logged_during,
     quotes,
+    timed_events_of,
 )
 from ha_report.incident.facts.all_facts import facts_of
 from ha_report.incident.facts.episodes import episodes_during
@@ -37,6 +38,7 @@ from ha_report.incident.history.last_state import current_away_periods
 from ha_report.incident.history.later_recovery import cluster_recovered_after
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.link_status import link_statuses
 from ha_report.incident.nodes.membership_changes import label_for_node_id, name_if_known, node_names
@@ -231,7 +233,9 @@ def _link_down_finding(incident: Incident, losses: list[Fact], no_link_reports: 
     """
     link = next((fact for fact in losses if fact.lasts), losses[-1])
     shared = set.intersection(*({fact.node, *fact.others} for fact in losses))
-    node = name_if_known(shared.pop() or "") or link.node if len(shared) == 1 else link.node
+    node = link.node
+    if len(shared) == 1 and (common := shared.pop()):
+        node = name_if_known(common) or node
     card = card_fault(incident, node, link.time_us)
     last = [report for report in no_link_reports if link.lasts and report.writer == link.node][:1]
     finding = Finding(
@@ -270,17 +274,17 @@ def _ring_address_parts(incident: Incident, links: list[Fact]) -> Iterator[Part]
 
 def ethmonitor_findings(incident: Incident) -> Iterator[Finding]:
     """Yield a finding for each interface that ethmonitor declared down."""
-    lines = (event for event in events_of(incident, "agent-error", "agent-warning") if event.program == "ethmonitor")
-    reports = distinct_events(
-        line for line in lines if line.resource and line.time_us and _MONITORING_FAILED.search(line.text)
+    lines = (
+        event for event in timed_events_of(incident, "agent-error", "agent-warning") if event.program == "ethmonitor"
     )
+    reports = distinct_events(line for line in lines if line.resource and _MONITORING_FAILED.search(line.text))
     for group in grouped(reports, lambda event: (event.resource, event.writer)).values():
         if error := next((event for event in group if event.kind == "agent-error"), None):
             yield _dead_interface_finding(incident, error)
 
 
-def _dead_interface_finding(incident: Incident, error: Event) -> Finding:
-    node, monitor, time_us = error.writer, error.resource or "", error.time_us or 0
+def _dead_interface_finding(incident: Incident, error: TimedEvent) -> Finding:
+    node, monitor, time_us = error.writer, error.resource, error.time_us
     card, links = card_fault(incident, node, time_us), links_of_node(incident, node, time_us)
     finding = Finding(
         severity="warning",
@@ -315,7 +319,7 @@ def _dead_interface_finding(incident: Incident, error: Event) -> Finding:
 def planned_move_parts(incident: Incident, node: str | None, time_us: int) -> Iterator[Part]:
     """Yield the moves that the scheduler planned after a node lost a network. They may not have been carried out."""
     if plans := planned_moves_off(incident, node, time_us):
-        names = abbreviated_list(list(dict.fromkeys(plan.resource or "" for plan in plans)))
+        names = abbreviated_list(list(dict.fromkeys(plan.resource for plan in plans if plan.resource)))
         sentence = Phrase(
             "The scheduler then decided to move {resources} away from {node}.", resources=names, node=node
         )

@@ -156,12 +156,12 @@ def _lost_ping_findings(incident: Incident) -> Iterator[Finding]:
     yield from (_ping_drop_finding(incident, loss) for loss in losses if loss.how == "fell")
     for name, _, connected in nodes_without_ping(incident):
         if status_losses := [loss for loss in losses if loss.how == "found" and loss.detail == name]:
-            yield _zero_ping_status_finding(incident, status_losses, connected)
+            yield _zero_ping_status_finding(incident, name, status_losses, connected)
 
 
-def _zero_ping_status_finding(incident: Incident, losses: list[Fact], others: list[str]) -> Finding:
+def _zero_ping_status_finding(incident: Incident, name: str, losses: list[Fact], others: list[str]) -> Finding:
     """Return the finding that a status output shows the ping attribute of some nodes at 0."""
-    name, nodes = losses[0].detail or "", [loss.node or "" for loss in losses]
+    nodes = [loss.node for loss in losses if loss.node]
     stopped = [resource for resource in stopped_everywhere(incident) if is_user_service(incident, resource)]
     outages = (
         fact for resource in stopped for fact in facts_of_resource(incident, resource, FactKind.DOWN) if fact.lasts

@@ -6,10 +6,11 @@ from collections.abc import Iterable, Iterator
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import collected_nodes
-from ha_report.incident.event_lookups import distinct_events, events_of, quotes
+from ha_report.incident.event_lookups import distinct_events, events_of, has_time, quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import CollectedNode
 from ha_report.incident.model.core import Event
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.membership_changes import joined_between
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.time_tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
@@ -81,9 +82,9 @@ def _logged_skew_findings(incident: Incident) -> Iterator[Finding]:
     differences: dict[tuple[str, str], list[int]] = defaultdict(list)
     lines: dict[tuple[str, str], tuple[Event, Event]] = {}
     for request, start in _request_pairs(incident):
-        pair, times = (request.writer or "", start.writer or ""), (request.time_us or 0, start.time_us or 0)
+        pair = request.writer or "", start.writer or ""
         if not joined_between(incident, request, start):  # else the operation had another request
-            differences[pair].append(times[1] - times[0])
+            differences[pair].append(start.time_us - request.time_us)
             lines.setdefault(pair, (request, start))
     for (dc, node), offsets in differences.items():
         offsets.sort()
@@ -122,7 +123,7 @@ def _logged_skew_findings(incident: Incident) -> Iterator[Finding]:
             )
 
 
-def _request_pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
+def _request_pairs(incident: Incident) -> Iterator[tuple[TimedEvent, TimedEvent]]:
     """Pair each request of a DC to another node with that node's log line for the start of the operation."""
     requests = _by_operation(
         (event for event in events_of(incident, "action-requested") if event.node != event.writer), "node"
@@ -136,7 +137,7 @@ def _request_pairs(incident: Incident) -> Iterator[tuple[Event, Event]]:
             yield from (
                 (first, second)
                 for first, second in zip(requested, events, strict=True)
-                if first.time_us and second.time_us and abs(second.time_us - first.time_us) < LONGEST_OPERATION
+                if has_time(first) and has_time(second) and abs(second.time_us - first.time_us) < LONGEST_OPERATION
             )
 
 

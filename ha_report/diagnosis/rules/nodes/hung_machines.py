@@ -17,7 +17,7 @@ from ha_report.incident.event_lookups import events_of, quotes
 from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_failures import failed_facts
-from ha_report.incident.facts.of_stalls import HANG_EVENT_KINDS, Hang, hangs
+from ha_report.incident.facts.of_stalls import Hang, hangs
 from ha_report.incident.history.last_state import is_node_up, is_only_usable_node
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event, Evidence, Source
@@ -44,7 +44,7 @@ class KernelStackFrame(NamedTuple):
     """Where in the kernel a process is: the first function of a module in a trace."""
 
     function: str
-    module: str | None
+    module: str
     line: Evidence
 
 
@@ -115,26 +115,24 @@ def _remedy(incident: Incident, node: str, signs: list[Event], frame: KernelStac
 
 def _cause_sentences(signs: list[Event], frame: KernelStackFrame | None) -> Iterator[Phrase]:
     """Yield what the machine reports, the likeliest cause first."""
-    values = {
-        kind: list(dict.fromkeys(event.value or "" for event in signs if event.kind == kind))
-        for kind in HANG_EVENT_KINDS
-    }
-    if values["disk-error"]:
+    kinds = {event.kind for event in signs}
+    if "disk-error" in kinds:
         yield Phrase("Its kernel reports disk errors.")
-    if values["server-silent"]:
-        yield Phrase("The NFS server {server} is not responding.", server=listed(values["server-silent"]))
-    if values["oom-kill"]:
+    if "server-silent" in kinds:
+        servers = listed(event.value for event in signs if event.kind == "server-silent" and event.value)
+        yield Phrase("The NFS server {server} is not responding.", server=servers)
+    if "oom-kill" in kinds:
         yield Phrase("It ran out of memory.")
-    if values["cpu-stuck"]:
+    if "cpu-stuck" in kinds:
         yield Phrase("Its kernel reports stuck CPUs.")
-    blocked = list(dict.fromkeys(event.reason or "" for event in signs if event.kind == "task-blocked"))
-    if blocked:
+    if "task-blocked" in kinds:
+        blocked = list(dict.fromkeys(event.reason for event in signs if event.kind == "task-blocked" and event.reason))
         yield Phrase("Its kernel reports processes blocked for minutes: {names}.", names=listed(blocked[:_MAX_NAMED]))
     if frame is not None:
         yield Phrase(
             "They are blocked in {function} of the module {module}.", function=frame.function, module=frame.module
         )
-    if values["process-unkillable"]:
+    if "process-unkillable" in kinds:
         yield Phrase("Agents could not even be killed: such processes are blocked in the kernel, usually on disk I/O.")
 
 
@@ -176,10 +174,9 @@ def _kernel_bug_finding(incident: Incident, event: Event) -> Finding:
         title = Phrase("The kernel on {node} hit a bug in its module {module}", node=node, module=frame.module)
     else:
         title = Phrase("The kernel on {node} hit a bug", node=node)
-    earlier = facts_during(incident, (0, event.time_us or 0), FactKind.FENCED)[
-        -1:
-    ]  # a shared file system then replays a journal
-    fenced = [fact for fact in earlier if frame and (frame.module or "").startswith(_CLUSTER_MODULES)]
+    fenced = []
+    if frame and frame.module.startswith(_CLUSTER_MODULES):  # a shared file system replays a journal after a fencing
+        fenced = facts_during(incident, (0, event.time_us or 0), FactKind.FENCED)[-1:]
     impact = Phrase(
         "Anything that uses the same part of the kernel on {node} may hang until the machine restarts.", node=node
     )

@@ -53,7 +53,7 @@ def _likely_cause(incident: Incident, node: str, period: TimeRange | None, fault
 def _cut_off_finding(incident: Incident, node: str, lost: list[Episode], quorum: Fact) -> Finding:
     first, period = lost[0].departure, trouble_of_episode(incident, lost[0]).period
     changes = logged_during(incident, node, period, "nic-link")
-    faults = [event for event in changes if (event.value or "").lower() not in ("up", "gained")]
+    faults = [event for event in changes if event.value_text.lower() not in ("up", "gained")]
     reports = [episode.departure.reports[0] for episode in lost[:2]]
     return Finding(
         confidence=CERTAIN if faults else LIKELY,

@@ -202,9 +202,11 @@ def _circumstance_parts(incident: Incident, episode: Episode) -> Iterator[Part]:
 def _resources_being_moved(incident: Incident, episode: Episode) -> tuple[str, ...]:
     """Return the resources that the scheduler is still moving off a lost node: the logs may begin after their start."""
     pending = {start.base_resource for start, _ in starts_under_way(incident)}
-    observers = episode.fact.others if pending else ()
+    if not pending:
+        return ()
+    observers = episode.fact.others
     plans = (plan for node in observers for plan in logged_during(incident, node, episode.fact.span, "action-planned"))
-    moved = (plan.base_resource for plan in plans if f"{episode.node} ->" in (plan.value or ""))
+    moved = (plan.base_resource for plan in plans if f"{episode.node} ->" in plan.value_text)
     return tuple(dict.fromkeys(name for name in moved if name in pending))
 
 

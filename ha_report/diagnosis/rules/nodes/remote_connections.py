@@ -38,7 +38,7 @@ def _conclusion(incident: Incident, group: list[Failure]) -> Finding:
         problem.events[0] for problem in daemon_problems(incident) if problem.symptom.id.startswith("remote-")
     ]
     message = error_events[0].text if error_events else first.reason
-    words = bare_message(message or "")
+    words = bare_message(message)
     words, proof = cite(
         incident, words, [Source(event.file, event.line) for event in error_events[:1]] or first.first.sources
     )

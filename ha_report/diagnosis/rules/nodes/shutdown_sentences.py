@@ -26,7 +26,9 @@ def with_requester_named(incident: Incident, draft: Finding, trouble: NodeTroubl
             incident, draft, trouble, FindingFrame(partial(headline, incident, fact), after=draft.remedy)
         )
     if request and (request.of_machine or request.job):
-        sentence = Phrase.joined([Phrase("These files do not show who asked for it."), request.running_job or ""])
+        sentence = Phrase("These files do not show who asked for it.")
+        if request.running_job:
+            sentence = Phrase.joined([sentence, request.running_job])
         return draft._replace(parts=(Part(Aspect.OPEN, sentence),))
     return draft
 

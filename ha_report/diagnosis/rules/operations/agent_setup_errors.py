@@ -97,8 +97,12 @@ def _is_not_installed(failure: Failure) -> bool:
         return False
     if is_link_down(failure) or (is_address(failure) and "findif" in failure.reason):
         return False  # resource-agents 4.17 answers 5 for a missing route or a link that is down
-    absent = failure.rc == OcfRc.NOT_INSTALLED or (failure.first.status or "").lower() == "not installed"
-    return absent or _is_not_executable(failure)
+    return failure.rc == OcfRc.NOT_INSTALLED or _is_agent_absent(failure) or _is_not_executable(failure)
+
+
+def _is_agent_absent(failure: Failure) -> bool:
+    status = failure.first.status
+    return status is not None and status.lower() == "not installed"
 
 
 def _is_not_executable(failure: Failure) -> bool:
@@ -136,11 +140,12 @@ def _not_executable_finding(incident: Incident, failures: list[Failure]) -> Find
 
 def _agent_path(agent: str | None) -> str:
     """Return the path of an agent's file."""
-    kind, _, name = (agent or "").partition(":")
-    if kind == "ocf":
-        return f"/usr/lib/ocf/resource.d/{name.replace(':', '/')}"
-    if kind == "lsb":
-        return f"/etc/init.d/{name}"
+    if agent:
+        kind, _, name = agent.partition(":")
+        if kind == "ocf":
+            return f"/usr/lib/ocf/resource.d/{name.replace(':', '/')}"
+        if kind == "lsb":
+            return f"/etc/init.d/{name}"
     return "/usr/lib/ocf/resource.d/PROVIDER/AGENT"
 
 
@@ -151,20 +156,19 @@ def _not_installed_finding(incident: Incident, failures: list[Failure]) -> Findi
         (match for event in lines if (match := _MISSING_PROGRAM.search(agent_message(event) or event.text))), None
     )
     absent = absence["program"] if absence else reported_reason(incident, first)
-    no_agent = (first.first.status or "").lower() == "not installed"
+    no_agent = _is_agent_absent(first)
     agent = first.agent or Phrase("of this resource")
     only_probe = Phrase(
         "Only a probe failed, and {resource} is running on another node. If it should never run on {nodes}, a location constraint with resource-discovery=never avoids the probe.",
         resource=first.resource,
         nodes=nodes,
     )
-    outcome = [Part(Aspect.MEANING, only_probe)] if is_harmless_probe_failure(incident, first) else []
+    parts = [Part(Aspect.MEANING, only_probe)] if is_harmless_probe_failure(incident, first) else []
     has_other_reason = absent is not None and not no_agent and not (absence or _names_what_is_absent(absent))
     no_such_agent = absent is None and is_unknown_agent(first.agent)
     programs = required_programs_text(first.agent)
-    is_unspecified = not (absent or no_agent or no_such_agent or programs) and (first.agent or "ocf:").startswith(
-        "ocf:"
-    )
+    may_be_ocf = not first.agent or first.agent.startswith("ocf:")
+    is_unspecified = may_be_ocf and not (absent or no_agent or no_such_agent or programs)
     if no_such_agent:
         clause = Phrase("resource-agents has no agent {agent}", agent=agent)
         cause = _unknown_agent_sentence(agent)
@@ -187,7 +191,6 @@ def _not_installed_finding(incident: Incident, failures: list[Failure]) -> Findi
     else:
         clause = Phrase("its agent returned 5 (not installed), and does not say what is missing")
         cause = Phrase.joined([])
-    parts = list(outcome)
     if is_unspecified:
         parts += not_installed_parts(incident, first)
     remedy: list[str] = []
@@ -233,7 +236,7 @@ def _steps_to_replace_agent(incident: Incident, first: Failure) -> Iterator[str]
     yield Phrase("Check which agents are installed, and how {resource} is configured:", resource=first.resource)
     yield system.AGENT_FILES.fill(reason="heartbeat")
     yield show_resource(incident, first.resource)
-    if (nearest := nearest_agent(first.agent or "")) is not None:
+    if first.agent and (nearest := nearest_agent(first.agent)):
         yield Phrase(
             "If you meant {nearest}, remove {resource} and create it again with that agent: there is no other way to change a resource's agent.",
             nearest=nearest,
@@ -363,6 +366,7 @@ def _misconfigured_finding(incident: Incident, failures: list[Failure]) -> Findi
 def _correction_steps(incident: Incident, resource: str, name: str | None, reason: str) -> Iterator[str]:
     """Yield the steps to correct a parameter, or the meta attribute of the clone that the agent requires."""
     attribute = next((word for word in CLONE_ATTRIBUTES if re.search(rf"\b{word}\b", reason)), None)
+    agent = agent_of(incident, resource)
     if attribute is not None:
         value = re.search(rf"\b{attribute}\s*=\s*\"?([\w-]+)", reason)
         yield Phrase("Set the meta attribute {name} of its clone:", name=attribute)
@@ -370,7 +374,7 @@ def _correction_steps(incident: Incident, resource: str, name: str | None, reaso
     elif name is not None:
         yield Phrase("Correct the parameter {name}:", name=name)
         yield from set_parameter(incident, resource, name, "VALUE")
-    elif reason and (agent_of(incident, resource) or "").startswith(SERVICE_CLASSES):  # these have no parameters
+    elif reason and agent and agent.startswith(SERVICE_CLASSES):  # these have no parameters
         return
     elif reason and not _PARAMETER_WORDS.search(reason):  # agents also return 6 for a state that no node can start from
         yield Phrase("This shows how {resource} is configured:", resource=resource)

@@ -151,7 +151,7 @@ def _non_lsb_stop_finding(incident: Incident, failed: FailedScript, node: str) -
 
 def _script_path(failed: FailedScript) -> str:
     """Return the path of the script as the log names it."""
-    paths = (event.value for event in failed.results if (event.value or "").startswith("/"))
+    paths = (event.value for event in failed.results if event.value_text.startswith("/"))
     return next(paths, None) or f"/etc/ha.d/resource.d/{failed.name}"
 
 

@@ -20,11 +20,12 @@ from ha_report.diagnosis.rule_definition import rule
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.ip_addresses import is_address
 from ha_report.incident.cluster_config.lookups import failure_timeout_of
-from ha_report.incident.event_lookups import quotes, results_of
+from ha_report.incident.event_lookups import has_time, quotes, results_of
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.grouping import in_runs
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import Event, OcfRc
+from ha_report.incident.model.core import OcfRc
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.unnoticed_failed_starts import UnnoticedFailedStart, unnoticed_failed_starts
 from ha_report.incident.operations.failure_wording import failure_title, reported_reason
 from ha_report.incident.operations.folded_failures import failures, result_lines
@@ -46,14 +47,14 @@ _ENDED = lazy_compile(r"[Nn]o such process|not running|no longer|isn't running|i
 class ShortRun(NamedTuple):
     """A successful start, and the monitor that failed soon after it."""
 
-    start: Event
+    start: TimedEvent
     end_us: int
     failure: Failure
 
     @property
     def seconds(self) -> int:
         """Return the longest time that the service can have run."""
-        return max(round((self.end_us - (self.start.time_us or 0)) / SECOND), 1)
+        return max(round((self.end_us - self.start.time_us) / SECOND), 1)
 
 
 @rule("ends-after-start", general=True)
@@ -96,28 +97,29 @@ def _has_service_exited(incident: Incident, failure: Failure) -> bool:
         return False
     if failure.is_fence_device or failure.is_remote_connection:
         return False
-    return failure.rc == OcfRc.NOT_RUNNING or _ENDED.search(reported_reason(incident, failure) or "") is not None
+    if failure.rc == OcfRc.NOT_RUNNING:
+        return True
+    reason = reported_reason(incident, failure)
+    return reason is not None and _ENDED.search(reason) is not None
 
 
 def _short_runs(incident: Incident, resource: str, resource_failures: list[Failure]) -> Iterator[ShortRun]:
     """Yield the short runs, each start once."""
-    starts: dict[str | None, list[Event]] = defaultdict(list)
-    for event in sorted(results_of(incident, resource), key=_time_us):
+    starts: dict[str | None, list[TimedEvent]] = defaultdict(list)
+    for event in sorted(filter(has_time, results_of(incident, resource)), key=lambda event: event.time_us):
         if event.operation == "start" and event.rc == OcfRc.OK:
             starts[event.node].append(event)
-    used: set[tuple[str | None, int | None]] = set()
+    used: set[tuple[str | None, int]] = set()
     for failure in resource_failures:
         for operation in failure.operations:
-            end_us = microseconds(operation.time) if operation.time else 0
-            index = bisect_right(starts[failure.node], end_us, key=_time_us)
-            start = starts[failure.node][index - 1] if index and end_us else None
-            if start and end_us - _time_us(start) <= START_SETTLED and (start.node, start.time_us) not in used:
+            if operation.time is None:
+                continue
+            end_us = microseconds(operation.time)
+            index = bisect_right(starts[failure.node], end_us, key=lambda event: event.time_us)
+            start = starts[failure.node][index - 1] if index else None
+            if start and end_us - start.time_us <= START_SETTLED and (start.node, start.time_us) not in used:
                 used.add((start.node, start.time_us))
                 yield ShortRun(start, end_us, failure)
-
-
-def _time_us(event: Event) -> int:
-    return event.time_us or 0
 
 
 def _finding(incident: Incident, resource: str, runs: list[ShortRun]) -> Finding:

@@ -6,7 +6,7 @@ where only debug names the signal: otherwise lrmd logs the start of such a run, 
 `apache_monitor_basic()`, `monitor_tomcat()` and `clvmd_start()` of the agents in resource-agents 4.x.
 """
 
-from collections import Counter, deque
+from collections import Counter
 from collections.abc import Hashable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
@@ -32,6 +32,7 @@ from ha_report.incident.operations.folded_failures import agent_answered, failur
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.run_events import logged_for_run, logged_with_result
 from ha_report.incident.results.finding import Aspect, Basis, Claim, Finding, Part
+from ha_report.incident.time_order import known_times
 from ha_report.incident.time_tolerances import FAILURES_TOGETHER
 from ha_report.incident.wording.phrases import abbreviated_list_of
 from ha_report.knowledge.confidence import CAUSE_UNKNOWN, LIKELY
@@ -310,16 +311,17 @@ def _failed_together(incident: Incident, result: Hashable) -> dict[Failure, str]
     This uses a sliding window, since thousands of resources can fail in the same second.
     """
     same_result = _failures_by_result(incident).get(result, [])
-    upcoming, window = deque(same_result), deque[Failure]()
+    times = known_times(same_result)
+    first = end = 0  # the window is same_result[first:end]
     counts: Counter[str] = Counter()
     others_by_failure = {}
-    for failure in same_result:
-        now_us = failure.time_us or 0
-        while upcoming and (upcoming[0].time_us or 0) <= now_us + FAILURES_TOGETHER:
-            window.append(upcoming.popleft())
-            counts[window[-1].resource] += 1
-        while (window[0].time_us or 0) < now_us - FAILURES_TOGETHER:
-            gone = window.popleft().resource
+    for now_us, failure in zip(times, same_result, strict=True):
+        while end < len(times) and times[end] <= now_us + FAILURES_TOGETHER:
+            counts[same_result[end].resource] += 1
+            end += 1
+        while times[first] < now_us - FAILURES_TOGETHER:
+            gone = same_result[first].resource
+            first += 1
             counts[gone] -= 1
             if not counts[gone]:
                 del counts[gone]

@@ -176,7 +176,7 @@ def _with_removal_by_hand(incident: Incident, failures: list[Failure], conclusio
 def _removal_command(incident: Incident, failure: Failure) -> Change | None:
     address = (parameters_at(incident, failure.resource, failure.time_us) or {}).get("ip")
     for change in _commands_during(incident, from_failures.trouble_of_failure(incident, failure)):
-        if (removal := _ADDRESS_REMOVAL.match(change.command or "")) and removal["address"] == address:
+        if (removal := _ADDRESS_REMOVAL.match(change.command_text)) and removal["address"] == address:
             return change
     return None
 
@@ -270,7 +270,7 @@ def _commands_during(incident: Incident, trouble: Trouble) -> list[Change]:
 def _stop_command(incident: Incident, trouble: Trouble) -> Change | None:
     """Return the command that somebody ran to stop the service shortly before the monitor failed."""
     for change in _commands_during(incident, trouble):
-        command = change.command or ""
+        command = change.command_text
         if (
             not command.startswith(("crm", "pcs"))
             and _STOP_COMMAND.search(command)

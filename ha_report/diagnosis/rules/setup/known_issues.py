@@ -236,7 +236,8 @@ def _detect_repeated_reason(incident: Incident) -> tuple[Evidence, ...]:
 def _detect_impossible_token_time(incident: Incident) -> tuple[Evidence, ...]:
     """Return warnings of a token that was late by more than a week."""
     late = events_of(incident, "token-lost", "process-paused")
-    wrong = [event for event in late if (whole_number((event.value or "").split(".")[0]) or 0) > _WEEK_MS]
+    delays_ms = ((event, whole_number(event.value_text.partition(".")[0])) for event in late)
+    wrong = [event for event, delay_ms in delays_ms if delay_ms is not None and delay_ms > _WEEK_MS]
     return quotes(incident, wrong[:_MAX_QUOTED])
 
 
@@ -247,7 +248,7 @@ DETECTORS: dict[str, BugDetector] = {
     "R-4": _agent_message_detector("address collision", lambda failure: failure.rc == OcfRc.NOT_CONFIGURED),
     "GLUE-1.0.9": _agent_message_detector(
         "syntax error|unexpected EOF|not found",
-        lambda failure: failure.is_fence_device and "ipmi" in (failure.agent or ""),
+        lambda failure: failure.is_fence_device and failure.agent is not None and "ipmi" in failure.agent,
     ),
     "K-8": _detect_repeated_reason,
     "K-9": _event_detector("pengine", "daemon-died", "daemon-respawned"),

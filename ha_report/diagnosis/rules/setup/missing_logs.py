@@ -7,11 +7,12 @@ from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.event_lookups import distinct_events, events_of, quotes
 from ha_report.incident.incident import Incident
-from ha_report.incident.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event, InputFile
+from ha_report.incident.model.core import NOT_IN_BUNDLE, PARTLY_READ, Event
 from ha_report.incident.nodes.membership_changes import other_names
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.results.finding import Aspect, Depth, Finding, Part, Topic
 from ha_report.incident.time_tolerances import LOG_LAG
+from ha_report.incident.troubles.model import TimeRange
 from ha_report.incident.wording.phrases import format_time, listed, plural
 from ha_report.knowledge.confidence import CERTAIN
 from ha_report.numerals import whole_number
@@ -19,12 +20,18 @@ from ha_report.times import utc
 from ha_report.translation import Phrase
 
 
-def _logs_by_node(incident: Incident) -> dict[str, list[InputFile]]:
-    """Return the logs of each node that have cluster messages."""
-    logs: dict[str, list[InputFile]] = defaultdict(list)
+def _logs_by_node(incident: Incident) -> dict[str, list[TimeRange]]:
+    """Return the periods of each node's logs that have cluster messages."""
+    logs: dict[str, list[TimeRange]] = defaultdict(list)
     for file in incident.inputs:
-        if file.node and file.events and file.last_time_us is not None and file.is_log:
-            logs[file.node].append(file)
+        if (
+            file.node
+            and file.events
+            and file.first_time_us is not None
+            and file.last_time_us is not None
+            and file.is_log
+        ):
+            logs[file.node].append(TimeRange(file.first_time_us, file.last_time_us))
     return logs
 
 
@@ -57,8 +64,7 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
             Phrase("What happened on {missing} is known only from the other nodes' logs.", missing=listed(missing)),
         )
     for failure in failures(incident):
-        files = logs.get(failure.node or "")
-        if files and failure.time_us is not None and not _covers(files, failure.time_us):
+        if failure.node in logs and failure.time_us is not None and not _covers(logs[failure.node], failure.time_us):
             yield _gap_finding(
                 Phrase(
                     "The logs from {node} do not cover {time}, when {resource} failed",
@@ -66,12 +72,12 @@ def log_gap(incident: Incident) -> Iterator[Finding]:
                     time=format_time(failure.time_us),
                     resource=failure.resource,
                 ),
-                _why_not_covered(files, failure.time_us),
+                _why_not_covered(logs[failure.node], failure.time_us),
                 failure.node,
                 (Phrase("Collect the logs for that time, or provide the rotated ones (such as pacemaker.log-*.gz)."),),
             )
             break
-    truncated = [file for file in incident.inputs if (file.skipped or "").startswith(PARTLY_READ)]
+    truncated = [file for file in incident.inputs if file.skipped and file.skipped.startswith(PARTLY_READ)]
     if truncated:
         yield _gap_finding(
             Phrase(
@@ -96,17 +102,17 @@ def _absent_file_findings(incident: Incident) -> Iterator[Finding]:
         )
 
 
-def _covers(files: list[InputFile], time_us: int) -> bool:
-    return any((file.first_time_us or 0) - LOG_LAG <= time_us <= (file.last_time_us or 0) + LOG_LAG for file in files)
+def _covers(logs: list[TimeRange], time_us: int) -> bool:
+    return any(log.begin_us - LOG_LAG <= time_us <= log.end_us + LOG_LAG for log in logs)
 
 
-def _why_not_covered(files: list[InputFile], time_us: int) -> str:
+def _why_not_covered(logs: list[TimeRange], time_us: int) -> str:
     """Return a sentence that says when the logs end or begin. They do not show why they were cut."""
-    if ends := [file.last_time_us for file in files if file.last_time_us and file.last_time_us < time_us]:
+    if ends := [log.end_us for log in logs if log.end_us < time_us]:
         return Phrase(
             "They break off at {time}, so the lines that show the reason are missing.", time=format_time(max(ends))
         )
-    begin = format_time(min(file.first_time_us or 0 for file in files))
+    begin = format_time(min(log.begin_us for log in logs))
     return Phrase("They begin only at {time}, so the lines that show the reason are missing.", time=begin)
 
 

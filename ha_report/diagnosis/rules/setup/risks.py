@@ -77,7 +77,7 @@ def _failed_resource_findings(incident: Incident) -> Iterator[Finding]:
     def is_relevant(violation: Violation) -> bool:
         if "operation" in violation.words:
             return (violation.resource, violation.words["operation"]) in timed_out
-        return not failed.isdisjoint(primitives_in(incident, violation.resource or ""))
+        return violation.resource is not None and not failed.isdisjoint(primitives_in(incident, violation.resource))
 
     checks: list[tuple[str, str]] = []
     if failed:

@@ -9,6 +9,7 @@ from ha_report.diagnosis.investigation.probes.spares.comparison import (
     VALUES_CHECKSUM,
     SpareComparison,
 )
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.feature_release import feature_release
 from ha_report.incident.nodes.node_lookups import packages_of
@@ -120,7 +121,7 @@ def _different_secret_faults(service: SpareComparison) -> Iterator[Fault]:
 
 def _expired_certificate_faults(service: SpareComparison) -> Iterator[Fault]:
     for path, end_us, source in certificates_of(service.incident, service.inquiry.node, service.inquiry.resource):
-        if end_us < (service.incident.window_us[1] or 0):
+        if is_later(service.incident.window_us[1], end_us):
             words = {"path": path, "time": format_date_time(end_us), **service.nodes}
             sentence = Phrase("The certificate {path} on {node} expired at {time}.", **words)
             step = Phrase("Install a valid certificate with its key on {node}.", **words)

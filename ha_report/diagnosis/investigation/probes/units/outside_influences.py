@@ -198,8 +198,10 @@ def _log_quote_part(service: UnitInquiry, line: JournalLine, *more: JournalLine)
 def systemd_stop_fault(service: UnitInquiry) -> Fault | None:
     """Report the dependency on another unit for which systemd stopped a unit that the cluster had not stopped."""
     inquiry, trouble = service.inquiry, service.inquiry.trouble
-    log_match = service.search_log(r"^Stopp(?:ing|ed) ") if trouble.operation == "monitor" and trouble.time_us else None
-    if log_match is None or log_match[1].time_us + SECOND > (trouble.time_us or 0) + SECOND // 2:
+    if trouble.operation != "monitor" or not trouble.time_us:
+        return None
+    log_match = service.search_log(r"^Stopp(?:ing|ed) ")
+    if log_match is None or log_match[1].time_us + SECOND > trouble.time_us + SECOND // 2:
         return None
     stop = log_match[1]
     if any(

@@ -30,6 +30,7 @@ from ha_report.diagnosis.investigation.probes.units.unit_inquiry import (
     UnitInquiry,
 )
 from ha_report.diagnosis.investigation.symptom_match import classify_message
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.lines.named_things import Error
 from ha_report.incident.model.core import OcfRc
 from ha_report.incident.model.node_system import UnitSetting
@@ -340,7 +341,7 @@ def _exec_fault(service: UnitInquiry, program: str | None, error: str, line: Jou
     if Error.MISSING not in errors:
         return None
     status = status_of(inquiry.incident, service.node, program)
-    if status is None or not status.exists or service.written_us(program) > line.time_us + SECOND:
+    if status is None or not status.exists or is_later(service.written_us(program), line.time_us + SECOND):
         return None
     words = {"path": program, "node": service.node}
     title = Phrase("the interpreter that {path} names is missing", **words)

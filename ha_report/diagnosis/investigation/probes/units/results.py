@@ -134,9 +134,14 @@ def not_ready_fault(service: UnitInquiry) -> Fault | None:
     if has_notified or has_given_up(inquiry.incident, trouble):
         return None
     phase = timed_out[0][1].lower() if timed_out else None
-    names = {"start-pre": ["ExecStartPre"], "start-post": ["ExecStartPost"], "start": []}.get(
-        phase or "", ["ExecStartPre", "ExecStartPost"]
-    )
+    settings_by_phase = {
+        "start-pre": ["ExecStartPre"],
+        "start-post": ["ExecStartPost"],
+        "start": [],
+    }
+    names = ["ExecStartPre", "ExecStartPost"]
+    if phase in settings_by_phase:
+        names = settings_by_phase[phase]
     command = service.untried_setting(*names)
     if phase not in ("start-pre", "start-post") and (fault := _wrong_type_fault(service)):
         return fault._replace(parts=(inquiry.fact(_TYPE_EXPLANATION, log_match[1].source), *fault.parts))

@@ -7,6 +7,7 @@ from ha_report.diagnosis.investigation.probes.inquiry import UNIT_RUN_FAULT, Fau
 from ha_report.diagnosis.investigation.probes.units import outside_influences, prerequisites, results
 from ha_report.diagnosis.investigation.probes.units.sandbox import sandbox_faults
 from ha_report.diagnosis.investigation.probes.units.unit_inquiry import EXEC_SETTINGS, UnitInquiry, journal_of
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.nodes.unit_setup import PACEMAKER_DROP_IN
 from ha_report.incident.troubles.model import TimeRange
 from ha_report.knowledge.confidence import LIKELY
@@ -72,10 +73,10 @@ def _unit_inquiry(inquiry: Inquiry) -> UnitInquiry:
     incident, trouble = inquiry.incident, inquiry.trouble
     unit, name = inquiry.unit, inquiry.unit.name
     service = UnitInquiry(inquiry, unit)
-    lines = (line for line in unit.lines if not (line.path or "").endswith(PACEMAKER_DROP_IN))
+    lines = (line for line in unit.lines if line.path is None or not line.path.endswith(PACEMAKER_DROP_IN))
     if trouble.lasts is False:  # what has been written since did not cause it
         until_us = inquiry.failed_us + SECOND
-        lines = (line for line in lines if service.written_us(line.path) <= until_us)
+        lines = (line for line in lines if not is_later(service.written_us(line.path), until_us))
     service = service._replace(unit=unit._replace(lines=tuple(lines)))
     if trouble.period is None or trouble.node is None:
         return service

@@ -145,12 +145,15 @@ class UnitInquiry(NamedTuple):
 
     def has_run_with(self, path: str | None) -> bool:
         """Say whether the unit has run on this node since one of its files was last written."""
-        return 0 < self.written_us(path) < self._last_stable_start_us(self.node) - SECOND
+        written_us = self.written_us(path)
+        return written_us is not None and 0 < written_us < self._last_stable_start_us(self.node) - SECOND
 
-    def written_us(self, path: str | None) -> int:
-        """Return when a file was last written; 0 if that is not known."""
+    def written_us(self, path: str | None) -> int | None:
+        """Return when a file was last written, if that is known."""
         status = status_of(self.inquiry.incident, self.node, path) if path else None
-        return (status.changed_us or status.modified_us or 0) if status else 0
+        if status is None:
+            return None
+        return status.changed_us or status.modified_us
 
     def _last_stable_start_us(self, node: str | None) -> int:
         """Return when the last stable run before the trouble began, on `node` or, if that is None, on any node."""
@@ -215,7 +218,7 @@ class UnitInquiry(NamedTuple):
     def undo_steps(self, setting: UnitSetting) -> tuple[str, ...]:
         """Return the steps that revert a setting, without editing a packaged file or one shared with other units."""
         words = {"setting": setting.text, "path": setting.path or self.unit.name, "node": self.node}
-        if f"/{self.unit.name}.d/" in (setting.path or "") and (setting.path or "").startswith(("/etc/", "/run/")):
+        if setting.path and f"/{self.unit.name}.d/" in setting.path and setting.path.startswith(("/etc/", "/run/")):
             is_one_of_many = sum(line.name == setting.name for line in self.unit.lines if line.path == setting.path) > 1
             if not is_one_of_many or setting.name == "ExecStart":
                 step = Phrase("Remove {setting} from {path} on {node}:", **words)
@@ -254,7 +257,7 @@ def is_drop_in(path: str | None) -> bool:
 
 def is_set_by_command(setting: UnitSetting) -> bool:
     """Say whether `systemctl set-property` wrote a setting."""
-    return "/system.control/" in (setting.path or "")
+    return setting.path is not None and "/system.control/" in setting.path
 
 
 def is_restrictive(setting: UnitSetting | None) -> bool:
