@@ -73,10 +73,14 @@ def _ending_causes(incident: Incident, trouble: NodeTrouble) -> Iterator[Cause]:
             sources=distinct_sources(*request.sources),
             culprit=request.reason,
         )
-    elif panic := end.panic if end else panic_of(incident, node, time_us, time_us):
+    elif panic := _panic_at(incident, node, time_us, end):
         yield _panic_cause(node, panic)
     elif end and end.how is ShutdownKind.WATCHDOG:
         yield _watchdog_cause(end)
+
+
+def _panic_at(incident: Incident, node: str, time_us: int, end: BootEnd | None) -> Panic | None:
+    return end.panic if end else panic_of(incident, node, time_us, time_us)
 
 
 def _loss_causes(incident: Incident, episode: Episode) -> Iterator[Cause]:

@@ -70,10 +70,10 @@ class Obstacles(NamedTuple):
         if all(is_node_state(root) and not remedies(incident, root) for root in roots):
             roots = [*self.roots]
         for remedy in dict.fromkeys(remedies(incident, root) for root in roots[:MAX_REASONS]):
-            has_same_introduction = (
-                steps[-len(remedy) :][:1] == [*remedy[:1]] and not remedy[2:]
-            )  # one sentence introduces both commands
-            steps += remedy[1:] if has_same_introduction else remedy
+            if steps[-len(remedy) :][:1] == [*remedy[:1]] and not remedy[2:]:
+                steps += remedy[1:]  # one sentence introduces both commands
+            else:
+                steps += remedy
         return tuple(steps)
 
 

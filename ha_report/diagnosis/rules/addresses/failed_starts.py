@@ -141,8 +141,9 @@ def _no_route_finding(incident: Incident, failures: list[Failure]) -> Finding:
             step = Phrase("Alternatively, if the interface has the same name on every node, set nic:")
             remedy += (step, *set_parameter(incident, resource, "nic", name))
     parts, sources = _evidence(incident, attempts, "ip")
+    is_proved = any(_no_route_confidence(attempt) == CERTAIN for attempt in attempts)
     return Finding(
-        confidence=CERTAIN if any(_no_route_confidence(attempt) == CERTAIN for attempt in attempts) else LIKELY,
+        confidence=CERTAIN if is_proved else LIKELY,
         title=problem,
         cause=Phrase.joined(_no_route_cause(attempts)),
         parts=parts,

@@ -88,7 +88,8 @@ def start_refused(incident: Incident) -> Iterator[Finding]:
     findings += [*all_standby_findings(incident, stopped), *stop_all_findings(incident, stopped)]
     findings += rollback_findings(incident, stopped)
     manually_stopped = [name for name in stopped if manual_setting_of(incident, name) is not None]
-    unexplained = manually_stopped if is_split or any(finding.severity == "error" for finding in findings) else stopped
+    has_other_cause = is_split or any(finding.severity == "error" for finding in findings)
+    unexplained = manually_stopped if has_other_cause else stopped
     findings += [
         *standby_findings(incident),
         *maintenance_findings(incident, [name for name in unexplained if name not in manually_stopped]),

@@ -131,7 +131,8 @@ def _last_messages_sentence(agent_lines: list[Evidence]) -> Phrase:
 def _timeout_ms(incident: Incident, failure: Failure, time_us: int | None) -> tuple[int | None, Source | None]:
     """Return the timeout at a time (None: now) by the configuration or the log, and the line that configures it."""
     resource = resource_at(incident, failure.resource, time_us)
-    named = [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
+    operations = resource.operations if resource else ()
+    named = [operation for operation in operations if operation.name == failure.operation]
     matching = [operation for operation in named if operation.interval_ms == failure.first.interval_ms] or named
     if matching and matching[0].timeout_ms is not None:
         return matching[0].timeout_ms, matching[0].source
