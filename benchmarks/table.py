@@ -71,6 +71,16 @@ def cost_of(command, root):
     return None if has_failed else cost
 
 
+def warm_cache(command):
+    """Read the files that a command names, so that the first checkout does not wait for the disk on behalf of all."""
+    for path in command:
+        if isinstance(path, Path):
+            for file in filter(Path.is_file, [path, *path.rglob("*")]):
+                with file.open("rb") as stream:
+                    while stream.read(1 << 20):
+                        pass
+
+
 def python(*arguments):
     """Return the output of a script.  Inputs are made this way: a command's peak memory includes that of its parent."""
     command = [sys.executable, *map(str, arguments)]
@@ -152,9 +162,10 @@ class Table:
         costs = {name: [] for name in runs}
         deadline = time.monotonic() + self.seconds
         for _ in range(rounds if self.scale >= 1 else 1):
-            for name, run in runs.items():
+            for name, (arguments, root) in runs.items():
                 shutil.rmtree(self.folder / "report", ignore_errors=True)
-                costs[name].append(cost_of(*run))
+                warm_cache(arguments)
+                costs[name].append(cost_of(arguments, root))
             if time.monotonic() > deadline:
                 break
         return {name: Cost(*map(median, zip(*found, strict=True))) for name, found in costs.items() if all(found)}
