@@ -15,22 +15,26 @@ _END_OF_PARAMETER = rb"""\w*["'=]"""
 _COMMON_PROGRAMS = (b"curl", b"snmp", b"mysql", b"mariadb", b"ldap", b"fence_", b"rabbit", b"mongo", b"stonith ")
 
 
-def _unless_before(literal: bytes, harmless: bytes) -> bytes:
-    """Return an expression for `literal` where `harmless` does not follow it; Hyperscan has no look-ahead."""
-    endings = (b"%s[^%c]" % (harmless[:length], byte) for length, byte in enumerate(harmless))
-    return b"%s(?:%s)" % (re.escape(literal), b"|".join(endings))
+def _anything_but(harmless: bytes) -> bytes:
+    """Return an expression for any text that does not begin with `harmless`; Hyperscan has no look-ahead."""
+    return b"(?:%s)" % b"|".join(b"%s[^%c]" % (harmless[:length], byte) for length, byte in enumerate(harmless))
 
 
-_HINT_BY_LITERAL = {
+# These still match when the digits are removed from a line, so the search without Hyperscan uses them, too.
+COMMAND_HINTS = {
     **{program: program + _OPTION_IN_LINE for program in _COMMON_PROGRAMS},
-    **{suffix: suffix + _END_OF_PARAMETER for suffix in (b"_opt", b"_param", b"_cmd", b"_command")},
-    b"passw": _unless_before(b"passw", b"ord for "),  # sshd
-    b"credential": _unless_before(b"credential", b"s authenticated "),  # libqb, for each connection
-    b"onnect(": _unless_before(b"onnect(", b"/dev/shm/"),  # the same
-    b"connect to ": rb"connect to \S+ [uU]",
-    b"assword for ": rb"assword for [^\s=]+ *=",
     b") CMD (": rb"\) CMD \(" + _CAPITAL_IN_LINE,
     b") CMDEND (": rb"\) CMDEND \(" + _CAPITAL_IN_LINE,
+}
+_HINT_BY_LITERAL = {
+    **COMMAND_HINTS,
+    **{suffix: suffix + _END_OF_PARAMETER for suffix in (b"_opt", b"_param", b"_cmd", b"_command")},
+    # sshd's "password for" counts only in SQL's assignment.  One hint for both makes the search a fifth faster than two.
+    b"passw": rb"passw(?:%s|ord for [^\s=]+ *=)" % _anything_but(b"ord for "),
+    b"assword for ": rb"[^p]assword for ",
+    b"credential": b"credential" + _anything_but(b"s authenticated "),  # libqb, for each connection
+    b"onnect(": rb"onnect\(" + _anything_but(b"/dev/shm/"),  # the same
+    b"connect to ": rb"connect to \S+ [uU]",
     b"://": rb"://\S*[@?]",
     b"line ": rb"line \d",
     b"432:": rb":\d\d?432:",

@@ -113,16 +113,20 @@ def _end_of_passage(text: bytes, begin: int, offset: int) -> int:
     return following.start() + 1
 
 
+def _literals() -> list[bytes]:
+    return [literal for literal, _, _ in search_rows()]
+
+
 @cache
 def _literal_finder() -> Finder:
-    return finder([literal for literal, _, _ in search_rows()])
+    return finder(_literals())
 
 
 @cache
 def _hint_finder() -> Finder:
-    from collectors.redaction.hints import hints  # noqa: PLC0415 - only for large logs
+    from collectors.redaction.hints import COMMAND_HINTS, hints  # noqa: PLC0415 - only for large logs
 
     try:
         return hyperscan_finder(hints(), are_literals=False)
     except ImportError:  # hyperscan is in the extra `fast`
-        return _literal_finder()
+        return finder(_literals(), COMMAND_HINTS)

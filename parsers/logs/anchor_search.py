@@ -5,9 +5,11 @@ The standard library would take 200 times as long, so that fallback caches its r
 digits).  All three find the same candidate lines.
 """
 
-from collections.abc import Callable, Iterator
+import re
+from collections.abc import Callable, Iterator, Mapping
 from functools import cache, lru_cache
 from itertools import accumulate, compress, count
+from types import MappingProxyType
 from typing import Any
 
 from ha_report import literal_search
@@ -24,11 +26,18 @@ _MAX_SHAPES, _MAX_SHAPE_BYTES = 50_000, 500  # limits of the shape cache: entrie
 _MIN_SHAPE_BYTES = 3  # of an anchor; "432:" without its digits is in every line
 _RARE_SHAPES = (b"$$", b"Q~")  # of password hashes and Azure's secrets: short, but in few lines
 Finder = Callable[[Buffer], Hits]
+Hints = Mapping[
+    bytes, bytes
+]  # by anchor: a regex that every wanted line with that anchor matches, even without its digits
+_NO_HINTS: Hints = MappingProxyType({})
 
 
-def finder(anchors: list[bytes]) -> Finder:
-    """Return the fastest available search function for `anchors`; its hits refer to anchors by index."""
-    large_input_finder = cache(lambda: _large_input_finder(anchors))
+def finder(anchors: list[bytes], hints: Hints = _NO_HINTS) -> Finder:
+    """Return the fastest available search function for `anchors`; its hits refer to anchors by index.
+
+    It may leave out the lines that `hints` rule out.
+    """
+    large_input_finder = cache(lambda: _large_input_finder(anchors, hints))
     if ahocorasick_rs is None:
         return large_input_finder()
     small_input_finder, searched = automaton_finder(anchors, is_small=True), 0
@@ -41,12 +50,12 @@ def finder(anchors: list[bytes]) -> Finder:
     return find
 
 
-def _large_input_finder(anchors: list[bytes]) -> Finder:
+def _large_input_finder(anchors: list[bytes], hints: Hints = _NO_HINTS) -> Finder:
     try:
         return hyperscan_finder(anchors)
     except ImportError:  # hyperscan is in the extra `fast`, and has no wheel for every machine
         if ahocorasick_rs is None:
-            return shape_cache_finder(anchors)
+            return shape_cache_finder(anchors, hints)
         return automaton_finder(anchors)
 
 
@@ -84,7 +93,7 @@ def automaton_finder(anchors: list[bytes], *, is_small: bool = False) -> Finder:
     )
 
 
-def shape_cache_finder(anchors: list[bytes]) -> Finder:
+def shape_cache_finder(anchors: list[bytes], hints: Hints = _NO_HINTS) -> Finder:
     """Return a finder that remembers which anchors a line can have by its shape: its text without digits.
 
     Most lines of a log differ from an earlier one only in their numbers.  An anchor that is little more than a number,
@@ -103,6 +112,7 @@ def shape_cache_finder(anchors: list[bytes]) -> Finder:
         if len(anchors_by_shape) >= _MAX_SHAPES:
             anchors_by_shape.clear()
         if len(shape) <= _MAX_SHAPE_BYTES:
+            candidates = tuple(number for number in candidates if re.search(hints.get(anchors[number], b""), shape))
             anchors_by_shape[shape] = candidates
         return candidates
 

@@ -2,15 +2,18 @@
 
 import gzip
 import re
+import sys
 from collections import deque
+from functools import cache
 
 import pytest
 
 from collectors.redaction import repeated_values
 from collectors.redaction.mask_file import Redactor
 from collectors.redaction.patterns.keys_and_settings import SECRET_PATTERNS
+from ha_report.masking import log_sieve
 from ha_report.masking.log_sieve import HINTS_FROM_BYTES, sift, sift_file
-from parsers.logs import parallel, window
+from parsers.logs import anchor_search, parallel, window
 from tests.masking.outputs import files_in, run
 from tests.support.paths import ROOT
 
@@ -81,10 +84,15 @@ def sifted(*blocks, size=HINTS_FROM_BYTES):
     return passages
 
 
-@pytest.mark.parametrize("size", [0, HINTS_FROM_BYTES], ids=["literals", "hints"])
-def test_the_passages_reveal_all_that_the_whole_log_does(size):
+@pytest.mark.parametrize(("size", "has_fast"), [(0, True), (HINTS_FROM_BYTES, True), (HINTS_FROM_BYTES, False)])
+def test_the_passages_reveal_all_that_the_whole_log_does(size, has_fast, monkeypatch):
+    if not has_fast:
+        monkeypatch.setitem(sys.modules, "hyperscan", None)
+        monkeypatch.setattr(anchor_search, "ahocorasick_rs", None)
+        monkeypatch.setattr(log_sieve, "_hint_finder", cache(log_sieve._hint_finder.__wrapped__))  # noqa: SLF001
     examples = [row.example.replace("Kx7.pQ2", "Kx7pQ2zW9") for row in SECRET_PATTERNS]
     examples += (ROOT / "tests/collectors/redaction/places.txt").read_text().splitlines()
+    examples += [f"{word} for shop = 'Kx7pQ2zW9'" for word in ("password", "Password")]
     logs = [ROUTINE + head + re.sub("[«»]", "", example) + "\n" for example in examples for head in ("", HEAD)]
     assert [log for log in logs if learnt_from([log.encode()]) - learnt_from(sifted(log, size=size))] == []
 
