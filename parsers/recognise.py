@@ -156,6 +156,8 @@ def is_cluster_stopped(head: str) -> bool:
 
     "Permission denied" does not count, since the cluster may be running.
     """
+    if not formats_in(head, (CLUSTER_STOPPED,)):
+        return False
     return not _LOG_MARKER.search(head) and text_format(head) == CLUSTER_STOPPED
 
 
