@@ -122,6 +122,7 @@ def _open(incident: Incident, entry: InputFile, path: Path, *, is_partial: bool)
             file.pages = [page_in_memory(first, text) for first, text in offsets.kept.chunks()]
         elif offsets.checkpoints:
             file.pages = list(_pages_between_checkpoints(path, offsets))
+            file.offsets = offsets
         else:
             file.pages = unpacked_pages(path) if is_compressed(path) else list(pages_of(path))
     except OSError as error:

@@ -179,7 +179,9 @@ class LineTimes:
     def _zone_of_event(self, event: tuple[int, int]) -> timezone:
         """Return the zone in which the line of an event is written."""
         number, time_us = event
-        stamp = stamp_of(_head(self.file.line(number))) if number <= self.file.length else None
+        if number > self.file.length:
+            return self._zone
+        stamp = stamp_of(_head(self.file.line_of_event(number)))
         if stamp is None:
             return self._zone
         ahead_s = round((stamp.second - time_us // SECOND % DAY_S) / _QUARTER_HOUR_S) * _QUARTER_HOUR_S % DAY_S

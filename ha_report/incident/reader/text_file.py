@@ -14,6 +14,7 @@ from typing import IO, NamedTuple
 
 from ha_report.files.compression import DECOMPRESSION_ERRORS, open_decompressed
 from ha_report.incident.lines.line_map import LineMap
+from ha_report.incident.lines.quotes import LineOffsets
 
 PAGE_BYTES = 1 << 16  # bytes, and the rest of the last line
 LONGEST_LINE = 1 << 20  # bytes that are kept of a line
@@ -57,6 +58,7 @@ class TextFile:
     line_map: LineMap | None = None  # of a text that was restored from a mail, an export or the like
     link_target: "TextFile | None" = None  # the file to which it is a link
     is_text: bool = True
+    offsets: LineOffsets = field(default_factory=LineOffsets)  # of its events
 
     @property
     def length(self) -> int:
@@ -75,6 +77,15 @@ class TextFile:
         if 0 < index < page.length - 1:
             return _lines_of(page)[index]
         return _line_at_edge(page, index) if number in page.numbers else ""
+
+    def line_of_event(self, number: int) -> str:
+        """Like `line`, but without reading a whole page if the scanner has noted where the line begins."""
+        begin, lines_before = self.offsets.before(number)
+        if self.offsets.checkpoints and lines_before == number - 1:
+            line, newline, _ = self._page_at(number).read(begin, _EDGE_BYTES).partition(b"\n")
+            if newline:
+                return line.removesuffix(b"\r").decode("utf-8", "replace")
+        return self.line(number)
 
     def cut(self, numbers: range, size: int) -> list[range]:
         """Cut a range into parts of about `size` lines.  Long ones consist of whole pages, whose ends are quick to read."""
