@@ -221,8 +221,12 @@ def _pattern_secrets(
         match = row.pattern.match(text, begin)
         if match is None:
             # If the pattern failed here, it also fails at later triggers in the same command.
-            stop = LINE_END.search(text, begin, begin + ARGUMENT_RANGE // 2)
-            tried_until[row] = stop.start() if stop else begin + (ARGUMENT_RANGE // 2 if row.needs else 1)
+            if stop := LINE_END.search(text, begin, begin + ARGUMENT_RANGE // 2):
+                tried_until[row] = stop.start()
+            elif row.needs:
+                tried_until[row] = begin + ARGUMENT_RANGE // 2
+            else:
+                tried_until[row] = begin + 1
             continue
         tried_until[row] = match.end()
         for group in row.pattern.groupindex:
@@ -238,10 +242,7 @@ def embedded_secrets(name: str, value: bytes) -> Iterator[bytes]:
         yield re.sub(rb"\\n|\\r|&#x?[0-9aAdD]{1,4};|\s", b"", value)
         yield from (line for line in KEY_BREAKS.split(value) if len(line) >= 32)  # noqa: PLR2004 - a line of a key
     elif name in ("password list", "the whole file", "fence device"):
-        parts = re.split(rb"""["']?[\s:]+["']?""", value.strip(b"\"'"))[
-            name == "fence device" :
-        ]  # the first one of a device is its address
-        yield from (part for part in parts if len(part) >= MIN_SECRET_FIELD and not is_harmless_word(part))
+        yield from _secret_fields(name, value)
     elif credentials := USER_AND_PASSWORD.fullmatch(value):
         yield credentials[1]
     elif b"\n " in value:
@@ -256,6 +257,13 @@ def embedded_secrets(name: str, value: bytes) -> Iterator[bytes]:
         decoded = base64.b64decode(value + b"=" * (-len(value) % 4))
         if PRINTABLE.fullmatch(decoded):
             yield from {decoded, decoded.partition(b":")[2]}
+
+
+def _secret_fields(name: str, value: bytes) -> list[bytes]:
+    fields = re.split(rb"""["']?[\s:]+["']?""", value.strip(b"\"'"))
+    if name == "fence device":
+        del fields[0]  # its address
+    return [field for field in fields if len(field) >= MIN_SECRET_FIELD and not is_harmless_word(field)]
 
 
 def apply_masks(

@@ -103,10 +103,11 @@ class Redactor:
                 self.known.learn(value, secret.name)
             if secret.name in MARKED_FROM_AFAR and len(self.excerpts) < MAX_EXCERPTS:
                 self.excerpts.learn(text, [secret])
-            is_masked_by_default = is_argument or secret.name == SERVICE_SETTING
-            for part in (
-                passwords_in(value, secret.name) if is_masked_by_default else embedded_secrets(secret.name, value)
-            ):
+            if is_argument or secret.name == SERVICE_SETTING:  # masked by default
+                parts = passwords_in(value, secret.name)
+            else:
+                parts = embedded_secrets(secret.name, value)
+            for part in parts:
                 self.known.learn(part, secret.name)
 
     def _mask_whole_file(self, read: Read, counts: Counter[str]) -> Iterator[bytes]:

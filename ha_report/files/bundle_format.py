@@ -187,11 +187,10 @@ def _missing_messages(node: NodeRecord) -> list[str]:
         return [f"{node.name}: not gathered: {node.problem}"]
     lost = [item.name for item in node.items if item.status == FAILED and not item.was_received and not item.bytes]
     cut_off = [item.name for item in node.items if item.is_cut_off]
-    messages = (
-        [f"{node.name}: not all came: {node.problem}" + (f"; missing: {first_names(lost)}" if lost else "")]
-        if node.problem
-        else []
-    )
+    messages = []
+    if node.problem:
+        missing = f"; missing: {first_names(lost)}" if lost else ""
+        messages.append(f"{node.name}: not all came: {node.problem}{missing}")
     if cut_off:
         messages.append(f"{node.name}: only the newest lines came of {first_names(cut_off)}")
     if denied := [item.name for item in node.denied_items()]:

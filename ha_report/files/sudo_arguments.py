@@ -69,8 +69,10 @@ LEFT_OUT = "..."  # replaces private arguments
 def looks_generated(word: str) -> bool:
     """Return whether a word or a path mixes capitals, small letters and digits as passwords and base64 do."""
     for piece in _BASE64_RUN.findall(word):
-        changes = len(_CHARACTER_CLASS_CHANGE.findall(piece)) if piece not in (piece.lower(), piece.upper()) else 0
-        if changes > (len(piece) / 4 if piece.isalpha() else 1):  # IPaddr2 and SAPHanaTopology are names
+        if piece in (piece.lower(), piece.upper()):
+            continue
+        changes_in_a_name = len(piece) / 4 if piece.isalpha() else 1  # SAPHanaTopology, IPaddr2
+        if len(_CHARACTER_CLASS_CHANGE.findall(piece)) > changes_in_a_name:
             return True
     return False
 

@@ -27,7 +27,9 @@ def _is_outside_cwd(source: str) -> bool:
 
 
 def _parts(source: str) -> tuple[str, ...]:
-    return PurePath(os.path.abspath(source)).parts[1:] if _is_outside_cwd(source) else PurePath(source).parts  # noqa: PTH100 - a link keeps its name
+    if _is_outside_cwd(source):
+        return PurePath(os.path.abspath(source)).parts[1:]  # noqa: PTH100 - a link keeps its name
+    return PurePath(source).parts
 
 
 def shortener(names: Mapping[str, str]) -> Callable[[str], str]:

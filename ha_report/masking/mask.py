@@ -211,12 +211,16 @@ def _settings_in(incident: Incident) -> Iterator[tuple[str, str]]:
 
 def _names_in(incident: Incident) -> Iterator[str]:
     """Yield the cluster, node, resource and agent names; a password equal to one is masked only where it is labelled."""
-    yield from (incident.cluster.name or "", *known_nodes(incident))
+    if incident.cluster.name:
+        yield incident.cluster.name
+    yield from known_nodes(incident)
     agents = {resource.id: resource.agent for resource in incident.resources}
     for configuration in configurations(incident):
         agents |= {resource.id: resource.agent for resource in configuration.resources}
     for resource, agent in agents.items():
-        yield from f"{resource}:{agent or ''}".split(":")
+        yield from resource.split(":")
+        if agent:
+            yield from agent.split(":")
 
 
 def _is_secret_pair(name: str, value: str) -> bool:

@@ -39,12 +39,13 @@ def command_output_lines(lines: Collection[int], path: Path) -> set[int]:
 
 def drop_crm_report_events(readings: Readings) -> None:
     """Remove the marker that crm_report logs, and the errors of the pacemakerd that it then runs."""
-    marker_times: dict[str | None, list[int]] = defaultdict(list)
-    for event in readings.events:
-        if event.kind == _MARKER_KIND:
-            insort(marker_times[event.writer], event.time_us or 0)
-    if not marker_times:
+    markers = [event for event in readings.events if event.kind == _MARKER_KIND]
+    if not markers:
         return
+    marker_times: dict[str | None, list[int]] = defaultdict(list)
+    for marker in markers:
+        if marker.time_us is not None:
+            insort(marker_times[marker.writer], marker.time_us)
     noise = {
         event
         for event in readings.events

@@ -37,14 +37,10 @@ class ContextRecorder:
 
     def note(self, line: int, begin: int, context_lines: int = CONTEXT_LINES) -> None:
         """Note an event in the current block by its line number and byte offset."""
+        if self._bytes_left <= self._low_water_mark:
+            context_lines = min(context_lines, CONTEXT_LINES)
         if self._bytes_left > 0:
-            self._events.append(
-                _Event(
-                    line,
-                    begin,
-                    context_lines if self._bytes_left > self._low_water_mark else min(context_lines, CONTEXT_LINES),
-                )
-            )
+            self._events.append(_Event(line, begin, context_lines))
 
     def watch(self, blocks: Iterable[Buffer]) -> Iterator[Buffer]:
         """Yield the blocks unchanged; keep the lines around the events that were noted in each."""
@@ -60,10 +56,9 @@ class ContextRecorder:
             self._events.clear()
         self._block_offset += len(block)
         tail = bytes(block[-_TAIL_BYTES:]) if len(block) >= _TAIL_BYTES else self._tail + bytes(block)
-        # The first line of a shortened tail is left out, as its beginning may be missing.
-        self._tail = (
-            tail if len(tail) <= _TAIL_BYTES and len(block) <= _TAIL_BYTES else tail[-_TAIL_BYTES:].partition(b"\n")[2]
-        )
+        if max(len(tail), len(block)) > _TAIL_BYTES:
+            tail = tail[-_TAIL_BYTES:].partition(b"\n")[2]  # the beginning of the first line may be missing
+        self._tail = tail
 
     def _add_range(self, block: Buffer, event: _Event, first: int, end: int) -> None:
         """Keep the lines from `first` until before `end` that are not kept yet; `event` is the first event in them."""

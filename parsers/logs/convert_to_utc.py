@@ -60,9 +60,9 @@ def clues_of(log: ParsedLog) -> DateClues:
     clues = DateClues()
     clues.add([log.clock.latest_us], log.clock.offsets)
     for index, epoch in log.epochs:
-        if log.absolute[index]:
+        naive = log.times[index]
+        if naive is None or log.absolute[index]:
             continue
-        naive = log.times[index] or 0
         if not log.dated[index]:
             naive = in_nearest_year(naive, epoch * SECOND)
         clues.add([], [zone_difference_s(naive - epoch * SECOND, _MAX_LAG_S)])
@@ -147,12 +147,11 @@ class DatedLog:
         times = self._first_occurrences
         if not (self._repeated_hour_shifts or self._dating.shifts):
             return times
-        return [
-            time_us
-            if time_us is None or absolute
-            else time_us + self._shift_of(index) + self._repeated_hour_shifts.get(index, 0)
-            for index, (time_us, absolute) in enumerate(zip(times, self._log.absolute, strict=True))
-        ]
+        instants = list(times)
+        for index, time_us in enumerate(times):
+            if time_us is not None and not self._log.absolute[index]:
+                instants[index] = time_us + self._shift_of(index) + self._repeated_hour_shifts.get(index, 0)
+        return instants
 
     def _shift_of(self, index: int) -> int:
         return self._dating.shifts.get(self._node_name(self._log.headers[index].host) or "", 0)
@@ -242,8 +241,8 @@ class DatedLog:
             records.append(record._replace(time_us=time_us, node=node))
         if self._dating.has_viewer_times and (ahead_us := self._quoted_time_offset(records)):
             for position, (_, _, time_in_message) in enumerate(log.records):
-                if time_in_message:
-                    records[position] = records[position]._replace(time_us=(records[position].time_us or 0) - ahead_us)
+                if time_in_message and (quoted_us := records[position].time_us) is not None:
+                    records[position] = records[position]._replace(time_us=quoted_us - ahead_us)
         return records
 
     def _quoted_instant(self, naive_us: int, index: int) -> int:
@@ -251,7 +250,8 @@ class DatedLog:
         first_us = self.calendar.zone.to_utc(naive_us)
         later_us = self.calendar.zone.repeated_after(first_us)
         first_us += self._shift_of(index)
-        if first_us + later_us <= (self._instants[index] or 0) + _MAX_LAG_S * SECOND:
+        line_us = self._instants[index]
+        if line_us is not None and first_us + later_us <= line_us + _MAX_LAG_S * SECOND:
             return first_us + later_us
         return first_us
 

@@ -93,7 +93,14 @@ class LineReader:
         header, second, fraction, message = self.split(text)
         stamp = parse_stamp(second, fraction, header.offset_s) if second else None
         return LogLine(
-            stamp, header.host, header.program, header.instance, header.level, message, header.format, header.pid
+            stamp,
+            host=header.host,
+            program=header.program,
+            instance=header.instance,
+            level=header.level,
+            message=message,
+            format=header.format,
+            pid=header.pid,
         )
 
 
@@ -135,9 +142,15 @@ def fields_of(text: str) -> LineFields:
 
 def header_of(line_format: LineFormat, groups: dict[str, str | None]) -> LineHeader:
     """Return the header of a line in which the expressions of `line_format` have found `groups`."""
-    get = groups.get
-    level, pid = _normalised_level(get("level")), whole_number(get("pid"), _PID_DIGITS)
-    return LineHeader(line_format.name, get("host"), get("program"), get("instance"), level, pid, offset_s(get("zone")))
+    return LineHeader(
+        line_format.name,
+        host=groups.get("host"),
+        program=groups.get("program"),
+        instance=groups.get("instance"),
+        level=_normalised_level(groups.get("level")),
+        pid=whole_number(groups.get("pid"), _PID_DIGITS),
+        offset_s=offset_s(groups.get("zone")),
+    )
 
 
 def _normalised_level(word: str | None) -> str | None:
@@ -158,7 +171,9 @@ def parse_stamp(text: str, fraction: str | None = None, offset: int | None = Non
     if not (hour in range(24) and minute in range(60) and second in range(61)):  # 60 is a leap second
         return None
     year = int(part["year"] or 0)
-    stamp = LogTimestamp(year, month, day, hour * 3600 + minute * 60 + second, microseconds(fraction), offset)
+    stamp = LogTimestamp(
+        year, month, day, second=hour * 3600 + minute * 60 + second, microsecond=microseconds(fraction), offset_s=offset
+    )
     return stamp if year in YEARS or not year else None
 
 

@@ -107,7 +107,7 @@ def _line_content(header: LineHeader, text: str, message: MatchedMessage | None)
         return _LineContent(header, event, message)
     kind = kind_of(header, text)
     if kind is not None:
-        event = EventFields(kind, None, header.instance, None, None, None, None, None, None, None, text)
+        event = EventFields(kind, resource=header.instance, text=text)
         return _LineContent(header, event, None)
     return _LineContent(header, None, None, text if header.program in DAEMONS else None)
 

@@ -22,16 +22,16 @@ class EventFields(NamedTuple):
     """The fields of an event that come from its message; see model.Event."""
 
     kind: str
-    node: str | None
-    resource: str | None
-    operation: str | None
-    interval_ms: int | None
-    call: int | None
-    rc: int | None
-    status: str | None
-    reason: str | None
-    value: str | None
-    text: str
+    node: str | None = None
+    resource: str | None = None
+    operation: str | None = None
+    interval_ms: int | None = None
+    call: int | None = None
+    rc: int | None = None
+    status: str | None = None
+    reason: str | None = None
+    value: str | None = None
+    text: str = ""
 
 
 class MatchedMessage(NamedTuple):
@@ -118,9 +118,19 @@ def matched_message(kind: str, groups: dict[str, str], text: str) -> MatchedMess
     """Return the event that follows from the groups that a row captured."""
     get = groups.get
     call = int(groups["call"]) if "call" in groups else None
+    operation, interval_ms = operation_of(groups)
     event = EventFields(
-        kind, get("node"), get("resource"), *operation_of(groups), call, rc_of(groups), get("status"),
-        get("reason"), get("value"), text,
-    )  # fmt: skip
+        kind,
+        node=get("node"),
+        resource=get("resource"),
+        operation=operation,
+        interval_ms=interval_ms,
+        call=call,
+        rc=rc_of(groups),
+        status=get("status"),
+        reason=get("reason"),
+        value=get("value"),
+        text=text,
+    )
     needs_groups = kind in REPORTED_BY or kind == "operation-requested" or "epoch" in groups
     return MatchedMessage(event, groups if needs_groups else None, {})

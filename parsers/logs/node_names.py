@@ -63,8 +63,11 @@ def localhost_aliases(logs: Mapping[str, ParsedLog]) -> dict[str, dict[str, str]
 
 
 def _nodes_of_results(log: ParsedLog) -> set[str]:
-    results = (event for event in log.events if event.kind == "operation-result" and event.writer in _LOCALHOST_NAMES)
-    return {event.node for event in results if event.node is not None}
+    return {
+        event.node
+        for header, event in zip(log.headers, log.event_fields, strict=True)
+        if event.kind == "operation-result" and header.host in _LOCALHOST_NAMES and event.node is not None
+    }
 
 
 def _lost_peers(log: ParsedLog) -> set[str | None]:

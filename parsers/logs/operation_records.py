@@ -121,7 +121,7 @@ def _exec_ms(groups: dict[str, str]) -> int | None:
     for name in ("exec_ms", "timeout_ms"):
         if name in groups:
             return int(groups[name])
-    duration = groups.get("exec") or groups.get("timeout") or ""
+    duration = groups.get("exec") or groups.get("timeout", "")
     return duration_ms(f"{duration}s" if duration[-1:].isdigit() else duration)
 
 

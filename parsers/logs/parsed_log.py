@@ -57,10 +57,17 @@ class ParsedLog:
         path, rows = self.input.path, zip(self.times, self.lines, self.headers, self.event_fields, strict=True)
         return [
             Event(
-                time_us, header.host, event.node, header.program, header.level, event.kind, *event[2:], path, line, header.pid
+                time_us,
+                writer=header.host,
+                program=header.program,
+                level=header.level,
+                file=path,
+                line=line,
+                pid=header.pid,
+                **event._asdict(),
             )
             for time_us, line, header, event in rows
-        ]  # fmt: skip
+        ]
 
     def add(self, moment: LineTime | None, line: int, begin: int, header: LineHeader, event: EventFields) -> None:
         """Add an event.  Without a time it counts as absolute and dated, so that it gives no clue to zone and year."""

@@ -97,8 +97,12 @@ def _is_agent(header: LineHeader, name: str) -> bool:
     return header.program == name or bool(header.instance and fnmatchcase(header.program or "", name))
 
 
+def _is_fence_agent(program: str | None) -> bool:
+    return program is not None and program.startswith(FENCE_AGENT_PREFIX)
+
+
 def _built_in_kind(header: LineHeader, message: str) -> str | None:
-    if (header.program or "").startswith(FENCE_AGENT_PREFIX) and _ERROR_KEYWORDS.search(message):
+    if _is_fence_agent(header.program) and _ERROR_KEYWORDS.search(message):
         return "agent-error"
     if header.level in ERROR_LEVELS:
         return _error_kind(header)
@@ -111,7 +115,7 @@ def _built_in_kind(header: LineHeader, message: str) -> str | None:
 
 def is_logged_by_fence_agent(header: LineHeader, kind: str) -> bool:
     """Return whether a fence agent's output was logged by the agent itself, rather than pasted from a terminal."""
-    return kind == "fence-agent-output" and (header.program or "").startswith(FENCE_AGENT_PREFIX)
+    return kind == "fence-agent-output" and _is_fence_agent(header.program)
 
 
 def _error_kind(header: LineHeader) -> str | None:

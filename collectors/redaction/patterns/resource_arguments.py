@@ -4,6 +4,7 @@ Sources: the meta-data of resource-agents (`cmdline_options`, `run_opts`, `java_
 """
 
 import html
+import re
 from collections.abc import Iterator
 
 from collectors.redaction.patterns.model import SecretPattern
@@ -46,17 +47,33 @@ def parameter_at(text: bytes, offset: int) -> tuple[bytes, Span] | None:
     """Return the parameter name at `offset` and the span of its value, in XML or in crm, pcs or shell syntax."""
     before = _NAME_BEFORE.search(text, max(0, offset - _LONGEST_NAME), offset)
     after = _NAME_AFTER.match(text, offset)
-    first, last = before.start() if before else offset, after.end() if after else offset
+    first = before.start() if before else offset
+    last = after.end() if after else offset
     if text.endswith((b' name="', b" name='"), 0, first):
-        begin, end = text.rfind(b"<", max(0, first - _LONGEST_TAG), first), text.find(b"<", last, last + _LONGEST_TAG)
-        value = _VALUE_IN_TAG.search(text, begin, end if end >= 0 else last + _LONGEST_TAG) if begin >= 0 else None
+        value = _value_in_tag(text, first, last)
     else:
-        whole_word = None if text.endswith(b'\\"', 0, first) else _VALUE_UP_TO_QUOTE.get(text[first - 1 : first])
-        value = (whole_word and whole_word.match(text, last)) or _ASSIGNED_VALUE.match(text, last)
-        value = value or _VALUE_IN_DIFF.match(text, last)
+        value = _assigned_value(text, first, last)
     if not value:
         return None
     return text[first:last].removeprefix(b"OCF_RESKEY_"), value.span(value.lastindex or 0)
+
+
+def _value_in_tag(text: bytes, first: int, last: int) -> re.Match[bytes] | None:
+    begin = text.rfind(b"<", max(0, first - _LONGEST_TAG), first)
+    if begin < 0:
+        return None
+    end = text.find(b"<", last, last + _LONGEST_TAG)
+    if end < 0:
+        end = last + _LONGEST_TAG
+    return _VALUE_IN_TAG.search(text, begin, end)
+
+
+def _assigned_value(text: bytes, first: int, last: int) -> re.Match[bytes] | None:
+    up_to_quote = _VALUE_UP_TO_QUOTE.get(text[first - 1 : first])
+    is_escaped = text.endswith(b'\\"', 0, first)
+    if up_to_quote and not is_escaped and (value := up_to_quote.match(text, last)):
+        return value
+    return _ASSIGNED_VALUE.match(text, last) or _VALUE_IN_DIFF.match(text, last)
 
 
 def _parameter_spans(text: bytes, begin: int, _end: int) -> Iterator[Span]:

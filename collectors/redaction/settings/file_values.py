@@ -63,17 +63,16 @@ class FileValues:
         rest = LineValues(" " * after + line[after:], self.known).read_setting()
         return _whole_span(line, 0, end, is_secret=True) + rest
 
+    def _continues_secret(self, line: str) -> bool:
+        if self._expected_kind in SECRET_KINDS:
+            return not _HAS_NAME.match(line)
+        if self._secret_indent is None or _HAS_NAME.match(line):
+            return False
+        is_folded_value = len(line.split()) == 1
+        return self._in_secret_block or is_folded_value
+
     def _read_setting_line(self, line: str, indent: int) -> list[PrivateSpan]:
-        continues = (self._expected_kind in SECRET_KINDS or self._secret_indent is not None) and not _HAS_NAME.match(
-            line
-        )
-        kind = (
-            SettingKind.MAYBE_SECRET
-            if continues and (self._expected_kind in SECRET_KINDS or self._in_secret_block)
-            else SettingKind.UNKNOWN
-        )
-        if continues and self._secret_indent is not None and len(line.split()) == 1:  # a folded value
-            kind = SettingKind.MAYBE_SECRET
+        kind = SettingKind.MAYBE_SECRET if self._continues_secret(line) else SettingKind.UNKNOWN
         opener, scalar = _MULTILINE_OPENER.search(line), _BLOCK_SCALAR.search(line)
         if (
             opener
@@ -90,16 +89,15 @@ class FileValues:
         awaits_secret = values.kind in SECRET_KINDS and values.awaits_value
         self._track_continuation(line, indent, values, is_scalar=bool(scalar))
         if opener and (awaits_secret or opener["pem"] or (opener["label"] and values.named_secret)):
-            end = opener[opener.lastindex or 0]
-            self._terminator, self._expected_kind = (
-                "-----END " if opener["pem"] else _CLOSING_BRACKETS.get(end, end),
-                SettingKind.UNKNOWN,
-            )
-            return spans + (
-                []
-                if opener["label"]
-                else _whole_span(line, opener.end(opener.lastindex or 0), len(line), is_secret=awaits_secret)
-            )
+            group = opener.lastindex or 0
+            self._expected_kind = SettingKind.UNKNOWN
+            if opener["pem"]:
+                self._terminator = "-----END "
+            else:
+                self._terminator = _CLOSING_BRACKETS.get(opener[group], opener[group])
+            if opener["label"]:
+                return spans
+            return spans + _whole_span(line, opener.end(group), len(line), is_secret=awaits_secret)
         if opener and not opener["label"]:
             spans += LineValues(" " * cut + line[cut:].replace('"', " ").replace("'", " "), self.known).read_command(
                 has_program=False
@@ -113,9 +111,10 @@ class FileValues:
         is_assigned = line.rstrip().endswith((":", "=", "=>", ",")) or (
             values.kind is SettingKind.SECRET and len(line.split()) == 1
         )
-        self._expected_kind = (
-            SettingKind.SECRET if is_continued or (awaits_secret and is_assigned) else SettingKind.UNKNOWN
-        )
+        if is_continued or (awaits_secret and is_assigned):
+            self._expected_kind = SettingKind.SECRET
+        else:
+            self._expected_kind = SettingKind.UNKNOWN
         self._named_secret = values.named_secret and not self._named_secret
         if values.open_tag and (
             values.kind is SettingKind.SECRET or values.open_tag.lower().endswith(("key", "-auth", "crypt"))

@@ -175,7 +175,9 @@ class LineValues:
 
     def _read_quoted(self, offset: int, end: int, depth: int) -> int | None:
         is_escaped = self.text[offset - 1 : offset] == "\\"
-        quoted = _QUOTED.match(self.text, offset, end) if depth < _MAX_QUOTE_DEPTH and not is_escaped else None
+        if is_escaped or depth >= _MAX_QUOTE_DEPTH:
+            return None
+        quoted = _QUOTED.match(self.text, offset, end)
         if quoted is None or (
             self.kind in SECRET_KINDS and self.text[quoted.end() : min(end, quoted.end() + 1)].isalnum()
         ):

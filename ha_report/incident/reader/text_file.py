@@ -100,9 +100,10 @@ class TextFile:
         lines: list[str] = []
         while (number := numbers.start + len(lines)) < numbers.stop:
             page = self._page_at(number)
-            lines += (
-                _lines_of(page)[number - page.first : numbers.stop - page.first] if number in page.numbers else [""]
-            )
+            if number in page.numbers:
+                lines += _lines_of(page)[number - page.first : numbers.stop - page.first]
+            else:
+                lines.append("")
         return lines
 
     def _page_at(self, number: int) -> TextPage:

@@ -1,10 +1,12 @@
 """The lines of a masked text, and their times."""
 
+from array import array
 from datetime import datetime, timedelta, timezone
 
 import pytest
 
 from ha_report.incident.incident import Window
+from ha_report.incident.lines.quotes import LineOffsets
 from ha_report.incident.reader.line_times import LineTimes
 from ha_report.incident.reader.text_file import PAGE_BYTES, TextFile, page_in_memory, pages_of
 from ha_report.times import microseconds
@@ -81,3 +83,11 @@ def test_only_the_excerpts_near_a_period_are_searched():
     times = LineTimes(TextFile("syslog", pages=pages), [], timezone.utc, noon_us)
     assert [section.numbers for section in times.sections_in(Window(noon_us, noon_us))] == [range(1201, 1202)]
     assert len(times.sections_in(Window(None, None))) == 24
+
+
+@pytest.mark.parametrize("event", ["short", "long " * 1000], ids=["short", "long"])
+@pytest.mark.parametrize("end", ["", "\n", "\r\nlast\r\n"])
+def test_the_line_of_an_event_is_read_whole_from_its_offset(tmp_path, event, end):
+    file = file_of(tmp_path, f"one\ntwo\n{event}{end}")
+    file.offsets = LineOffsets(checkpoints=[(0, 0)], lines=array("q", [3]), begins=array("q", [8]))
+    assert [file.line_of_event(number) for number in (1, 2, 3)] == ["one", "two", event]
