@@ -185,7 +185,8 @@ class CollectionRun:
         ):
             if questions:
                 received = follow_up_receiver.files.get(name)
-                receiver.files[name].plain.fill(received.plain.take() if received else iter([failure]))
+                blocks = received.plain.take() if received else iter([failure])
+                receiver.files[name].plain.fill(blocks)
         record.received_bytes += follow_up_receiver.record.received_bytes
         self.report_progress(NodeProgress(record.name, "", record.received_bytes, record.seconds, record))
 

@@ -104,7 +104,9 @@ def _parse_result(output: str) -> tuple[int | None, str]:
         return None, last
     messages = [_TIME_AND_LEVEL.sub("", line).strip() for line in lines if not _NOISE.search(line)]
     status = int(last.removeprefix("exit "))
-    return status, messages[-1] if messages else f"exit status {status}, without a message"
+    if messages:
+        return status, messages[-1]
+    return status, f"exit status {status}, without a message"
 
 
 def _refusal_message(why: str, name: str) -> str:

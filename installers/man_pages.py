@@ -56,10 +56,11 @@ def _paragraphs(text: str) -> list[str]:
     for paragraph in text.strip("\n").split("\n\n"):
         kept = paragraph.lstrip().startswith("\b")
         inside = paragraph.replace("\b", "").strip("\n").splitlines()
-        lines += [
-            ".PP",
-            *([".nf", *map(escaped, inside), ".fi"] if kept else [escaped(line.strip()) for line in inside]),
-        ]
+        lines.append(".PP")
+        if kept:
+            lines += [".nf", *map(escaped, inside), ".fi"]
+        else:
+            lines += [escaped(line.strip()) for line in inside]
     return lines
 
 

@@ -117,14 +117,16 @@ def tree(site: Path, root: Path) -> Path:
         assert completion  # click knows these shells
         write(root / place, completion(main, {}, "ha-report", "_HA_REPORT_COMPLETE").source())
     for path in (root, *root.rglob("*")):
-        path.chmod(0o755 if path.is_dir() or path.parent == root / "usr/bin" else 0o644)
+        mode = 0o755 if path.is_dir() or path.parent == root / "usr/bin" else 0o644
+        path.chmod(mode)
     return root
 
 
 def write(path: Path, content: str | bytes, mode: int = 0o644) -> None:
     """Write a file, and the folders above it."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_bytes(content if isinstance(content, bytes) else content.encode())
+    data = content if isinstance(content, bytes) else content.encode()
+    path.write_bytes(data)
     path.chmod(mode)
 
 

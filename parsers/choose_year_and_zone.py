@@ -82,7 +82,7 @@ class BundleDates:
         self._note_guessed_year(readings)
         _note_ambiguous_dates([dated.file for dated in self._logs], readings)
 
-    def _gather_clues(self) -> None:
+    def _find_quoted_years(self) -> None:
         for dated in self._logs:
             dated.quoted_year = quoted_year(dated.file.log) if dated.file.log else None
         if not any(
@@ -92,15 +92,22 @@ class BundleDates:
                 dated.quoted_year = year_in_first_lines(dated.file.head) or dated.quoted_year
                 if dated.quoted_year is None and dated.file.log:
                     dated.quoted_year = year_from_nearby_date(dated.file.log, dated.file.head)
+
+    def _gather_clues(self) -> None:
+        self._find_quoted_years()
         for dated in self.files:
             file = dated.file
             if dated.quoted_year and file.log and (latest_us := latest_yearless_time(file.log)) is not None:
                 date = add_years(latest_us, dated.quoted_year.years) + _LOG_OVERHANG
-                (file.clues.dates if dated.quoted_year.is_exact else self._guessed_dates).append(date)
+                if dated.quoted_year.is_exact:
+                    file.clues.dates.append(date)
+                else:
+                    self._guessed_dates.append(date)
             if file.has_snapshot and file.input.node is None:
                 self._status_dates += file.clues.dates
+            node_offsets = file.clues.offsets if file.shows_zone_of_node else []
             for clues in (self._clues_by_node[file.input.node], self._bundle_clues):
-                clues.add(file.clues.dates, file.clues.offsets if file.shows_zone_of_node else [])
+                clues.add(file.clues.dates, node_offsets)
         if not self._bundle_clues.offsets:  # the zone of a viewer or a service may be that of the nodes
             self._bundle_clues.add([], chain.from_iterable(dated.file.clues.offsets for dated in self.files))
 
@@ -204,7 +211,8 @@ class BundleDates:
             if node and (shift_us := self._shifts.get(node)):
                 offset = instant(self._last_time(node)).astimezone(dated.zone).utcoffset()
                 seconds = int((offset or timedelta(0)).total_seconds()) - shift_us // SECOND
-                dated.zone = fixed_zone(seconds) if abs(seconds) * SECOND < DAY else dated.zone
+                if abs(seconds) * SECOND < DAY:
+                    dated.zone = fixed_zone(seconds)
 
     def _nodes_with_zone(self) -> set[str | None]:
         """Return the nodes whose zone their own files show."""
@@ -231,11 +239,13 @@ class BundleDates:
             dated.file.log and not all(dated.file.log.dated) for dated in self._logs
         ):
             readings.caveats.append(Phrase("the year is a guess"))
-            readings.notes.append(
-                Phrase("The logs have no year. It is guessed from the date of an earlier failure that they mention.")
-                if self._guessed_dates
-                else Phrase("The logs have no year. The year is inferred from the files' modification times.")
-            )
+            if self._guessed_dates:
+                year_note = Phrase(
+                    "The logs have no year. It is guessed from the date of an earlier failure that they mention."
+                )
+            else:
+                year_note = Phrase("The logs have no year. The year is inferred from the files' modification times.")
+            readings.notes.append(year_note)
 
 
 def _note_ambiguous_dates(files: Sequence[BundleFile], readings: Readings) -> None:
@@ -275,10 +285,11 @@ def _changes_at(dated: DatedFile, before_us: int, after_us: int) -> list[ClockCh
 
 def _alignment_note(alignment: Alignment) -> str:
     minutes = abs(alignment.shift_s) // 60
+    sign = "+" if alignment.shift_s > 0 else "-"
     return Phrase(
         "The logs from {node} use a different time zone than those from {peer}, or its clock is wrong: its times are shifted by {shift}, so that {count} events that both logged coincide.",
         node=alignment.node,
         peer=alignment.peer,
-        shift=f"{'+' if alignment.shift_s > 0 else '-'}{minutes // 60}:{minutes % 60:02} h",
+        shift=f"{sign}{minutes // 60}:{minutes % 60:02} h",
         count=alignment.shared,
     )

@@ -105,7 +105,10 @@ def _sections(text: str, document: ParsedDocument) -> Iterator[tuple[str, str]]:
 def _read_section(text: str, kind: str | None, file: str, time: NodeTime, document: ParsedDocument) -> None:
     if kind in SYSTEM_READERS:
         arguments = (file, time) if kind in FORMATS_WITH_TIMES else (file,)
-        document.facts.append(reader_of(kind)(text.split("\n"), *arguments) if SYSTEM_READERS[kind] else SystemFacts())
+        if SYSTEM_READERS[kind]:
+            document.facts.append(reader_of(kind)(text.split("\n"), *arguments))
+        else:
+            document.facts.append(SystemFacts())
         return
     zone = time.zone
     head = text.lstrip("\n")[:HEAD_BYTES]
@@ -132,7 +135,7 @@ def _read_section(text: str, kind: str | None, file: str, time: NodeTime, docume
     document.facts += pasted_outputs(lines, body, file, known_format)
 
 
-def _system_facts(facts: Facts, known_format: str, lines: Sequence[str], file: str) -> list[Facts]:
+def _system_facts(facts: Facts, known_format: str | None, lines: Sequence[str], file: str) -> list[Facts]:
     """Return the packages in a list of versions, or the mounts that appear below the output of df."""
     if isinstance(facts, VersionFacts):
         system_facts = tables.packages(facts)
@@ -173,7 +176,8 @@ def _parsed_cib(data: bytes) -> tuple[xml_tree.XmlDocument, ClusterModel | None]
     from parsers.configuration import cib_snapshot  # noqa: PLC0415 - as above
 
     tree = xml_tree.parse(data)
-    return tree, cib_snapshot.cluster_model_of(tree.root) if tree.root else None
+    model = cib_snapshot.cluster_model_of(tree.root) if tree.root else None
+    return tree, model
 
 
 def add_document(path: Path, entry: InputFile, zone: tzinfo, collected_us: int, readings: Readings) -> None:

@@ -142,7 +142,9 @@ def recognise_file(found: FoundFile, scratch: Path | None, *, converts_journals:
     Text that needs conversion (from UTF-16, mail, JSON and so on) is written to the directory `scratch`.
     """
     file = BundleFile(found, InputFile(path=found.name))
-    reason = found.unreadable or (f"{SAME_FILE_AS} {found.same_as}" if found.same_as else None)
+    reason = found.unreadable
+    if not reason and found.same_as:
+        reason = f"{SAME_FILE_AS} {found.same_as}"
     file.input.skipped = reason or _read_head(file, scratch, converts_journals=converts_journals)
     if file.input.skipped is None:
         _set_format(file)
@@ -154,7 +156,8 @@ def _read_head(file: BundleFile, scratch: Path | None, *, converts_journals: boo
     path = file.found.path
     head, reason = read_head(path)
     if head.startswith(journal_file.SIGNATURE):
-        text, reason = journal_file.convert(path, scratch if converts_journals else None)
+        output_folder = scratch if converts_journals else None
+        text, reason = journal_file.convert(path, output_folder)
         if text is None:
             return reason
         file.found = file.found._replace(path=text, kind=bundle_layouts.LOG)
@@ -234,7 +237,8 @@ def apply_layout(files: Sequence[BundleFile], name: str) -> list[str]:
         node = _node_of(bundle.layout, bundle_files)
         for file in bundle_files:
             file.layout_node = node
-        notes.append(f"{Path(name, bundle.folder)}{GATHERED_BY}{bundle.layout.name}" + (f" on {node}" if node else ""))
+        on_node = f" on {node}" if node else ""
+        notes.append(f"{Path(name, bundle.folder)}{GATHERED_BY}{bundle.layout.name}{on_node}")
     return notes
 
 
@@ -269,7 +273,8 @@ def set_log_format(file: BundleFile) -> None:
     elif file.has_snapshot:
         entry.format = "crm_mon-text" if entry.format in (None, "dated") else f"crm_mon-text, {entry.format}"
     elif entry.format in (None, "dated", "headless") and not entry.events:
-        entry.format = text_format(file.head) or (entry.format if entry.format == "headless" else None)
+        fallback = entry.format if entry.format == "headless" else None
+        entry.format = text_format(file.head) or fallback
     elif entry.format is None:
         entry.format = "headless"
 

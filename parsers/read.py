@@ -204,7 +204,8 @@ def _group_rotated(files: Iterable[DatedFile]) -> list[list[DatedFile]]:
     for dated in files:
         found = dated.file.found
         key = found.folders, unrotated(found.path.name), dated.file.input.node
-        groups[key if dated.events else id(dated)].append(dated)
+        group_key = key if dated.events else id(dated)
+        groups[group_key].append(dated)
     return [sorted(group, key=lambda dated: file_order(dated.file.found.name)) for group in groups.values()]
 
 
@@ -244,7 +245,8 @@ def _add_sudo_commands(dated: DatedFile, collected_us: int, readings: Readings) 
     time = NodeTime(dated.zone, last_us or collected_us)
     by_node: dict[str | None, list[SudoCommand]] = defaultdict(list)
     for host, command in sudo_lines.commands(sudo_lines.limit_lines(log.sudo_lines), entry.path, time):
-        by_node[aliases.get(host, host) if host and len(log.hosts) > 1 else entry.node or host].append(command)
+        ran_on = aliases.get(host, host) if host and len(log.hosts) > 1 else entry.node or host
+        by_node[ran_on].append(command)
     readings.facts += [
         FileFacts(entry.path, node, None, SystemFacts(sudo_commands=tuple(rows))) for node, rows in by_node.items()
     ]

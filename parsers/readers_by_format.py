@@ -67,7 +67,9 @@ def reader_of(text_format: str) -> Callable[..., Any]:
 def system_format(head: str) -> str | None:
     """Return the operating system format that a text's first line indicates, if any."""
     match = _FIRST_LINE.match(head[:500].lstrip().partition("\n")[0].rstrip())
-    name = match and (f"system-{match['name']}" if match["name"] else PACKAGE_LOG)
+    name = None
+    if match:
+        name = f"system-{match['name']}" if match["name"] else PACKAGE_LOG
     return name if name in SYSTEM_READERS else None
 
 

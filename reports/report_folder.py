@@ -133,5 +133,7 @@ def remove_empty_folders(folders: list[Path]) -> None:
 def write_error(dest: Path, error: OSError) -> UserError:
     """Return the user-facing error for an OSError."""
     reason = error.strerror or str(error)
-    place = f" ({error.filename})" if error.filename and Path(str(error.filename)) != dest else ""
+    place = ""
+    if error.filename and Path(str(error.filename)) != dest:
+        place = f" ({error.filename})"
     return UserError(f"{dest} could not be written: {reason}{place}.\nChoose another folder with -o.")

@@ -47,10 +47,10 @@ def check(dest: Path, archive: Path | None, *, force: bool) -> None:
             f"{dest} already contains a bundle.\nChoose another name, or replace it with -Z/--force."
         )
     if archive and archive.exists() and not (force and is_bundle_archive(archive, dest.name)):
-        raise DestinationExists(
-            f"{archive} already exists.\nRemove it, choose another name for the bundle"
-            + (", or replace it with -Z/--force." if is_bundle_archive(archive, dest.name) else ".")
-        )
+        advice = "Remove it, choose another name for the bundle"
+        if is_bundle_archive(archive, dest.name):
+            advice += ", or replace it with -Z/--force"
+        raise DestinationExists(f"{archive} already exists.\n{advice}.")
 
 
 def foreign_file(dest: Path) -> str | None:

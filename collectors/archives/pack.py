@@ -74,9 +74,9 @@ class BackgroundPacker:
         try:
             self._future.result()
         except OSError as error:
-            previous_bundle_note = (
-                f"; {self._archive} still holds the previous bundle" if self._archive.exists() else ""
-            )
+            previous_bundle_note = ""
+            if self._archive.exists():
+                previous_bundle_note = f"; {self._archive} still holds the previous bundle"
             raise UserError(
                 f"{self._archive} could not be written: {error.strerror or error}.\n"
                 f"{self._dest} is complete{previous_bundle_note}. Free some space, and archive that folder yourself."

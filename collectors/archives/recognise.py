@@ -42,4 +42,6 @@ def is_archive_file(path: Path) -> bool:
     """Return whether a file is a tar or zip archive; raises OSError."""
     with path.open("rb") as file:
         head = file.read(BLOCK)
-        return is_archive(head + file.read(HEAD_BYTES - BLOCK) if compression_of(head) else head)
+        if compression_of(head):
+            head += file.read(HEAD_BYTES - BLOCK)
+        return is_archive(head)

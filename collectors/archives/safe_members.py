@@ -91,11 +91,10 @@ class Unpacker(ABC):
             self.check_link(destination, name, target)
         top_entries = list(self.into.iterdir())
         has_single_top = len(top_entries) == 1 and self.skipped_top_entries <= {top_entries[0].name}
-        top = (
-            top_entries[0]
-            if has_single_top and top_entries[0].is_dir() and not top_entries[0].is_symlink()
-            else self.into
-        )
+        if has_single_top and top_entries[0].is_dir() and not top_entries[0].is_symlink():
+            top = top_entries[0]
+        else:
+            top = self.into
         names = list(self.members.values())
         return UnpackResult(
             root=top,
@@ -111,7 +110,8 @@ class Unpacker(ABC):
         path = name.removeprefix("./")
         if self.wants is None or not path.isprintable() or _NON_CANONICAL_PATH.search(f"/{path}"):
             return True
-        if self.wants(path.removesuffix("/") + "/" if is_folder else path):
+        listed_path = path.removesuffix("/") + "/" if is_folder else path
+        if self.wants(listed_path):
             return True
         self.unwanted += 1
         self.skipped_top_entries.add(path.partition("/")[0])
@@ -275,7 +275,8 @@ class Unpacker(ABC):
             if target_parts and (links := links + 1) > MAX_LINKS:
                 return "leads nowhere"
             steps += target_parts
-            current = os.path.dirname(current) if target_parts else current  # noqa: PTH120
+            if target_parts:
+                current = os.path.dirname(current)  # noqa: PTH120
         end = Path(current)
         if not end.exists():
             return "leads nowhere"

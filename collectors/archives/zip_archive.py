@@ -111,7 +111,9 @@ def _declared_member_count(file: BinaryIO) -> int:
     if end < 0:
         return 0
     zip64 = tail[max(end - _ZIP64_END_BYTES, 0) : end]
-    return int.from_bytes(zip64[32:40] if zip64.startswith(b"PK\x06\x06") else tail[end + 10 : end + 12], "little")
+    if zip64.startswith(b"PK\x06\x06"):
+        return int.from_bytes(zip64[32:40], "little")
+    return int.from_bytes(tail[end + 10 : end + 12], "little")
 
 
 def _open_by_central_directory(file: BinaryIO) -> zipfile.ZipFile | None:

@@ -47,7 +47,8 @@ def _read_header(file: BinaryIO) -> zipfile.ZipInfo | None:
     name, extra = file.read(name_bytes), file.read(extra_bytes)
     if len(name) < name_bytes or len(extra) < extra_bytes:
         return None
-    info = zipfile.ZipInfo(name.decode("utf-8" if flags & _UTF_8 else "cp437", "replace").replace("\\", "/"))
+    encoding = "utf-8" if flags & _UTF_8 else "cp437"
+    info = zipfile.ZipInfo(name.decode(encoding, "replace").replace("\\", "/"))
     info.date_time = ((date >> 9) + 1980, date >> 5 & 15, date & 31, time >> 11, time >> 5 & 63, (time & 31) * 2)
     info.flag_bits, info.compress_type, info.CRC = flags, method, crc
     info.file_size, info.compress_size = _zip64_sizes(extra) if packed == _ZIP64_MARKER else (size, packed)
@@ -64,7 +65,8 @@ def _contents(file: BinaryIO, info: zipfile.ZipInfo, count: Callable[[bytes], No
     if not is_encrypted and info.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
         raise zipfile.BadZipFile
     is_deflated = info.compress_type == zipfile.ZIP_DEFLATED and not is_encrypted
-    for data in _inflate(file) if is_deflated else _read_stored(file, info.compress_size):
+    blocks = _inflate(file) if is_deflated else _read_stored(file, info.compress_size)
+    for data in blocks:
         count(data)
         crc = zlib.crc32(data, crc)
         yield data

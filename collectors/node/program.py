@@ -84,7 +84,9 @@ def program(window: CollectionScope, only: Collection[str] | None = None, key: s
     commands = _phase_commands(phases, folders, logs=logs)
     if window.is_open and "phase status" in commands:
         commands.insert(commands.index("phase status") + 1, "end_window_now")
-    return assemble_program(window, phases, commands if only is None else ["patient=yes", *commands], key)
+    if only is not None:
+        commands = ["patient=yes", *commands]
+    return assemble_program(window, phases, commands, key)
 
 
 def follow_up_program(
@@ -209,11 +211,12 @@ def _trace_places_function() -> str:
 
 
 def _shell_variables(window: CollectionScope, key: str) -> str:
+    with_traces = "yes" if window.vendor_traces else ""
     lines = (
         f"from={window.begin_s} to={window.end_s} asked={window.asked_s} cap={window.cap_bytes}",
         f"item_timeout={window.item_timeout_s} login_s={window.login_s}",
         f"service_config={shlex.quote(window.service_config)} unit_settings={','.join(UNIT_SETTINGS)}",
-        f"with_traces={'yes' if window.vendor_traces else ''}",
+        f"with_traces={with_traces}",
         f"nodes={shlex.quote(' '.join(window.nodes))}",
         f"ha_logs={shlex.quote(chr(10).join(window.ha_logs))}",
         f"extra_logs={shlex.quote(chr(10).join(window.extra_logs))}",

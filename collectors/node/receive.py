@@ -184,7 +184,8 @@ class NodeReceiver:
             for file_name in self.files
             if file_name == name or (name.endswith("/") and file_name.startswith(name))
         )
-        record = ItemRecord(name, "", int(status) if status.isdigit() else None, seconds=seconds)
+        exit_status = int(status) if status.isdigit() else None
+        record = ItemRecord(name, "", exit_status, seconds=seconds)
         record.command = path or COMMANDS.get(name)
         self.record_size(record, file_names, written=written)
         record.status = _status_word(status, record.bytes)

@@ -155,7 +155,8 @@ def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session
     except OSError as error:
         raise NoTemporaryDirectory(error) from error
     try:
-        return Session(argv, access.environment if node else {}, error_output)
+        environment = access.environment if node else {}
+        return Session(argv, environment, error_output)
     except OSError as error:
         error_output.close()
         raise UserError(f"{argv[0]} could not be run: {error.strerror}.\n{remedy}") from error
@@ -164,13 +165,16 @@ def start(access: Access, node: str | None, *, is_slow: bool = False) -> Session
 def ssh_argv(access: Access, node: str, *, is_slow: bool = False) -> list[str]:
     """Return the ssh command line for `node`; the user's options come first, since ssh uses the first value it gets."""
     argv = [*shlex.split(access.command), *access.chosen_options]
-    argv += ["-T", "-a", "-x", "-o", f"BatchMode={'no' if access.asks_password else 'yes'}"]
+    batch_mode = "no" if access.asks_password else "yes"
+    argv += ["-T", "-a", "-x", "-o", f"BatchMode={batch_mode}"]
+    timeout_s = access.idle_timeout_s if is_slow else access.timeout_s
     # It covers the exchange of keys, too.  sshd answers no keepalive while PAM opens the session.
-    argv += ["-o", f"ConnectTimeout={access.idle_timeout_s if is_slow else access.timeout_s}"]
+    argv += ["-o", f"ConnectTimeout={timeout_s}"]
     argv += ["-o", f"ServerAliveInterval={access.timeout_s}", "-o", f"ServerAliveCountMax={IDLE_TIMEOUT_FACTOR}"]
     if access.asks_password:
         argv += ["-o", "NumberOfPasswordPrompts=1"]
-    return [*argv, "--", node, f"exec sudo -n -- {SHELL}" if access.sudo else f"exec {SHELL}"]
+    remote_command = f"exec sudo -n -- {SHELL}" if access.sudo else f"exec {SHELL}"
+    return [*argv, "--", node, remote_command]
 
 
 def askpass_environment(password: str, folder: str) -> dict[str, str]:
@@ -242,4 +246,5 @@ def explain_failure(errors: str, status: int, node: str, access: Access | None =
 def _ssh_copy_id_arguments(access: Access, node: str) -> str:
     """Return the arguments for ssh-copy-id, which has no -l."""
     options = Access(config=access.config, options=access.options).chosen_options
-    return shlex.join([*options, f"{access.user}@{node}" if access.user else node])
+    destination = f"{access.user}@{node}" if access.user else node
+    return shlex.join([*options, destination])

@@ -199,11 +199,12 @@ def read_greeting(pipe: PipeReader, idle_timeout_s: float) -> tuple[Greeting, by
             raise Garbled(data[:200].decode("utf-8", "replace").strip())
         data += more
     node_time = float(match["time"] + (match["fraction"] or b""))
+    user_id = int(match["user_id"]) if match["user_id"] else None
     return Greeting(
         match["compressor"].decode(),
         match["node"].decode("utf-8", "replace"),
         node_time - time.time(),
-        int(match["user_id"]) if match["user_id"] else None,
+        user_id,
     ), data[match.end() :]
 
 

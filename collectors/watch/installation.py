@@ -63,13 +63,15 @@ def _run_on_nodes(access: ssh.Access, nodes: Iterable[str], program: str) -> dic
     problems = {}
     for node in nodes:
         local = node == this_node()
-        session = ssh.start(access, None if local else node)
+        remote_node = None if local else node
+        session = ssh.start(access, remote_node)
         session.feed(program)
         status, errors = session.end(NODE_LIMIT_S)
         if status == REFUSED:
             problems[node] = escape_controls(errors.strip().rpartition("\n")[2])
         elif status:
-            problems[node] = escape_controls(ssh.explain_failure(errors, status, node, None if local else access))
+            remote_access = None if local else access
+            problems[node] = escape_controls(ssh.explain_failure(errors, status, node, remote_access))
     return problems
 
 

@@ -23,7 +23,8 @@ def begins_incident(state: Path, failure: str, now_s: float) -> bool:
         recent_failures[failure] = now_s
         file.seek(0)
         file.truncate()
-        json.dump([now_s if is_new_incident else incident_s, recent_failures], file)
+        began_s = now_s if is_new_incident else incident_s
+        json.dump([began_s, recent_failures], file)
     return is_new_incident
 
 

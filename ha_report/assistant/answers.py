@@ -24,7 +24,9 @@ def unknown_name_error(what: str, argument: str, names: Iterable[str]) -> BadArg
     """Return the error for a name that the bundle does not have, with the closest ones first."""
     known = list(dict.fromkeys(names))
     ordered = list(dict.fromkeys((*get_close_matches(argument[:SHORT_LINE], known, 5), *known)))
-    choice = f"Use one of: {visible(first_names(ordered, _MAX_NAMED))}." if known else "The bundle names none."
+    choice = "The bundle names none."
+    if known:
+        choice = f"Use one of: {visible(first_names(ordered, _MAX_NAMED))}."
     return BadArgument(f"There is no {what} {truncate(argument, 100)!r}. {choice}")
 
 

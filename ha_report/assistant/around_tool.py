@@ -56,7 +56,9 @@ def around(
     if left_out := len(found) - len(messages):
         remarks.append(f"{left_out:,} routine or repeated lines are left out; routine=true shows them.")
     heading = f"{len(rows):,} lines from {bundle.format_time(begin_us)} to {bundle.format_time(end_us)}."
-    return tagged_answer(heading if found else f"{heading} {bundle.coverage}", shown, *remarks)
+    if not found:
+        heading += f" {bundle.coverage}"
+    return tagged_answer(heading, shown, *remarks)
 
 
 def _rows_of(bundle: OpenBundle, message: LogMessage) -> list[str]:

@@ -33,7 +33,8 @@ def choices_in(sources: Sequence[str], *, anonymous: bool) -> dict[str, list[str
             shown = f"bundle{number}/*"
         else:
             shown = f"bundle{number}"
-        choices[f"{number}-{shown}" if shown in choices else shown] = paths
+        unique_name = f"{number}-{shown}" if shown in choices else shown
+        choices[unique_name] = paths
     return choices
 
 

@@ -62,17 +62,22 @@ def _describe_file(bundle: OpenBundle, file: TextFile) -> str:
 def read_file(bundle: OpenBundle, name: str, first: int, lines: int, skip: int) -> str:
     """Return numbered lines of a file; a negative `first` counts from its end."""
     file = bundle.file(name)
-    total = max(file.original_line_number(1), file.original_line_number(file.length)) if file.length else 0
-    first = max(total + first + 1 if first < 0 else first, 1)
+    total = 0
+    if file.length:
+        total = max(file.original_line_number(1), file.original_line_number(file.length))
+    if first < 0:
+        first += total + 1
+    first = max(first, 1)
     if total and first > total:
         raise BadArgument(f"{file.name} has {total:,} lines: give a smaller first_line, or -100 for the last 100.")
     numbers = file.numbers(first, first + lines - 1)[skip:]
     shown = numbers[: count_fitting(_numbered_lines(file, numbers))]
     remarks = [f"This file: {'; '.join(file.remarks)}."] if file.remarks else []
     remarks += legends([file])
+    following = shown[-1] + 1 if shown and len(shown) < len(numbers) else first + lines
     if len(shown) < len(numbers) and file.line_map:
         remarks.append(f"Cut. To go on, repeat the call with skip={skip + len(shown)}.")
-    elif (following := shown[-1] + 1 if len(shown) < len(numbers) else first + lines) <= total:
+    elif following <= total:
         remarks.append(f"{total - following + 1:,} more lines. To go on, call read with first_line={following}.")
     return tagged_answer(f"{file.name} has {count_text(total, 'line')}.", [*_numbered_lines(file, shown)], *remarks)
 
@@ -92,9 +97,9 @@ def compare_file(bundle: OpenBundle, name: str, node: str, other_node: str, skip
     remarks = [f"{file.name}: {'; '.join(file.remarks)}." for file in (left, right) if file.remarks]
     remarks.append("The masked texts are compared, so secrets that differ may look the same. Padding is ignored.")
     heading = f"Lines with - are only in {left.name}, those with + only in {right.name}; each has its own line number."
-    return paged_answer(
-        heading if rows else f"{left.name} and {right.name} are the same.", rows, skip, "lines", *remarks
-    )
+    if not rows:
+        heading = f"{left.name} and {right.name} are the same."
+    return paged_answer(heading, rows, skip, "lines", *remarks)
 
 
 def _copies_to_compare(bundle: OpenBundle, name: str, *nodes: str) -> list[TextFile]:

@@ -74,7 +74,8 @@ def masked_copies(
 def _all_files(roots: Sequence[tuple[Path, str]]) -> Iterator[tuple[Path, str, Path]]:
     for root, label in roots:
         for path, name in files_of(root):
-            yield path, str(Path(label, name)) if root.is_dir() else label or str(root), root
+            shown_name = str(Path(label, name)) if root.is_dir() else label or str(root)
+            yield path, shown_name, root
 
 
 def _scan_for_secrets(file: TextFile, path: Path, cleaner: BundleCleaner, folder: Path) -> list[_Text]:
@@ -91,7 +92,8 @@ def _scan_for_secrets(file: TextFile, path: Path, cleaner: BundleCleaner, folder
     elif recognised.input.skipped not in (None, EMPTY_FILE):
         file.is_text = False
         file.remarks.append(str(recognised.input.skipped))
-    for form in dict.fromkeys((path, text) if recognised.restored else (text,)):
+    forms = (path, text) if recognised.restored else (text,)
+    for form in dict.fromkeys(forms):
         cleaner.learn_names(form, file.name)
         cleaner.learn_secrets(form, file.name)
     return [_Text(file, text)] if recognised.head else []

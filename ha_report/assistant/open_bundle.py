@@ -83,11 +83,14 @@ class OpenBundle:
 
     def file(self, argument: str) -> TextFile:
         """Return the text that an argument names.  It is looked up among the bundle's names, and never used as a path."""
-        matches = (
-            [argument] if argument in self.files else [name for name in self.files if name.endswith(f"/{argument}")]
-        )
+        if argument in self.files:
+            matches = [argument]
+        else:
+            matches = [name for name in self.files if name.endswith(f"/{argument}")]
         if len(matches) != 1:
-            raise unknown_name_error("single file" if matches else "file", argument, matches or self.files)
+            if matches:
+                raise unknown_name_error("single file", argument, matches)
+            raise unknown_name_error("file", argument, self.files)
         file = self.files[matches[0]]
         if not file.is_text:
             raise BadArgument(f"{file.name} cannot be read: {'; '.join(file.remarks)}.")
@@ -124,7 +127,8 @@ class OpenBundle:
     def period(self, since: str, until: str) -> Window:
         """Return the period between two arguments, each of which may be empty; it includes the second of `until`."""
         begin_us = self.parse_moment("since", since) if since else None
-        period = Window(begin_us, self.parse_moment("until", until) + SECOND - 1 if until else None)
+        end_us = self.parse_moment("until", until) + SECOND - 1 if until else None
+        period = Window(begin_us, end_us)
         if period.is_reversed:
             raise BadArgument(f"since is after until: swap them, or give both with their dates. {self.coverage}")
         return period

@@ -82,13 +82,15 @@ def search(bundle: OpenBundle, pattern: str, node: str, name: str, period: Windo
     if (end := skip + len(shown)) < len(matches):
         counts = [f"{file.name} {count}" for file, count in Counter(match.file for match in matches).items()]
         remarks.append(f"Cut. Narrow the search, or repeat the call with skip={end}.")
-        remarks.append(f"Matches{'' if is_complete else ' so far'} by file: {first_names(counts, _MAX_FILES)}.")
+        so_far = "" if is_complete else " so far"
+        remarks.append(f"Matches{so_far} by file: {first_names(counts, _MAX_FILES)}.")
     if repeats.count:
         remarks.append(
             f"{repeats.count:,} repeats in other logs of the same node are left out; `file` searches one log."
         )
     remarks += legends(match.file for match in shown)
-    heading = f"{'' if is_complete else 'At least '}{len(matches):,} matching lines in {len(files):,} files searched."
+    at_least = "" if is_complete else "At least "
+    heading = f"{at_least}{len(matches):,} matching lines in {len(files):,} files searched."
     return tagged_answer(heading, [*filter(None, _passages(shown, context))], *remarks)
 
 
@@ -116,7 +118,8 @@ def _matches(
     deadline = time.monotonic() + TIME_LIMIT_S
     for file in files:
         times = bundle.logs.get(file)
-        for page in times.pages(period) if times and period != ALL_TIMES else file.pages:
+        pages = times.pages(period) if times and period != ALL_TIMES else file.pages
+        for page in pages:
             if time.monotonic() > deadline:
                 raise _OutOfTime(f"{file.name} at line {file.original_line_number(page.first)}")
             for number, column in _matches_in_page(page, regex):
@@ -137,7 +140,8 @@ def _matches_in_page(page: TextPage, regex: Any) -> Iterator[tuple[int, int]]:
         number += text.count(b"\n", offset, start)
         yield number, len(text[text.rfind(b"\n", 0, start) + 1 : start].decode("utf-8", "replace"))
         end = text.find(b"\n", start)
-        offset, number = len(text) + 1 if end < 0 else end + 1, number + 1
+        offset = len(text) + 1 if end < 0 else end + 1
+        number += 1
 
 
 def _passages(matches: Sequence[_Match], context: int) -> Iterable[str]:
@@ -145,8 +149,11 @@ def _passages(matches: Sequence[_Match], context: int) -> Iterable[str]:
     columns = {(match.file, match.number): match.column for match in matches}
     last_file, last_number = None, 0
     for file, number, _ in matches:
-        first = max(number - context, last_number + 1 if file is last_file else 1)
-        rows = ["--"] if context and last_file and (file is not last_file or first > last_number + 1) else []
+        first_unshown = last_number + 1 if file is last_file else 1
+        first = max(number - context, first_unshown)
+        rows = []
+        if context and last_file and (file is not last_file or first > last_number + 1):
+            rows = ["--"]
         last_file, last_number = file, min(number + context, file.length)
         for line_number in range(first, last_number + 1):
             mark = ":" if (file, line_number) in columns else "-"

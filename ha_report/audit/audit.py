@@ -113,9 +113,8 @@ def _merge_by_check(problems: Iterable[Problem]) -> tuple[Problem, ...]:
     """Return one entry for the faults that one check finds on several nodes or in several settings."""
     groups: dict[object, list[Problem]] = {}
     for number, problem in enumerate(problems):
-        groups.setdefault(number if problem.scenarios else (problem.rule, problem.level, str(problem.why)), []).append(
-            problem
-        )
+        key = number if problem.scenarios else (problem.rule, problem.level, str(problem.why))
+        groups.setdefault(key, []).append(problem)
     parts = (group[at : at + _MAX_MERGED] for group in groups.values() for at in range(0, len(group), _MAX_MERGED))
     return tuple(reduce(_merge_pair, part) for part in parts)
 

@@ -68,7 +68,9 @@ class FencingSetup:
         if uses_watchdog_fencing(self._incident, lost.name):
             return Precondition(PreconditionState.YES, Phrase("The watchdog resets {node}.", node=lost.name)), []
         survivors = [node for node in self._baseline.members if node is not lost]
-        devices = {name: self._assess_device(name, lost, survivors) for name in self._devices} if survivors else {}
+        devices = {}
+        if survivors:
+            devices = {name: self._assess_device(name, lost, survivors) for name in self._devices}
         levels = self._topology_levels(lost, devices) or [[device] for device in devices.values()]
         levels = [
             self._with_switch_check(level)
@@ -145,7 +147,8 @@ class FencingSetup:
         device = self._devices[name]
         parameters = parameters_on(self._baseline.cluster, device, survivors[0])
         host_lists = [parameter for parameter in HOST_LISTS if parameter in parameters]
-        check = parameters.get("pcmk_host_check", "static-list" if host_lists else "").lower()
+        default_check = "static-list" if host_lists else ""
+        check = parameters.get("pcmk_host_check", default_check).lower()
         if check == "static-list" and lost.key not in map(str.lower, listed_hosts(parameters)):
             return DeviceForTarget(
                 name,

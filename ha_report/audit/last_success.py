@@ -45,11 +45,10 @@ def device_success_sentences(incident: Incident, device: str) -> str:
     results = (row for row in timed_events_of(incident, "fencing-device-result") if row.value == device)
     fencing_times = [row.time_us for row in results if row.rc == 0 or (row.rc is None and fencing_succeeded(row))]
     words = {"device": device}
-    fenced = (
-        Phrase("{device} last fenced a node {when}.", when=_age_text(incident, fencing_times[-1]), **words)
-        if fencing_times
-        else Phrase("These files show no fencing by {device}.", **words)
-    )
+    if fencing_times:
+        fenced = Phrase("{device} last fenced a node {when}.", when=_age_text(incident, fencing_times[-1]), **words)
+    else:
+        fenced = Phrase("These files show no fencing by {device}.", **words)
     good_monitors = (row for row in results_of(incident, device) if row.rc == OcfRc.OK and row.operation == "monitor")
     passed = [(row.time_us, row.node) for row in good_monitors if row.time_us and row.node and row.interval_ms]
     passed += [(run.begin_us, run.node) for run in run_intervals_of(incident, device) if run.first.is_exact]

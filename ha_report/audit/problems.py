@@ -121,7 +121,8 @@ def _group_by_causes(troubles: Iterable[ServiceProblem]) -> Iterable[list[Servic
 def _with_levels(outcome: ScenarioOutcome) -> Scenario:
     levels: dict[str, list[CheckLevel]] = {}
     for trouble in outcome.troubles:
-        levels.setdefault(trouble.impact.service if trouble.impact else "", []).append(trouble.level)
+        service_name = trouble.impact.service if trouble.impact else ""
+        levels.setdefault(service_name, []).append(trouble.level)
     impacts = tuple(
         impact._replace(level=most_severe(levels.get(impact.service, ()))) for impact in outcome.scenario.impacts
     )
@@ -159,9 +160,12 @@ def _obstacle_text(cause: FailoverObstacle) -> str:
     if cause.rc is None or cause.kind not in _OBSTACLES_WITH_KNOWN_RC:
         return cause.sentence
     result = Phrase('The start of {resource} there fails with "{result}".', result=_RC_TEXTS[OcfRc(cause.rc)], **words)
-    fatal = Phrase("After that result, the cluster tries no other node.") if cause.rc == OcfRc.NOT_CONFIGURED else ""
+    fatal = ""
+    if cause.rc == OcfRc.NOT_CONFIGURED:
+        fatal = Phrase("After that result, the cluster tries no other node.")
     stuck = Phrase("So does its stop, after which the cluster fences {node} or blocks {resource}.", **words)
-    return Phrase.joined((cause.sentence, result, fatal, stuck if cause.kind == "no-agent" else ""))
+    consequence = stuck if cause.kind == "no-agent" else ""
+    return Phrase.joined((cause.sentence, result, fatal, consequence))
 
 
 def _condition_clause(draft: _Draft) -> str:

@@ -60,17 +60,17 @@ def quorum_after(incident: Incident, baseline: Baseline, lost: Node) -> tuple[Pr
         and (wins := _wins_tie(incident, votes, survivors)) is not False
     ):
         sentence = Phrase("Half of the votes remain, and auto_tie_breaker decides.")
-        return Precondition(PreconditionState.YES if wins else PreconditionState.NOT_KNOWN, sentence), []
+        state = PreconditionState.YES if wins else PreconditionState.NOT_KNOWN
+        return Precondition(state, sentence), []
     if survivors and (not votes.uses_votequorum or votes.device_votes is None):
         sentence = Phrase("Quorum depends on two_node or a quorum device. That needs corosync.conf and quorum.txt.")
         return Precondition(PreconditionState.NOT_KNOWN, sentence), []
     absent = [node.name for node in nodes if node not in baseline.members]
     tie = Phrase("auto_tie_breaker favours {node}, and corosync ignores two_node with it.", node=lost.name)
-    sentence = (
-        Phrase.joined((count_sentence, tie))
-        if votes.tie_breaker and expected == _TWO_NODES and not absent
-        else count_sentence
-    )
+    if votes.tie_breaker and expected == _TWO_NODES and not absent:
+        sentence = Phrase.joined((count_sentence, tie))
+    else:
+        sentence = count_sentence
     cause = FailoverObstacle(
         "no-quorum", sentence, votes.sources, tuple(_fix_steps(incident, votes, absent, len(nodes)))
     )

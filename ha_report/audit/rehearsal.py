@@ -180,7 +180,10 @@ class _Simulator:
             waits = impact.ending is not ServiceOutcome.CONTINUES and any(
                 instance.resource.needs_fencing for instance in on_lost_node
             )
-            impacts.append(ServiceImpact(impact.service, ServiceOutcome.WAITS) if waits and is_certain else impact)
+            if waits and is_certain:
+                impacts.append(ServiceImpact(impact.service, ServiceOutcome.WAITS))
+            else:
+                impacts.append(impact)
             if waits:
                 troubles.append(ServiceProblem(ProblemKind.FENCING, impacts[-1], tuple(causes)))
         if len(troubles) == len(outcome.troubles):
@@ -197,7 +200,8 @@ class _Simulator:
         for impact in impacts:
             if impact.ending in _DOWN_OUTCOMES:
                 stopped = stopped_members(baseline.running[impact.service], result.running[impact.service])
-                causes = explanation.causes(impact, stopped[0] if stopped else None)
+                first_stopped = stopped[0] if stopped else None
+                causes = explanation.causes(impact, first_stopped)
                 if baseline.is_status_assumed and all(cause.kind == "promoted-max" for cause in causes):
                     impacts[impacts.index(impact)] = ServiceImpact(
                         impact.service, ServiceOutcome.NOT_KNOWN
@@ -237,7 +241,8 @@ class _Simulator:
         """Return the failures to simulate together, each with its resources: one, or all independent ones in a large cluster."""
         components, taken = self._components, set[str]()
         batch: list[tuple[_PlannedFailure, set[str]]] = []
-        for failing in candidates[:1] if components.is_small_cluster else candidates:
+        to_rehearse = candidates[:1] if components.is_small_cluster else candidates
+        for failing in to_rehearse:
             top = failing.instance.resource.outermost
             if top.id in taken:
                 continue
@@ -270,11 +275,10 @@ class _Simulator:
             else:
                 impact = ServiceImpact(service, reaction.outcome)
                 cause = FailoverObstacle(reaction.kind, reaction.sentence, cib_sources(self._file, reaction.line), reaction.fix, resource=instance.name)  # fmt: skip
-                yield _outcome(
-                    scenario,
-                    [impact],
-                    [ServiceProblem(ProblemKind.NO_RECOVERY, impact, (cause,))] if reaction.sentence else [],
-                )
+                problems = []
+                if reaction.sentence:
+                    problems.append(ServiceProblem(ProblemKind.NO_RECOVERY, impact, (cause,)))
+                yield _outcome(scenario, [impact], problems)
 
 
 def _with_equivalent_failures(outcome: ScenarioOutcome, queue: list[_PlannedFailure]) -> ScenarioOutcome:

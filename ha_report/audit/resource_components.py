@@ -79,9 +79,10 @@ class ResourceComponents:
         while waiting:
             name = waiting.pop()
             follows_all_edges = through_clones or name not in self._clones_on_all_nodes or name in self._set_members
-            new = (
-                self._neighbours[name] if follows_all_edges else self._neighbours[name] & self._clones_on_all_nodes
-            ) - reached
+            neighbours = self._neighbours[name]
+            if not follows_all_edges:
+                neighbours = neighbours & self._clones_on_all_nodes
+            new = neighbours - reached
             reached |= new
             waiting += new
         return reached

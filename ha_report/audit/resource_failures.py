@@ -57,11 +57,10 @@ def failing_instances(baseline: Baseline) -> Iterator[tuple[str, Instance]]:
         for instance in instances:
             by_name.setdefault(instance.name, []).append(instance)
         for same_primitive in by_name.values():
-            chosen = (
-                same_primitive[0]
-                if len(same_primitive) == 1
-                else max(same_primitive, key=lambda row: (row.promoted, hosts_of_uncloned.count(row.host)))
-            )
+            if len(same_primitive) == 1:
+                chosen = same_primitive[0]
+            else:
+                chosen = max(same_primitive, key=lambda row: (row.promoted, hosts_of_uncloned.count(row.host)))
             if not chosen.resource.is_connection and not chosen.resource.is_fence_device:
                 yield service, chosen
 

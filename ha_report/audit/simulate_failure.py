@@ -97,7 +97,9 @@ def _with_failed_starts(
     resource = tried.resource
     never_moves = not moves_after_failures(cluster, resource) or on_fail_of(cluster, resource, "start", 0) in (OnFail.BLOCK, OnFail.STOP)  # fmt: skip
     for node in cluster.nodes:
-        obstacle = _first_certain_obstacle(obstacles_to_start(incident, tried, node)) if node.is_available else None
+        obstacle = None
+        if node.is_available:
+            obstacle = _first_certain_obstacle(obstacles_to_start(incident, tried, node))
         if obstacle is None or obstacle in start_obstacles or obstacle.rc is None:
             continue
         is_blocked = obstacle.kind == "no-agent" and on_fail_of(cluster, resource, "stop", 0) == OnFail.BLOCK

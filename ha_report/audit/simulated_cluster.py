@@ -33,8 +33,9 @@ class Instance(NamedTuple):
     def host(self) -> Node:
         """The node, or for the inside of a bundle's container the node that runs the container."""
         connection = self.node.connection
-        launcher = connection.launcher if self.node.is_in_bundle and connection is not None else None
-        return (launcher.assigned_to if launcher is not None else None) or self.node
+        if self.node.is_in_bundle and connection is not None and connection.launcher is not None:
+            return connection.launcher.assigned_to or self.node
+        return self.node
 
 
 def instances_of(placement: SchedulerResult, top: Resource) -> list[Instance]:
@@ -78,7 +79,8 @@ class Baseline:
     def from_cib(cls, root: Element, now: datetime | None) -> Baseline:
         """Return the cluster that a CIB describes."""
         is_assumed = not any(children(child(root, "status"), "node_state"))
-        before = scheduler_result(*evaluate(_with_assumed_status(root, now) if is_assumed else root, now))
+        with_status = _with_assumed_status(root, now) if is_assumed else root
+        before = scheduler_result(*evaluate(with_status, now))
         return cls.from_placement(before, is_assumed=is_assumed)
 
     @classmethod

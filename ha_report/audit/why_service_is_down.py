@@ -83,7 +83,10 @@ class ScenarioExplainer:
             yield from (cause for cause in starts if cause.resource == reason.resource and reason.node in (None, cause.node))  # fmt: skip
             return
         cause = _as_obstacle(self._incident, self._file, reason)
-        yield self._reclassify_attribute_ban(cause, reason) if reason.kind == "location" else cause
+        if reason.kind == "location":
+            yield self._reclassify_attribute_ban(cause, reason)
+        else:
+            yield cause
 
     def _reclassify_attribute_ban(self, cause: FailoverObstacle, reason: Reason) -> FailoverObstacle:
         """Reclassify a ban whose rule tests a node attribute, since it may reflect a state rather than an intention."""

@@ -161,11 +161,8 @@ def _query_fence_devices(
         )
         answer = answers.get(status, FenceTrialResult.FAILED)
         detail = output if isinstance(output, Phrase) else shortened(output)
-        trials.append(
-            FenceTrial(
-                device, target, node, answer, "" if answer in (FenceTrialResult.ON, FenceTrialResult.OFF) else detail
-            )
-        )
+        failure_detail = "" if answer in (FenceTrialResult.ON, FenceTrialResult.OFF) else detail
+        trials.append(FenceTrial(device, target, node, answer, failure_detail))
     return trials
 
 

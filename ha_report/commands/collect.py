@@ -131,10 +131,10 @@ def _ssh_access(options: CollectOptions) -> Iterator[Access]:
 def _print_plan(job: CollectJob) -> None:
 
     for node, item_names in job.items_by_node.items():
-        click.echo(
-            f"# {node}: {'here' if node == job.local_node else 'over ssh'}"
-            + (f", only {', '.join(sorted(item_names))}" if item_names else "")
-        )
+        heading = f"# {node}: here" if node == job.local_node else f"# {node}: over ssh"
+        if item_names:
+            heading += f", only {', '.join(sorted(item_names))}"
+        click.echo(heading)
         if item_names:
             click.echo(program(job.scope, item_names), nl=False)
     if None in job.items_by_node.values():
@@ -143,7 +143,9 @@ def _print_plan(job: CollectJob) -> None:
 
 def _gather(options: CollectOptions, job: CollectJob, access: Access) -> Manifest:
     """Gather into a private staging folder, write the report there, and move the bundle to its destination."""
-    redactor = Redactor(job.manifest.asked["secrets"]) if job.manifest.asked["sanitize"] else None
+    redactor = None
+    if job.manifest.asked["sanitize"]:
+        redactor = Redactor(job.manifest.asked["secrets"])
     if redactor is None:
         click.echo(UNMASKED_WARNING, err=True)
     display = ProgressDisplay(
@@ -218,5 +220,7 @@ def _fill_bundle(job: CollectJob, gathering: CollectionRun, scratch: Path, folde
 
 def _raise_nothing_received(records: list[Any], is_retry: bool) -> None:
     reasons = "\n".join(f"{record.name}: {record.problem}" for record in records)
-    what = "No node sent any of the missing files" if is_retry else "No node sent anything, so no bundle was written"
+    what = "No node sent anything, so no bundle was written"
+    if is_retry:
+        what = "No node sent any of the missing files"
     raise UserError(f"{what}.\n{reasons}")

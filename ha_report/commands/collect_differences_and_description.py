@@ -94,4 +94,6 @@ def _file_differences(folder: Path, name: str, nodes: Sequence[str]) -> Iterator
 def _compared_lines(path: Path, name: str) -> list[str]:
     text = path.read_text("utf-8", "replace")
     part = COMPARED_PARTS[name]
-    return ("".join(part.findall(text)) if part else text).splitlines()
+    if part:
+        text = "".join(part.findall(text))
+    return text.splitlines()

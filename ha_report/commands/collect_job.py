@@ -76,9 +76,8 @@ def fresh_job(options: CollectOptions, access: Access) -> CollectJob:
         raise DestinationExists(
             f"{pseudonym_map_path(dest)} already exists.\nMove it, or choose another name for the bundle."
         )
-    destination.check(
-        dest, destination.archive_of(dest, options.archive) if options.archive else None, force=options.force
-    )
+    archive = destination.archive_of(dest, options.archive) if options.archive else None
+    destination.check(dest, archive, force=options.force)
     cluster, local_node = _choose_nodes(options, access)
     asked = {
         "ha_logs": list(options.ha_logs), "extra_logs": list(options.extra_logs), "quick": options.quick,
@@ -119,7 +118,8 @@ def retry_job(options: CollectOptions) -> CollectJob:
     if not items_by_node:
         raise UserError(f"Nothing is missing in {dest}.")
     local_node = next((node.name for node in manifest.nodes if node.over == "local"), None) or this_node()
-    return CollectJob(options, dest, manifest, items_by_node, local_node if local_node in items_by_node else None)
+    collected_locally = local_node if local_node in items_by_node else None
+    return CollectJob(options, dest, manifest, items_by_node, collected_locally)
 
 
 def _parse_window(options: CollectOptions, now: datetime) -> tuple[datetime, datetime]:
@@ -148,9 +148,8 @@ def _choose_nodes(options: CollectOptions, access: Access) -> tuple[cluster_memb
         ssh.check_name(name) for names in options.nodes for name in names.replace(",", " ").split()
     )
     if named_nodes:
-        return cluster_members.ClusterNodes(
-            named_nodes, None, local_node
-        ), local_node if local_node in named_nodes else None
+        named_local_node = local_node if local_node in named_nodes else None
+        return cluster_members.ClusterNodes(named_nodes, None, local_node), named_local_node
     queried_node, begin = options.from_node or local_node, time.monotonic()
     display = ProgressDisplay([queried_node], terminal=False, quiet=options.quiet, verbose=0)
     cluster = cluster_members.discover(
@@ -165,4 +164,6 @@ def _choose_nodes(options: CollectOptions, access: Access) -> tuple[cluster_memb
         )
     for name in cluster.nodes:
         ssh.check_name(name)
-    return cluster, local_node if local_node in cluster.nodes and not options.from_node else None
+    if options.from_node or local_node not in cluster.nodes:
+        return cluster, None
+    return cluster, local_node

@@ -70,7 +70,8 @@ def _progress_line(progress: NodeProgress) -> str:
     if record.state == UNREACHABLE:
         return f"{progress.node}: not gathered: {record.problem}"
     items = sum(1 for item in record.items if item.bytes or item.status == TRUNCATED)
-    return f"{progress.node}: {'done' if record.state == COMPLETE else 'incomplete'}, {items} items, {amount}"
+    outcome = "done" if record.state == COMPLETE else "incomplete"
+    return f"{progress.node}: {outcome}, {items} items, {amount}"
 
 
 def _size_text(count: int) -> str:

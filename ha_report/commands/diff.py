@@ -51,7 +51,9 @@ def diff(before: str, after: str, form: str, dest: Path | None, zone: tzinfo | N
     pages = names if force else _unused_paths(names)
     difference, problems = _compare_sources(before, after, zone, redact=redact)
     if pages:
-        text = outputs.render(difference) + (DUPLICATE_MARKER if len(names) > 1 else "")
+        text = outputs.render(difference)
+        if len(names) > 1:
+            text += DUPLICATE_MARKER
         for page in pages:
             write_page(page, text)
         click.echo(f"Wrote {' and '.join(map(str, pages))}: {difference.headline}")

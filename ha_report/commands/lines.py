@@ -154,7 +154,8 @@ def _with_ends(incident: Incident, period: Window, asked: AskedWindow) -> Window
     """Replace the ends of a period by --from and --to, which includes its second.  A time of day is on the period's day."""
     first_us, last_us = incident.window_us
     begin_us, end_us = asked.for_logs((first_us, period.end_us or last_us), incident.zone)
-    period = Window(begin_us or period.begin_us, end_us + SECOND - 1 if end_us else period.end_us)
+    period_end_us = end_us + SECOND - 1 if end_us else period.end_us
+    period = Window(begin_us or period.begin_us, period_end_us)
     if period.is_reversed:
         raise ReversedWindow
     return period

@@ -99,7 +99,9 @@ def neighbours_of(incident: Incident, place: Source, mask: Mask, pattern: re.Pat
 def chosen_messages(incident: Incident, choice: LineChoice, mask: Mask) -> Iterator[ShownMessage]:
     """Yield the messages in order of time.  The pattern sees only masked text."""
     reader, usual, pattern = thorough_log_reader(incident), baseline_beside(incident, choice.moment_us), choice.pattern
-    words = pattern.pattern.lower().split("|") if pattern and re.fullmatch(_PLAIN_WORDS, pattern.pattern) else []
+    words = []
+    if pattern and re.fullmatch(_PLAIN_WORDS, pattern.pattern):
+        words = pattern.pattern.lower().split("|")
     messages = reader.messages(choice.period, [_node_named(incident, name) for name in choice.nodes], near_words=words)
     if choice.resources:
         messages = filter(_resource_filter(incident, choice.resources), messages)

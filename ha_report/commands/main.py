@@ -79,7 +79,9 @@ class _Commands(click.Group):
             click.echo(f"Showing the path {name!r}. To use the command {name}, run it in another directory.", err=True)
         for form in ("nagios", "prometheus"):
             context.meta[form] = f"--format={form}" in arguments or ("--format", form) in pairwise(arguments)
-        return super().parse_args(context, ["show", *arguments] if is_show else arguments)
+        if is_show:
+            arguments = ["show", *arguments]
+        return super().parse_args(context, arguments)
 
     def invoke(self, context: click.Context) -> Any:
         try:

@@ -147,7 +147,8 @@ def _nothing_readable_error(source: Path, left_out: Mapping[str, str]) -> Nothin
 
 
 def _refuse_existing_output(out: Path, pseudonyms: Pseudonyms | None) -> None:
-    for path in (out, pseudonym_map_path(out)) if pseudonyms else (out,):
+    outputs = (out, pseudonym_map_path(out)) if pseudonyms else (out,)
+    for path in outputs:
         refuse_links(path)
         if path.exists():
             raise DestinationExists(f"{path} already exists.\nChoose another name.")

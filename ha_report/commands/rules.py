@@ -182,7 +182,8 @@ def symptom_lines(row: Symptom) -> Iterator[str]:
     yield ""
     yield _wrap(f"{capitalized(generic_text(row.title))}. {generic_text(row.cause, is_sentence=True)}")
     yield ""
-    yield f"{'Daemons' if row.programs else 'Agents'}: {agents_of(row)}"
+    label = "Daemons" if row.programs else "Agents"
+    yield f"{label}: {agents_of(row)}"
     yield f"Versions: {row.versions}"
     yield f"Pattern: {row.regex}"
     if row.table:
@@ -228,7 +229,8 @@ def generic_steps(remedy: Iterable[Step]) -> Iterator[str]:
         elif isinstance(step, str) and not is_command(step):
             yield generic_text(step, is_sentence=True)
         else:
-            yield command_synopsis(step if isinstance(step, str) else command_of(step))
+            command = step if isinstance(step, str) else command_of(step)
+            yield command_synopsis(command)
 
 
 def capitalized(text: str) -> str:

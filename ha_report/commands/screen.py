@@ -28,7 +28,8 @@ _ENCODING_ERROR_HANDLER = "ha-report.simpler"
 
 def supports_escapes(*, errors: bool = False) -> bool:
     """Return whether standard output, or standard error, is a terminal that understands escape sequences."""
-    return (sys.stderr if errors else sys.stdout).isatty() and os.environ.get("TERM") != "dumb"
+    stream = sys.stderr if errors else sys.stdout
+    return stream.isatty() and os.environ.get("TERM") != "dumb"
 
 
 def wants_colour() -> bool:

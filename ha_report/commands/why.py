@@ -113,10 +113,16 @@ def why_answer(
     question = _Question(
         incident, mask, formatter=WhyText(incident, mask, terminal), state=state, node=node, at=at, moves=moves
     )
-    names = [resource] if resource else _down_resources(incident, state if at else None)
+    if resource:
+        names = [resource]
+    else:
+        past_state = state if at else None
+        names = _down_resources(incident, past_state)
     if form == "json" and (moves or state or not resource):
         data = [question.data(name, is_named=bool(resource)) for name in names]
-        return as_json(data[0] if resource else {"resources": data})
+        if resource:
+            return as_json(data[0])
+        return as_json({"resources": data})
     text = "\n\n".join(question.text(name, is_named=bool(resource)) for name in names)
     return text or question.formatter.sentence(Phrase("These files show no resource that is down."))
 
@@ -222,4 +228,6 @@ def _answers(state: EvaluatedCib, resource: str, node: str | None) -> list[Place
 
 def _available_names(names: dict[str, None]) -> str:
     shown = list(names)[:_MAX_NAMED]
-    return f"it has {listed(shown)}" + (f" and {len(names) - len(shown)} more" if len(names) > len(shown) else "")
+    if len(names) > len(shown):
+        return f"it has {listed(shown)} and {len(names) - len(shown)} more"
+    return f"it has {listed(shown)}"

@@ -64,13 +64,14 @@ def _reason_entry(incident: Incident, mask: Mask, file: str, reason: Reason) -> 
         "line": reason.line,
         "constraint": reason.element,
         "because": [_reason_entry(incident, mask, file, cause) for cause in reason.because],
-        "remedy": [
-            {"command": step.text, "effect": step.effect, "node": step.node}
-            if isinstance(step, Command)
-            else {"text": str(step)}
-            for step in mask(remedies(incident, reason))
-        ],
+        "remedy": [_step_entry(step) for step in mask(remedies(incident, reason))],
     }
+
+
+def _step_entry(step: str) -> dict[str, str | None]:
+    if isinstance(step, Command):
+        return {"command": step.text, "effect": step.effect, "node": step.node}
+    return {"text": str(step)}
 
 
 def as_json(content: dict[str, Any]) -> str:

@@ -115,7 +115,8 @@ class WhyText:
                 yield from self._remedy_lines(reason, f"{indent}  ")
 
     def _cause_lines(self, reason: Reason, file: str, indent: str, *, deep: bool) -> Iterator[str]:
-        for cause in reason.because if deep else reason.because[:1]:
+        causes = reason.because if deep else reason.because[:1]
+        for cause in causes:
             yield from self._reason_lines(cause, file, indent, "<- ")
             if cause.because:
                 yield from self._cause_lines(cause, file, f"{indent}  ", deep=deep)

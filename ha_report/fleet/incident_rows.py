@@ -165,9 +165,10 @@ def _finding_row(incident: Incident, finding: Finding, rank: int, cluster: str, 
     # A finding without a time is about a state, which every bundle shows again; it counts once for the cluster.
     second = finding.time.replace(microsecond=0) if finding.time else None
     identity = (cluster, finding.rule, finding.symptom, finding.resource, finding.node, second)
+    title_if_untimed = None if second else finding.title
     return FindingRow(
         bundle=bundle,
-        conclusion=_short_hash(*identity, None if second else finding.title),
+        conclusion=_short_hash(*identity, title_if_untimed),
         rank=rank,
         rule=finding.rule,
         symptom=finding.symptom,
@@ -240,9 +241,11 @@ def _failure_signature(incident: Incident, failed: FailedOperation, names: re.Pa
     agent = agent_type(agent_of(incident, failed.resource, failed.agent)) or "unknown agent"
     recurring = "recurring " if failed.interval_ms else ""
     status = failed.status if failed.status and failed.status.lower() != COMPLETE else None
-    result = " ".join(filter(None, [f"rc={'-' if failed.rc is None else failed.rc}", status]))
+    rc = "-" if failed.rc is None else failed.rc
+    result = " ".join(filter(None, [f"rc={rc}", status]))
     reason = without_names(failed.exit_reason, names) if failed.exit_reason else ""
-    return f"operation {agent} {recurring}{failed.operation} {result}" + (f": {reason}" if reason else "")
+    reason_suffix = f": {reason}" if reason else ""
+    return f"operation {agent} {recurring}{failed.operation} {result}" + reason_suffix
 
 
 def _names_pattern(incident: Incident) -> re.Pattern[str] | None:

@@ -30,11 +30,9 @@ class Index:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        rows = (
-            _read_table(folder / SOURCES_FILE, list(SourceRow._fields)).to_pylist()
-            if (folder / SOURCES_FILE).exists()
-            else []
-        )
+        rows = []
+        if (folder / SOURCES_FILE).exists():
+            rows = _read_table(folder / SOURCES_FILE, list(SourceRow._fields)).to_pylist()
         self.sources: dict[str, SourceRow] = {row["source"]: SourceRow(**row) for row in rows}
         self._by_size: dict[int | None, set[str]] = defaultdict(set)
         for row in self.sources.values():
@@ -50,7 +48,9 @@ class Index:
         """Return the indexed bundles that the source may contain, judged by its size."""
         row = self.sources.get(source.name)
         same_size = self._by_size.get(source.size_bytes, set()) if source.size_bytes is not None else set()
-        return tuple(sorted(same_size | ({row.bundle} if row else set())))
+        if row:
+            return tuple(sorted(same_size | {row.bundle}))
+        return tuple(sorted(same_size))
 
     def add(self, batch: Sequence[AnalysedBundle]) -> None:
         """Write the rows of some bundles, in place of the old rows of their sources."""

@@ -112,7 +112,9 @@ def as_csv(answer: QueryResult) -> str:
 def _csv_cell(value: Any) -> str:
     if value is None:
         return ""
-    return formula_safe(json.dumps(value, ensure_ascii=False) if isinstance(value, list | dict) else value)
+    if isinstance(value, list | dict):
+        value = json.dumps(value, ensure_ascii=False)
+    return formula_safe(value)
 
 
 def as_json(answer: QueryResult) -> str:

@@ -90,11 +90,13 @@ def _remote_bundle(filesystem: Any, url: str, root: str, files: list[_RemoteFile
         size += file.info.get("size") or 0
     # Of a chain ("zip://a::s3://b") only the first part is replaced; the rest locates the archive.
     chain = url.partition("::")[2]
-    full_url = filesystem.unstrip_protocol(root) + (f"::{chain}" if chain else "")
+    full_url = filesystem.unstrip_protocol(root)
+    if chain:
+        full_url += f"::{chain}"
     is_given_url = root == filesystem._strip_protocol(url)  # noqa: SLF001 - fsspec has no public method for it
-    return RemoteBundle(
-        url if is_given_url else _with_login(url, full_url), digest.hexdigest() if shows_changes else None, size or None
-    )
+    bundle_url = url if is_given_url else _with_login(url, full_url)
+    fingerprint = digest.hexdigest() if shows_changes else None
+    return RemoteBundle(bundle_url, fingerprint, size or None)
 
 
 def _with_login(source_url: str, bundle_url: str) -> str:

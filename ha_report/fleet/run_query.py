@@ -88,8 +88,9 @@ def open_index(folder: Path, filters: Filters = NO_FILTERS, sql: str = "") -> It
     try:
         connection.execute("SET TimeZone = 'UTC'")
         for name, value in filters._asdict().items():
+            python_type = datetime if name in ("since", "until") else str
             # DuckDB 1 takes a NULL without a type for a number.
-            kind = SQL_TYPES[datetime if name in ("since", "until") else str]
+            kind = SQL_TYPES[python_type]
             connection.execute(f"SET VARIABLE {name} = ?::{kind}", [_naive_utc(value)])
         for table in tables_in(sql):
             _create_views(connection, folder, table)

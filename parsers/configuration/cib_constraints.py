@@ -17,9 +17,11 @@ def read_location(element: XmlElement, document: CibDocument) -> None:
     """Read a location constraint; without a score of its own, it has that of its rules if they agree."""
     rules = list(element.findall("rule"))
     scores = {normalised_score(rule.get("score") or rule.get("score-attribute")) for rule in rules}
-    score = normalised_score(element.get("score")) or (scores.pop() if len(scores) == 1 else None)
+    score = normalised_score(element.get("score"))
+    if not score and len(scores) == 1:
+        score = scores.pop()
     node = element.get("node")
-    node_words = [f"{score}:" if score else "", node] if node else []
+    node_words = [_format_score(score), node] if node else []
     words = [
         *_location_resources(element),
         *_format_option(element, "role"),
@@ -52,13 +54,20 @@ def _format_rule(rule: XmlElement) -> str:
     role = [f"$role={rule.get('role')}"] if rule.get("role") else []
     operator = f" {rule.get('boolean-op') or 'and'} "
     expressions = (_format_expression(child) for child in rule.children if child.tag in _EXPRESSIONS)
-    return " ".join([*role, f"{score}:" if score else "", operator.join(expressions)]).strip()
+    return " ".join([*role, _format_score(score), operator.join(expressions)]).strip()
+
+
+def _format_score(score: str | None) -> str:
+    """Return a score, or the kind of an order, in crm shell syntax; empty if there is none."""
+    return f"{score}:" if score else ""
 
 
 def _format_expression(element: XmlElement) -> str:
     if element.tag == "expression":
         parts = [part for name in ("attribute", "operation", "value") if (part := element.get(name))]
-        return " ".join(parts if element.get("value") else reversed(parts))
+        if not element.get("value"):
+            parts.reverse()
+        return " ".join(parts)
     operation = element.attrib.get("operation", "")
     pairs = [
         value if operation in ("lt", "gt") else f"{name}={value}"
@@ -73,9 +82,7 @@ def read_colocation(element: XmlElement, document: CibDocument) -> None:
     """Read which resources run together, or never together."""
     score = normalised_score(element.get("score"))
     pair = [_id_and_role(element, "rsc", "rsc-role"), _id_and_role(element, "with-rsc", "with-rsc-role")]
-    _add_constraint(
-        element, document, "colocation", [f"{score}:" if score else "", *pair, *_format_sets(element)], score
-    )
+    _add_constraint(element, document, "colocation", [_format_score(score), *pair, *_format_sets(element)], score)
 
 
 def read_order(element: XmlElement, document: CibDocument) -> None:
@@ -83,9 +90,7 @@ def read_order(element: XmlElement, document: CibDocument) -> None:
     kind = element.get("kind") or normalised_score(element.get("score"))
     pair = [_id_and_role(element, "first", "first-action"), _id_and_role(element, "then", "then-action")]
     options = _format_option(element, "symmetrical")
-    _add_constraint(
-        element, document, "order", [f"{kind}:" if kind else "", *pair, *_format_sets(element), *options], kind
-    )
+    _add_constraint(element, document, "order", [_format_score(kind), *pair, *_format_sets(element), *options], kind)
 
 
 def read_ticket(element: XmlElement, document: CibDocument) -> None:
@@ -116,7 +121,10 @@ def _format_sets(element: XmlElement) -> list[str]:
         suffix = resource_set.get("role") or resource_set.get("action")
         members = [f"{name}:{suffix}" if suffix else name for name in _members(resource_set)]
         unordered = resource_set.attrib.get("sequential", "").lower() in ("false", "no", "off", "0")
-        parts += ["(", *members, ")"] if unordered else members
+        if unordered:
+            parts += ["(", *members, ")"]
+        else:
+            parts += members
     return parts
 
 
@@ -133,7 +141,8 @@ def _resource_ids(element: XmlElement) -> list[str]:
 def _add_constraint(
     element: XmlElement, document: CibDocument, kind: str, words: list[str], score: str | None, node: str | None = None
 ) -> None:
-    words = ["rsc_ticket" if kind == "ticket" else kind, element.attrib.get("id", ""), *words]
+    keyword = "rsc_ticket" if kind == "ticket" else kind
+    words = [keyword, element.attrib.get("id", ""), *words]
     text = " ".join(word for word in words if word)
     resources = tuple(_resource_ids(element))
     document.builder.constraints.append(

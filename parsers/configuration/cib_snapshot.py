@@ -179,8 +179,12 @@ def _node_state(node: Node) -> NodeState:
         maintenance=node.maintenance,
         standby_on_fail=node.standby_on_fail,
     )
-    kind = ("guest" if node.is_guest else "remote",) if node.is_remote else ()
-    return NodeState(node.name, flags.state, ("DC", *kind) if _is_dc(node) else kind)
+    roles = []
+    if _is_dc(node):
+        roles.append("DC")
+    if node.is_remote:
+        roles.append("guest" if node.is_guest else "remote")
+    return NodeState(node.name, flags.state, tuple(roles))
 
 
 def _attributes(node: Node) -> dict[str, str]:

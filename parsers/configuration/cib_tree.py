@@ -29,7 +29,8 @@ def read(path: Path) -> Element | None:
     begin = data.find(b"<cib ")
     if begin >= 0:  # pad with empty lines to keep the line numbers
         end = data.find(_END, begin)
-        data = b"\n" * data.count(b"\n", 0, begin) + data[begin : end + len(_END) if end >= 0 else None]
+        stop = end + len(_END) if end >= 0 else None
+        data = b"\n" * data.count(b"\n", 0, begin) + data[begin:stop]
     root = xml_tree.parse(data).root
     if root is not None and root.tag == "cib" and not is_cut_off(root):
         return as_complete_cib(root)
@@ -57,11 +58,12 @@ def as_complete_cib(root: xml_tree.XmlElement) -> Element:
         sections["nodes"] = ImplicitElement("nodes", {}, root.line, [_node_of(state) for state in states])
     status = next(root.iter("status"), None) or ImplicitElement("status", {}, root.line, states)
     configuration = ImplicitElement("configuration", {}, root.line, list(sections.values()))
-    return ImplicitElement("cib", root.attrib if root.tag == "cib" else {}, root.line, [configuration, status])
+    attributes = root.attrib if root.tag == "cib" else {}
+    return ImplicitElement("cib", attributes, root.line, [configuration, status])
 
 
 def _node_of(state: Element) -> Element:
     attributes = {name: state.attrib[name] for name in ("id", "uname") if name in state.attrib}
-    return ImplicitElement(
-        "node", attributes | ({"type": "remote"} if "remote_node" in state.attrib else {}), state.line
-    )
+    if "remote_node" in state.attrib:
+        attributes = attributes | {"type": "remote"}
+    return ImplicitElement("node", attributes, state.line)

@@ -104,7 +104,8 @@ def _read_statement(statement: CrmStatement, document: _CrmDocument) -> bool:
     if keyword == "property":
         _read_properties(words, document)
     else:
-        _add_pairs(document.rsc_defaults if keyword == "rsc_defaults" else document.op_defaults, words, document)
+        defaults = document.rsc_defaults if keyword == "rsc_defaults" else document.op_defaults
+        _add_pairs(defaults, words, document)
     return True
 
 
@@ -112,7 +113,8 @@ def _read_xml(statement: CrmStatement, builder: ConfigurationBuilder) -> bool:
     """Read an XML element; empty lines replace those before it, so that its line numbers are those of the file."""
     text, last_line = "", statement.line
     for line, piece in statement.pieces:
-        text += "\n" * (line - last_line) + (piece[len("xml") :] if line == statement.line else piece)
+        content = piece[len("xml") :] if line == statement.line else piece
+        text += "\n" * (line - last_line) + content
         last_line = line
     root = xml_tree.parse(text.lstrip(" ").encode(errors="replace")).root
     if root is None:
@@ -130,7 +132,8 @@ def _read_resource(statement: CrmStatement, document: _CrmDocument) -> bool:
     kind = _KINDS.get(statement.keyword, statement.keyword)
     draft = document.add(ResourceDraft(head[0].text, kind, document.source(statement.line)))
     if kind in ("primitive", "template"):
-        _set_agent(draft, head[1].text if len(head) > 1 else None)
+        agent = head[1].text if len(head) > 1 else None
+        _set_agent(draft, agent)
     else:
         draft.children = [word.text for word in head[1:]]
     _add_pairs(draft.parameters, [word for word in parts[0].words if word.pair], document)
@@ -151,7 +154,9 @@ def _full_agent(agent: str) -> str:
     """Return an agent with its class and provider, which the shell omits if they are the default."""
     if ":" in agent:
         parts = [part for part in agent.split(":") if part]
-        return ":".join(["ocf", "heartbeat", *parts[1:]] if len(parts) == 2 and parts[0] == "ocf" else parts)  # noqa: PLR2004 - class and type
+        if len(parts) == 2 and parts[0] == "ocf":  # noqa: PLR2004 - class and type
+            return f"ocf:heartbeat:{parts[1]}"
+        return ":".join(parts)
     if agent.startswith("fence_"):
         return f"stonith:{agent}"
     return f"ocf:heartbeat:{agent}"

@@ -36,7 +36,8 @@ def constraint(statement: CrmStatement, words: Sequence[Word], source: Source) -
         return _location_constraint(statement, words, source)
     has_score = len(words) > 1 and _is_score(words[1])
     score = normalised_score(words[1].text[:-1]) if has_score and kind != "ticket" else None
-    resources = _resource_ids(words[2 if has_score else 1 :])
+    first_resource = 2 if has_score else 1
+    resources = _resource_ids(words[first_resource:])
     return Constraint(
         id=words[0].text, kind=kind, score=score, text=statement.text, resources=resources, node=None, source=source
     )
@@ -98,7 +99,9 @@ def _parse_rule(words: Sequence[Word]) -> _Rule:
     """Return a rule; without a score it has INFINITY."""
     is_reference = any(word.pair and word.pair[0] == "$id-ref" for word in words)
     expression = [word.text for word in words if not word.text.startswith(("$", "role=")) and not _is_score(word)]
-    return _Rule(None if is_reference else _first_score(words) or "INFINITY", expression)
+    if is_reference:
+        return _Rule(None, expression)
+    return _Rule(_first_score(words) or "INFINITY", expression)
 
 
 def _only_node(rules: Sequence[_Rule]) -> str | None:

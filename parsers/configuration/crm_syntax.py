@@ -144,7 +144,8 @@ def _continues_statement(first_word: str, current: CrmStatement) -> bool:
 
 def sections(words: Sequence[Word]) -> list[CrmSection]:
     """Return the sections; the first one, which has no name, may be empty."""
-    parts = [CrmSection("", [], words[0].line if words else 0)]
+    first_line = words[0].line if words else 0
+    parts = [CrmSection("", [], first_line)]
     for word in words:
         if word.text.lower() in SECTIONS:
             parts.append(CrmSection(word.text.lower(), [], word.line))

@@ -153,12 +153,18 @@ class ConstraintSection:
     def _begin_new_format(self, line: PcsLine) -> None:
         """Read a constraint in the new format."""
         match = _PREFERS.search(line.text)
-        quoted = _QUOTED.findall(line.text[: match.start()] if match else line.text)
-        resources = [] if "resource pattern '" in line.text else quoted[: 1 if self.kind == "ticket" else 2]
+        subject = line.text[: match.start()] if match else line.text
+        quoted = _QUOTED.findall(subject)
+        if "resource pattern '" in line.text:
+            resources = []
+        else:
+            resource_count = 1 if self.kind == "ticket" else 2
+            resources = quoted[:resource_count]
         draft = self._start_draft(line, resources)
         if match:
             draft.node = match["node"]
-            draft.score = normalised_score(("-" if match["verb"] == "avoids" else "") + match["score"])
+            sign = "-" if match["verb"] == "avoids" else ""
+            draft.score = normalised_score(sign + match["score"])
 
     def _read_detail(self, draft: _Draft, line: PcsLine) -> bool:
         """Read a line below the first line of a constraint."""

@@ -96,7 +96,8 @@ def read_conf(lines: Sequence[str], file: str) -> MachineFacts:
         if end == "{" and depth == 0:
             options = []
             if words == ["common"] or words[-2:-1] == ["resource"]:
-                sections.append((words[-1] if words[1:] else None, options, source))
+                section_name = words[-1] if words[1:] else None
+                sections.append((section_name, options, source))
         elif end == ";" and depth and words[1:] and words[0] in _OPTIONS:
             options.append(Setting(words[0], words[1], source))
         depth = max(0, depth + (end == "{") - (end == "}"))

@@ -21,6 +21,5 @@ def _node(node: Mapping[str, Any], lines: Sequence[str], file: str) -> Collected
     name, offset = str(node["name"]), node.get("clock_offset_s")
     unanswered = tuple(str(item["name"]) for item in node.get("items", ()) if item.get("status") == "timed-out")
     line = next((number for number, text in enumerate(lines, start=1) if f'"name": "{name}"' in text), 1)
-    return CollectedNode(
-        name, float(offset) if isinstance(offset, (int, float)) else None, unanswered, Source(file, line)
-    )
+    offset_s = float(offset) if isinstance(offset, (int, float)) else None
+    return CollectedNode(name, offset_s, unanswered, Source(file, line))

@@ -39,14 +39,17 @@ def read(lines: Sequence[str], file: str) -> MachineFacts:
         text, rows = without_terminal_codes(line)[:MAX_PROMPT_LENGTH], list[_Row]()
         if prompt := parse_any_prompt(text.strip()):
             command_match = _COMMAND.match(prompt.command)
-            host, program, columns = prompt.host, command_match["program"] if command_match else "", []
+            host, columns = prompt.host, []
+            program = command_match["program"] if command_match else ""
         elif _HEAD.fullmatch(text.rstrip()) or not text.strip():
             columns = text.split()
         elif program == "pstree" or re.match(PS_TREE, text):
             program, matches = "pstree", map(_TREE_ENTRY.fullmatch, _BRANCHES.split(text.rstrip()))
             rows = [(row["name"], row["pid"], None) for row in matches if row]
         elif program == "pgrep":
-            rows = [(row["command"], row["pid"], None)] if (row := _PGREP_ROW.fullmatch(text.strip())) else []
+            rows = []
+            if row := _PGREP_ROW.fullmatch(text.strip()):
+                rows = [(row["command"], row["pid"], None)]
         elif columns or _ROW.match(text):
             rows = _parse_ps_row(text, columns)
         processes += [
@@ -76,7 +79,8 @@ def _parse_ps_row(text: str, columns: list[str]) -> list[_Row]:
     else:
         command = text.split(None, len(columns) - 1)[-1] if len(words) >= len(columns) else ""
     state = dict(zip(columns, words, strict=False)).get("STAT")
-    return [(command, words[pid_column], state[0] in "Tt" if state else None)]
+    is_stopped = state[0] in "Tt" if state else None
+    return [(command, words[pid_column], is_stopped)]
 
 
 def _parent_pid(text: str, columns: list[str]) -> int | None:

@@ -99,7 +99,8 @@ def read_quorumtool(lines: Sequence[StrippedLine], facts: FactsBuilder) -> None:
         if match := _MEMBER.fullmatch(text):
             member = Member(match["name"], _node_id(match["id"]), (), int(match["votes"]), source)
             members.append(member)
-            facts.set("local_id", member.id if match["local"] else None, source)
+            local_id = member.id if match["local"] else None
+            facts.set("local_id", local_id, source)
         elif match := DEVICE_ROW.fullmatch(text):
             facts.set("device_votes", int(match["votes"]), source)
         elif (setting := _SETTING.fullmatch(text)) and _read_setting(setting["name"], setting["value"], source, facts):

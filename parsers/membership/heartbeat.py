@@ -61,7 +61,11 @@ def _media(name: str, value: str) -> list[tuple[str, str | None]]:
     words = value.split()
     if name in ("bcast", "serial"):
         return [(word, None) for word in words]
-    return [(words[0], words[1] if len(words) > 1 else None)] if words else []
+    if not words:
+        return []
+    if len(words) == 1:
+        return [(words[0], None)]
+    return [(words[0], words[1])]
 
 
 def _seconds(value: str) -> float | None:

@@ -102,7 +102,8 @@ def read(lines: Sequence[str], file: str) -> VersionFacts:
             kernel = kernel or Version(match["plain"] or match["uname"], source)
         elif match := _DISTRIBUTION.fullmatch(text):
             name = match[match.lastindex or 0].strip("\"'")
-            distribution = distribution or (None if name in _NO_DISTRIBUTION else Version(name, source))
+            if distribution is None and name not in _NO_DISTRIBUTION:
+                distribution = Version(name, source)
         elif package := _name_and_version(_PACKAGES, text):
             packages.setdefault(package[0], Version(package[1], source))
         else:

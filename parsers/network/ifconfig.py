@@ -60,7 +60,8 @@ def _interface(text: str, source: Source, name: str) -> Iterator[Interface]:
     base = name.partition(":")[0]
     if _OLD_HEAD.fullmatch(text):
         found = _OLD_MAC.search(text)
-        yield Interface(base, None, found["mac"].lower() if found else None, None, source)
+        mac = found["mac"].lower() if found else None
+        yield Interface(base, None, mac, None, source)
     elif found := _NEW_HEAD.fullmatch(text) or _OLD_FLAGS.fullmatch(text):
         flags = (found["flags"] or "").replace(",", " ").split()
         up = "UP" in flags
@@ -72,13 +73,15 @@ def _interface(text: str, source: Source, name: str) -> Iterator[Interface]:
 
 
 def _address(text: str, source: Source, name: str) -> Iterator[Address]:
-    base, label = name.partition(":")[0], name if ":" in name else None
+    base = name.partition(":")[0]
+    label = name if ":" in name else None
     if found := _OLD_INET.fullmatch(text):
         mask = _OLD_MASK.search(text)
+        netmask = mask["mask"] if mask else ""
         yield Address(
             interface=base,
             address=found["address"],
-            prefix=prefix_of(mask["mask"] if mask else ""),
+            prefix=prefix_of(netmask),
             family=4,
             secondary=None,
             scope=None,

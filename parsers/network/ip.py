@@ -125,8 +125,11 @@ class IpReader:
         if not name:
             return None
         prefix_text = match["peer_prefix"] or match["prefix"]
-        prefix, family = int(prefix_text) if prefix_text else None, 6 if match["six"] else 4
-        secondary, label = "secondary" in match["rest"].split(), None if label == name else label
+        prefix = int(prefix_text) if prefix_text else None
+        family = 6 if match["six"] else 4
+        secondary = "secondary" in match["rest"].split()
+        if label == name:
+            label = None
         return [
             Address(
                 interface=name,
@@ -181,7 +184,8 @@ class IpReader:
             return [Interface(name=match["name"], up=up, mac=_mac(match), mtu=None, source=source, carrier=carrier)]
         if (match := _BRIEF.fullmatch(text)) is None:
             return None
-        name, is_up = match["name"], True if match["state"] == "UP" else None
+        name = match["name"]
+        is_up = True if match["state"] == "UP" else None
         rows: list[Row] = [Interface(name=name, up=is_up, mac=None, mtu=None, source=source, carrier=is_up)]
         for address in _BRIEF_ADDRESS.finditer(match["rest"]):
             family = 6 if ":" in address["address"] else 4
@@ -211,7 +215,9 @@ def _network(address: str, mask: str) -> str:
 def _up_and_carrier(text: str) -> tuple[bool, bool | None]:
     """Return whether an interface is up, and whether it has a carrier; None if it is down, when that is unknown."""
     flags = text.split(",")
-    return "UP" in flags, "LOWER_UP" in flags if "UP" in flags else None
+    if "UP" not in flags:
+        return False, None
+    return True, "LOWER_UP" in flags
 
 
 def _mac(match: re.Match[str] | None) -> str | None:

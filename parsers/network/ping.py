@@ -153,6 +153,7 @@ class PingReader:
         number = run.unwrapped(int(match["number"]))
         duration = _TIME.search(match["rest"])
         run.skip_to(number)
-        run.replies.append(Reply(number, float(duration["ms"]) if duration else None, source))
+        round_trip_ms = float(duration["ms"]) if duration else None
+        run.replies.append(Reply(number, round_trip_ms, source))
         if match["stamp"]:
             run.stamps.append((number, float(match["stamp"])))

@@ -39,15 +39,19 @@ def read_entry(lines: Sequence[StatusLine], position: int, file: str, zone: tzin
     if match is None:
         return [], 0
     delegate, time = _DELEGATE.search(match["more"]), _TIME.search(match["more"])
+    time_field = time[1] if time else None
+    delegate_field = delegate[1] if delegate else None
     result = _fencing_event(
         match["node"], match["action"], match["ended"], text, Source(file, lines[position].number)
     )._replace(
-        time_us=read_time(match["time"] or (time[1] if time else None), zone),
+        time_us=read_time(match["time"] or time_field, zone),
         reason=match["reason"] or None,
-        value=match["by"] or (delegate[1] if delegate else None),
+        value=match["by"] or delegate_field,
     )
     later = _LATER_SUCCESS.search(text)
-    return [result, *([result._replace(status="OK", value=later[1], reason=None)] if later else [])], line_count
+    if later:
+        return [result, result._replace(status="OK", value=later[1], reason=None)], line_count
+    return [result], line_count
 
 
 def fencing_events(history: XmlElement | None, file: str, zone: tzinfo) -> Iterator[Event]:

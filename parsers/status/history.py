@@ -50,7 +50,9 @@ def read_summary(bare: str, node: str) -> tuple[str, list[FailCount]] | None:
     if match is None:
         return None
     resource, count, last = match["resource"], fail_count(match["count"]), match["last"] or None
-    return resource, [FailCount(resource, node, count or "0", match["threshold"], last)] if count or last else []
+    if not count and not last:
+        return resource, []
+    return resource, [FailCount(resource, node, count or "0", match["threshold"], last)]
 
 
 def read_operation(bare: str) -> dict[str, str] | None:
@@ -60,7 +62,8 @@ def read_operation(bare: str) -> dict[str, str] | None:
         return None
     result = _RESULT.search(match["rest"])
     pairs = {name: first or second or third for name, first, second, third in _PAIR.findall(match["rest"])}
-    return pairs | {"call": match["call"], "task": match["task"]} | (result.groupdict() if result else {"rc": ""})
+    result_fields = result.groupdict() if result else {"rc": ""}
+    return pairs | {"call": match["call"], "task": match["task"]} | result_fields
 
 
 def failure_in_history(
@@ -73,7 +76,8 @@ def failure_in_history(
     call, rc, task = integer(fields.get("call")), integer(fields.get("rc")), fields.get("task")
     if call is None or not task or rc is None or rc in PENDING_RCS:
         return None
-    operation, interval_ms = "monitor" if task == "probe" else task, duration_ms(fields.get("interval")) or 0
+    operation = "monitor" if task == "probe" else task
+    interval_ms = duration_ms(fields.get("interval")) or 0
     if (operation == "monitor" and rc == OcfRc.NOT_RUNNING) or not is_failure(operation, interval_ms, rc, None, None):
         return None
     time_us, exec_ms = read_time(fields.get("last-rc-change"), zone), duration_ms(fields.get("exec-time"))

@@ -150,7 +150,8 @@ def _join(line: StatusLine, following: StatusLine) -> StatusLine:
     separator = line.separator
     if separator is None:
         separator = "" if inside_number else " "
-    bare = line.bare + (" " if following.indent else separator) + following.bare
+    gap = " " if following.indent else separator
+    bare = line.bare + gap + following.bare
     begins = _starts_status_line(bare, bullet=line.bullet)
     return following._replace(
         number=line.number, indent=line.indent, bare=bare, bullet=line.bullet, starts_entry=begins

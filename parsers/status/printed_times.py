@@ -32,7 +32,8 @@ def read_time(text: str | None, zone: tzinfo) -> int | None:
     if match is None:
         return None
     try:
-        return microseconds(_ctime(match, zone) if match["month"] else _iso(match, zone))
+        moment = _ctime(match, zone) if match["month"] else _iso(match, zone)
+        return microseconds(moment)
     except (ValueError, OverflowError):  # the 31st of June, or the last hour of the year 9999
         return None
 

@@ -89,8 +89,10 @@ def has_status_lines(text: str) -> bool:
         section = section_of(line.bare)
         if ENTRY_START.match(line.bare) or section in _STRONG_SECTIONS:
             return True
-        kinds.update({"heading"} if section else ())
-        kinds.update({"fencing"} if is_entry(line.bare) else ())
+        if section:
+            kinds.add("heading")
+        if is_entry(line.bare):
+            kinds.add("fencing")
         kinds.update(kind for kind, pattern in _LINE_KINDS.items() if pattern.match(line.bare))
         if len(kinds) > 1:
             return True

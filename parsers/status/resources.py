@@ -68,7 +68,8 @@ def read_parent(bare: str, indent: int, outer: Parent | None) -> Parent | None:
         or "promotable" in flags
         or (outer is not None and outer.promotable)
     )
-    return Parent(indent, match["id"], None if bundle else match["child"], promotable, flags)
+    child = None if bundle else match["child"]
+    return Parent(indent, match["id"], child, promotable, flags)
 
 
 def read_members(bare: str, parent: Parent) -> list[ResourceState] | None:
@@ -115,7 +116,9 @@ def read_resource(bare: str, parent: Parent | None, node: str | None) -> list[Re
     rest = _REST.fullmatch(match["rest"]) if match else None
     if match is None or rest is None:
         return None
-    flags = _flags(rest["more"]) | (parent.flags if parent else frozenset())
+    flags = _flags(rest["more"])
+    if parent:
+        flags |= parent.flags
     failed = bool(rest["failed"]) or re.search(r"(?:^|[\s)])FAILED\b", _FLAGS.sub(" ", rest["more"])) is not None
     nodes = _nodes(rest, node)
     state = ResourceState(

@@ -64,7 +64,7 @@ class SnapshotReader:
             self._enter_section(StatusSection.FORECAST)  # `pcs config`, whose lists of nodes show no state
         if self._section is StatusSection.FORECAST:
             return 1
-        self._listing = listing.lastgroup if (listing := _LISTING.search(line.bare)) else self._listing
+        self._note_listing(line.bare)
         if (section := section_of(line.bare)) is not None:
             if section is StatusSection.NODES and self.snapshot.nodes and self._section is not StatusSection.HEADER:
                 self._begin_snapshot()  # only the lists of nodes were copied
@@ -79,6 +79,10 @@ class SnapshotReader:
             return self._read_entry(lines, position)
         self._note_if_undecoded(line, is_recognised=self._read_line(line))
         return 1
+
+    def _note_listing(self, bare: str) -> None:
+        if listing := _LISTING.search(bare):
+            self._listing = listing.lastgroup
 
     def is_cut_off(self) -> bool:
         """Return whether the output ends before it has listed the resources that its summary counts."""
@@ -195,7 +199,8 @@ class SnapshotReader:
     def _read_resources(self, line: StatusLine) -> bool:
         while self._parents and self._parents[-1].indent >= line.indent:
             self._parents.pop()
-        parent = resources.read_parent(line.bare, line.indent, self._parents[-1] if self._parents else None)
+        enclosing = self._parents[-1] if self._parents else None
+        parent = resources.read_parent(line.bare, line.indent, enclosing)
         if parent is not None:
             self._parents.append(parent)
             self._last_parent = parent

@@ -50,7 +50,8 @@ def _parse_time(text: str, time: NodeTime, zone: str = "") -> int | None:
 
     try:
         written: datetime = parse(text)
-        return microseconds(written.replace(tzinfo=written.tzinfo or (timezone.utc if zone == "UTC" else time.zone)))
+        default_zone = timezone.utc if zone == "UTC" else time.zone
+        return microseconds(written.replace(tzinfo=written.tzinfo or default_zone))
     except (ValueError, OverflowError):
         return None
 
@@ -76,13 +77,15 @@ def _panic(lines: Sequence[str], begin: int, end: int, file: str, time: NodeTime
     )
     if reason := panic_line or fault:
         sources = tuple(dict.fromkeys(hit[1] for hit in (panic_line, fault, module) if hit))
-        yield Panic(_dump_time_us(lines[begin], file, time), reason[0], module[0] if module else None, sources)
+        module_name = module[0] if module else None
+        yield Panic(_dump_time_us(lines[begin], file, time), reason[0], module_name, sources)
 
 
 def _dump_time_us(first_line: str, file: str, time: NodeTime) -> int | None:
     if first_line.startswith(_WRITTEN_AT):
         return _parse_time(first_line.removeprefix(_WRITTEN_AT)[:40], time)
-    folder = _DUMP_FOLDER_TIME.search(first_line if first_line.startswith(_SECTION_TITLE) else file)
+    dump_path = first_line if first_line.startswith(_SECTION_TITLE) else file
+    folder = _DUMP_FOLDER_TIME.search(dump_path)
     if not folder:
         return None
     return _parse_time("{}-{}-{} {}:{}:{}".format(*folder.groups("00")), time)

@@ -32,7 +32,8 @@ class NodeTime:
         for stamp in reversed(stamps):
             if stamp:
                 latest_us = self._naive(stamp, latest_us)
-            times_us.append(self._cached_zone.to_utc(latest_us) if stamp else None)
+            utc_us = self._cached_zone.to_utc(latest_us) if stamp else None
+            times_us.append(utc_us)
         return times_us[::-1]
 
     @staticmethod

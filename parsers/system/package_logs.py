@@ -62,7 +62,8 @@ def _dpkg_changes(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[P
         time_us = time.instant(parse_stamp(when))
         if verb in ("install", "upgrade"):
             removed.discard(name)
-            yield _version_change(time_us, name, old if verb == "upgrade" else None, new, source)
+            replaced = old if verb == "upgrade" else None
+            yield _version_change(time_us, name, replaced, new, source)
         elif name not in removed:  # a purge follows the removal
             removed.add(name)
             yield PackageChange(
@@ -118,7 +119,10 @@ def _yum_changes(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[Pa
     for ((_, verb, package), source), time_us in zip(rows, times, strict=True):
         name, version = _name_and_version(package)
         change = _rpm_change(time_us, verb, name, version, source)
-        yield change._replace(old_version=versions.get(name)) if verb == "Updated" else change
+        if verb == "Updated":
+            yield change._replace(old_version=versions.get(name))
+        else:
+            yield change
         versions[name] = change.new_version
 
 
@@ -130,7 +134,8 @@ def _zypp_changes(lines: Sequence[str], file: str, time: NodeTime) -> Iterator[P
             versions[name] = version
             yield _version_change(time_us, name, old, version, source)
         else:
-            versions.update({name: old} if old and old != version else {})  # one of several kernels
+            if old and old != version:  # one of several kernels
+                versions[name] = old
             yield PackageChange(
                 time_us=time_us, action="removed", package=name, old_version=version, new_version=None, source=source
             )
@@ -184,4 +189,6 @@ def _rank(character: str) -> int:
     """A tilde sorts before the end of a text, and letters before other characters."""
     if character == "~":
         return -1
-    return ord(character) + (0 if character.isalpha() else 256)
+    if character.isalpha():
+        return ord(character)
+    return ord(character) + 256

@@ -42,7 +42,12 @@ def _parse_ls(lines: Sequence[str], file: str) -> Iterator[PathStatus]:
             folder = line[:-1].rstrip("/")
         elif (row := _LS_ROW.fullmatch(line)) and row["name"] != "..":
             name = row["name"]
-            path = name if name.startswith("/") else folder and (folder if name == "." else f"{folder}/{name}")
+            if name.startswith("/"):
+                path = name
+            elif folder and name != ".":
+                path = f"{folder}/{name}"
+            else:
+                path = folder
             if path:
                 yield _existing_path(path, row["mode"], Source(file, number))._replace(
                     owner=row["owner"], group=row["group"]

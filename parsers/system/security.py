@@ -39,7 +39,8 @@ def _modes(lines: Sequence[str], file: str) -> Iterator[Setting]:
         if match := _SELINUX.fullmatch(line):
             yield Setting("SELinux", match[1], source)
         elif match := _APPARMOR.fullmatch(line):
-            yield Setting("AppArmor", "enabled" if match[1] == "loaded" else "disabled", source)
+            state = "enabled" if match[1] == "loaded" else "disabled"
+            yield Setting("AppArmor", state, source)
         elif match := _HEADING.fullmatch(line):
             heading_mode = match[1]
         elif heading_mode and line.startswith(" "):

@@ -117,8 +117,9 @@ def lvm_settings(lines: Sequence[str], file: str) -> SystemFacts:
             sections = sections[:-1]
         elif value := match["value"]:
             number, counted_to = number + text.count("\n", counted_to, match.start()), match.start()
-            value = (
-                f"[{', '.join(filter(None, _LVM_LIST_ITEM.findall(value)))}]" if value[0] == "[" else value.strip('"')
-            )
+            if value[0] == "[":
+                value = f"[{', '.join(filter(None, _LVM_LIST_ITEM.findall(value)))}]"
+            else:
+                value = value.strip('"')
             settings.append(Setting("/".join([*sections, match["name"]]), value, Source(file, number)))
     return SystemFacts(lvm_settings=tuple(settings))

@@ -76,7 +76,9 @@ def _assignments(lines: Sequence[str], file: str, unit_path: str) -> Iterator[Un
     for path, number, line in _lines_of_units(lines, unit_path):
         if path != last_path:
             text, last_path = "", path
-        text, first = f"{text}{line.strip()}"[:_MAX_LENGTH], first if text else number
+        if not text:
+            first = number
+        text = f"{text}{line.strip()}"[:_MAX_LENGTH]
         if text.endswith("\\"):
             text = f"{text[:-1].rstrip()} "
             continue

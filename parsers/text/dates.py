@@ -118,7 +118,8 @@ def _hour(hour: str, meridiem: str) -> int:
 
 def _naive_us(*parts: str | int) -> int:
     year, month, day, hour, minute, second = (int(part) for part in parts)
-    month, day = min(max(month, 1), 12), min(max(day, 1), 28 if month == 2 else 30)  # noqa: PLR2004 - the exact day does not matter for finding the year
+    last_day = 28 if month == 2 else 30  # noqa: PLR2004 - the exact day does not matter for finding the year
+    month, day = min(max(month, 1), 12), min(max(day, 1), last_day)
     return calendar.timegm((year, month, day, hour, minute, second)) * SECOND
 
 

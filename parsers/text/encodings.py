@@ -91,13 +91,16 @@ def text_of_xml(data: bytes) -> str | None:
     if declared := _XML_DECLARATION.match(data):
         name = declared[1].decode().lower()
         with suppress(LookupError, ValueError):
-            return data.decode("cp932" if name in ("shift_jis", "windows-31j") else name)
+            codec = "cp932" if name in ("shift_jis", "windows-31j") else name
+            return data.decode(codec)
     with suppress(ValueError):
-        return data.decode((encoding_of(data[declared.end() if declared else 0 :])) or "utf-8")
+        body = data[declared.end() :] if declared else data
+        return data.decode(encoding_of(body) or "utf-8")
     return None
 
 
 def lines_of(blocks: Iterable[bytes], encoding: str | None) -> Iterator[str]:
     """Yield the lines in the blocks of a file without their newlines; bytes that are not text stay as they are (PEP 383)."""
-    texts = codecs.iterdecode(blocks, encoding or "utf-8", "replace" if encoding else "surrogateescape")
+    errors = "replace" if encoding else "surrogateescape"
+    texts = codecs.iterdecode(blocks, encoding or "utf-8", errors)
     return (line for _, line in lines_in(enumerate(texts), "\n"))

@@ -17,7 +17,9 @@ def read_head(path: Path) -> tuple[bytes, str | None]:
     """
     data, damage = read_beginning(path, HEAD_BYTES)
     try:
-        return data, damage if damage and b"\n" not in data else _why_not_text(path, data)
+        if damage and b"\n" not in data:
+            return data, damage
+        return data, _why_not_text(path, data)
     except OSError as problem:
         return data, _reason(problem)
 

@@ -119,7 +119,8 @@ def _skip_leading_nuls(path: Path) -> tuple[int, bytes]:
 @lru_cache(maxsize=64)  # the nodes of a cluster have many files alike
 def forms_of(head: bytes, encoding: str | None, size: int) -> Sequence[Form | Export]:
     """Return the forms of a text that begins with `head`, in the order in which they are undone."""
-    text = head.decode(encoding or "utf-8", "replace" if encoding else "surrogateescape")
+    errors = "replace" if encoding else "surrogateescape"
+    text = head.decode(encoding or "utf-8", errors)
     forms: list[Form | Export] = []
     candidates = [form for form in FORMS if form.applies_to_large_files or size <= MAX_PASTE_BYTES]
     while form := next((form for form in candidates if form not in forms and form.detect(text)), None):

@@ -87,7 +87,9 @@ def _possible_dates(groups: _Parts) -> list[tuple[int, int, bool | None]]:
         return [(other, first, None)]
     dates: list[tuple[int, int, bool | None]] = [(other, first, True), (first, other, False)]
     # The month comes first in the United States, where the clock has twelve hours.
-    return [date for date in (dates[::-1] if groups["half"] else dates) if date[0] <= _MONTHS]
+    if groups["half"]:
+        dates.reverse()
+    return [date for date in dates if date[0] <= _MONTHS]
 
 
 def _build_written_time(
@@ -95,14 +97,18 @@ def _build_written_time(
 ) -> WrittenTime | None:
     hour, minute, second = (int(groups[name]) for name in ("hour", "minute", "second"))
     if groups["half"]:
-        hour = hour % _NOON + (_NOON if groups["half"] in "pP" else 0)
+        hour %= _NOON
+        if groups["half"] in "pP":
+            hour += _NOON
     fraction, year = groups["fraction"] or groups["millisecond"], groups["year"] or groups["late_year"]
     try:
         naive = datetime(int(year or _LEAP_YEAR), month, day, hour, minute)  # noqa: DTZ001 - the zone follows
     except ValueError:
         return None
     time_us = (int((naive - datetime(1970, 1, 1)).total_seconds()) + second) * SECOND + microseconds(fraction)  # noqa: DTZ001
-    clock = f"{hour:02}:{minute:02}:{second:02}" + (f".{fraction}" if fraction else "")
+    clock = f"{hour:02}:{minute:02}:{second:02}"
+    if fraction:
+        clock += f".{fraction}"
     if not year:
         return WrittenTime(f"{_ENGLISH_MONTHS[month]} {day:2} {clock}", LineTime(time_us, absolute=False, dated=False))
     offset = (groups["zone"] or f"{naive.replace(tzinfo=zone):%z}"[:5]).replace("UTC", "Z").replace("GMT", "Z")

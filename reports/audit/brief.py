@@ -111,7 +111,8 @@ def _step_lines(step: RemedyStep, terminal: Terminal) -> list[str]:
     for command in step.commands:
         shell = [Phrase("with {shell}", shell=command.shell)] if command.shell else []
         label = "  # " + ", ".join(map(terminal.say.text, (*shell, *command.inline_labels)))
-        comment = terminal.paint(label, "soft" if command.effect in (None, "reads") else "warning")
+        style = "soft" if command.effect in (None, "reads") else "warning"
+        comment = terminal.paint(label, style)
         line = f"  {command_line(command, terminal)}"
         if label == shared_comment:
             lines.append(line)

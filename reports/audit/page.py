@@ -87,7 +87,9 @@ def _cell(impact: ServiceImpact, problem: int | None, *, is_accepted: bool) -> C
     if impact.level in (CheckLevel.WILL_FAIL, CheckLevel.AT_RISK) or impact.ending is ServiceOutcome.NOT_NOTICED:
         style = "bad" if impact.level is CheckLevel.WILL_FAIL else "warn"
     else:  # only what runs already gets a tick
-        style = "good" if impact.ending is ServiceOutcome.CONTINUES and impact.start is None else "soft"
+        style = "soft"
+        if impact.ending is ServiceOutcome.CONTINUES and impact.start is None:
+            style = "good"
     return Cell(style, sentences.outcome_text(impact), sentences.start_remark(impact), problem, impact.proof)
 
 

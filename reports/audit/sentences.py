@@ -227,7 +227,8 @@ def scenario_sentences(scenario: Scenario, most: int | None = None) -> Iterator[
         key=lambda impact: ([*CheckLevel, None].index(impact.level), list(ServiceOutcome).index(impact.ending)),
     )
     for impact in impacts[:most]:
-        yield Phrase.joined((outcome_sentence(impact), "" if scenario.resources else impact.proof))
+        proof = "" if scenario.resources else impact.proof
+        yield Phrase.joined((outcome_sentence(impact), proof))
     if most is not None and len(impacts) > most:
         yield Phrase.counted(
             "{count} more service is affected.", "{count} more services are affected.", len(impacts) - most

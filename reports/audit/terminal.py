@@ -22,14 +22,16 @@ def lines(audit: Audit, terminal: Terminal, *, everything: bool = False) -> list
         *terminal.wrapped(sentences.not_tried_sentence(audit)),
         *(line for problem in audit.problems for line in _problem_lines(audit, problem, terminal)),
         *_accepted_lines(audit, terminal),
-        *(
-            ["", *terminal.wrapped(sentences.differences_sentence(", ".join(audit.differences)), "", "  ")]
-            if audit.differences
-            else ()
-        ),
+        *_difference_lines(audit, terminal),
         *_rehearsal_lines(audit, terminal),
         *_check_lines(audit, terminal),
     ]
+
+
+def _difference_lines(audit: Audit, terminal: Terminal) -> list[str]:
+    if not audit.differences:
+        return []
+    return ["", *terminal.wrapped(sentences.differences_sentence(", ".join(audit.differences)), "", "  ")]
 
 
 def _problem_lines(audit: Audit, problem: Problem, terminal: Terminal) -> Iterator[str]:

@@ -123,7 +123,9 @@ def _entries(
     entries = incident_entries(incident, findings, report.told, latest=latest)
     if chosen is None:
         return entries
-    positions = {report.told: report.findings.index(report.verdict.finding)} if report.verdict.finding else {}
+    positions = {}
+    if report.verdict.finding:
+        positions = {report.told: report.findings.index(report.verdict.finding)}
     return tuple(entry._replace(finding=positions.get(entry.number)) for entry in entries)
 
 

@@ -20,7 +20,8 @@ def settings_of(incident: Incident) -> tuple[ConfigurationRow, ...]:
     has_later_cib = False
     for configuration in configurations(incident):
         deleted = (resource for resource in configuration.resources if resource.id not in known)
-        for setting in chain(*map(resource_settings, deleted)) if has_later_cib else settings_in(configuration):
+        candidates = chain(*map(resource_settings, deleted)) if has_later_cib else settings_in(configuration)
+        for setting in candidates:
             latest.setdefault((setting.kind, setting.subject, setting.name), setting)
         known.update(resource.id for resource in configuration.resources)
         if configuration.source_format == "cib" and configuration.properties and configuration.is_whole:
@@ -49,8 +50,10 @@ def settings_in(configuration: Configuration) -> Iterator[ConfigurationRow]:
 
 def resource_settings(resource: ConfiguredResource) -> Iterator[ConfigurationRow]:
     """Yield the agent or members of a resource, then its parameters, meta attributes and operations."""
-    yield ConfigurationRow(resource.kind, resource.id, "agent" if resource.agent else "holds",
-                  resource.agent or ", ".join(resource.children), resource.source)  # fmt: skip
+    if resource.agent:
+        yield ConfigurationRow(resource.kind, resource.id, "agent", resource.agent, resource.source)
+    else:
+        yield ConfigurationRow(resource.kind, resource.id, "holds", ", ".join(resource.children), resource.source)
     for name, value in resource.parameters.items():
         source = resource.parameter_sources.get(name, resource.source)
         yield ConfigurationRow("parameter", resource.id, name, value, source)

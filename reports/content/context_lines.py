@@ -210,12 +210,12 @@ def line_contexts(incident: Incident, quoted: Iterable[Evidence]) -> dict[Eviden
         line: list(islice(reader.ranges_on_other_nodes(lines), MAX_OTHER_NODES)) for line, lines in neighbours.items()
     }
     reader.read_ahead(line_range for line_ranges in other_ranges.values() for line_range in line_ranges)
-    contexts = {
-        line: _merged_log_context(reader, neighbours[line], other_ranges[line])
-        if neighbours[line]
-        else LineContext(None, None, reader.lines_in_document(line))
-        for line in first_quoted
-    }
+    contexts = {}
+    for line in first_quoted:
+        if neighbours[line]:
+            contexts[line] = _merged_log_context(reader, neighbours[line], other_ranges[line])
+        else:
+            contexts[line] = LineContext(None, None, reader.lines_in_document(line))
     return {line: context for line, context in contexts.items() if context.lines}
 
 

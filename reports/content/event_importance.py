@@ -126,7 +126,9 @@ def _severity_and_weight(
     """Return severity and weight of an event."""
     severity = severity_of(kind, level, failed=is_failure_line and kind.startswith(RESULT_KINDS))
     is_probe = operation == "monitor" and interval_ms == 0
-    return severity, 3 if severity == "error" else weight_of(kind, level, severity, is_probe=is_probe)
+    if severity == "error":
+        return severity, 3
+    return severity, weight_of(kind, level, severity, is_probe=is_probe)
 
 
 def _contains_any(kind: str, parts: tuple[str, ...]) -> bool:

@@ -160,7 +160,8 @@ def _essential_step_indexes(story: Sequence[StoryStep]) -> list[int]:
     errors = [(step.time, number) for number, step in enumerate(story) if step.severity == "error" and step.time]
     error_bursts = in_runs(errors, lambda run, error: error[0] - run[-1][0] <= timedelta(microseconds=EXCERPT_AROUND))
     onset = [run[0][1] for run in error_bursts[-1:]]
-    later = range(onset[0] if onset else 0, len(story))
+    begin = onset[0] if onset else 0
+    later = range(begin, len(story))
     fencings = [number for number in later if story[number].kind in FENCING_STEPS]
     return [*onset, *fencings[-1:], *[number for number in later if story[number].kind not in MINOR_STEPS][-1:]]
 
@@ -173,7 +174,8 @@ def step_ranks(story: Sequence[StoryStep]) -> Iterator[tuple[int, tuple[bool, in
         seen[step.sentence] += 1
         is_minor = seen[step.sentence] > MAX_REPEATS or step.kind in MINOR_STEPS
         is_severe = step.severity == "error" or step.kind in FENCING_STEPS
-        yield number, (is_minor, 0 if is_severe else 2 - is_near_failure(step.time, errors))
+        rank = 0 if is_severe else 2 - is_near_failure(step.time, errors)
+        yield number, (is_minor, rank)
 
 
 def is_near_failure(

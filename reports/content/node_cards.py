@@ -98,13 +98,13 @@ def resource_with_role(resource: ResourceState) -> str:
 
 def fail_count_texts(card: NodeCard) -> list[str]:
     """Return the fail counts on a node: "r_ip 2 (migration-threshold 3)"; without a threshold that never applies."""
-    return [
-        f"{count.resource} {count.value} (migration-threshold {count.ban_threshold})"
-        if count.ban_threshold
-        else f"{count.resource} {count.value}"
-        for count in card.fail_counts
-        if count.value != "0"
-    ]
+    return [_fail_count_text(count) for count in card.fail_counts if count.value != "0"]
+
+
+def _fail_count_text(count: FailCount) -> str:
+    if count.ban_threshold:
+        return f"{count.resource} {count.value} (migration-threshold {count.ban_threshold})"
+    return f"{count.resource} {count.value}"
 
 
 def counts_by_resource(fail_counts: Iterable[FailCount]) -> CountsByResource:

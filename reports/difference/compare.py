@@ -152,7 +152,9 @@ def change_sentence(section: str, change: ChangedValue, direction: str) -> str:
     if section == PLACEMENT:
         if not is_worse:
             return f"{change.subject} runs again, on {change.after}"
-        past = f"runs nowhere now; before, it ran on {change.before}" if change.before else "is new, and runs nowhere"
+        past = "is new, and runs nowhere"
+        if change.before:
+            past = f"runs nowhere now; before, it ran on {change.before}"
         return f"{change.subject} {past}"
     if change.name == "quorum":
         return "The cluster lost quorum" if is_worse else "The cluster has quorum again"
@@ -160,8 +162,10 @@ def change_sentence(section: str, change: ChangedValue, direction: str) -> str:
         past = f"; before, it was {change.before}" if change.before else ""
         return f"{change.subject} is {change.after} now{past}"
     if section == FAILURES:
-        return f"{change.subject} failed {'more' if is_worse else 'less'} often: {change.name}"
-    return f"The {change.name} of {change.subject} {'rose' if is_worse else 'fell'} to {change.after or 0}"
+        comparative = "more" if is_worse else "less"
+        return f"{change.subject} failed {comparative} often: {change.name}"
+    verb = "rose" if is_worse else "fell"
+    return f"The {change.name} of {change.subject} {verb} to {change.after or 0}"
 
 
 class Side(NamedTuple):
@@ -330,12 +334,16 @@ def state_words(instances: Sequence[ResourceState]) -> set[str]:
     for name in ("failed", "blocked", "orphaned"):
         if any(getattr(instance, name) for instance in instances):
             words.add(name)
-    return words | ({"unmanaged"} if any(instance.managed is False for instance in instances) else set())
+    if any(instance.managed is False for instance in instances):
+        return words | {"unmanaged"}
+    return words
 
 
 def placement_values(incident: Incident) -> Values:
     """Return where each resource ran last."""
     nodes: dict[str, set[str]] = defaultdict(set)
     for resource in incident.resources:
-        nodes[base_name(resource.id)] |= {resource.node} if resource.node and resource.role in RUNNING else set()
+        running_on = nodes[base_name(resource.id)]  # stays empty for a resource that runs nowhere
+        if resource.node and resource.role in RUNNING:
+            running_on.add(resource.node)
     return {(name, "runs on"): ", ".join(sorted(names)) or NOWHERE for name, names in sorted(nodes.items())}

@@ -22,11 +22,9 @@ def render(summary: Summary) -> str:
     summary = summary.in_local_time
     verdict = summary.verdict
     remedy_finding = verdict.finding or verdict.reminder
-    steps = (
-        [step for step in numbered_steps(remedy_finding, summary.node_names) if step.kind != "verify"]
-        if remedy_finding
-        else []
-    )
+    steps = []
+    if remedy_finding:
+        steps = [step for step in numbered_steps(remedy_finding, summary.node_names) if step.kind != "verify"]
     first = first_steps(steps)
     shown = sorted(
         [*first, *(step for step in steps if step not in first)][: max(len(first), MAX_ITEMS)], key=steps.index

@@ -50,7 +50,8 @@ def with_clues(
     def place(entry: _Entry) -> tuple[int, int]:
         """Put the finding's own quotation where it stands in the passage."""
         numbers = (passage[line] for line in entry.part.proof if entry.aspect is Aspect.SAID and line in passage)
-        return list(Aspect).index(entry.aspect), next(numbers, -1 if entry.part in told else len(passage))
+        default_place = -1 if entry.part in told else len(passage)
+        return list(Aspect).index(entry.aspect), next(numbers, default_place)
 
     runs = groupby(sorted(entries, key=place), lambda entry: entry[:2])
     return [LabelledParts(aspect, label, tuple(entry.part for entry in run)) for (aspect, label), run in runs]
@@ -69,8 +70,9 @@ def _chosen_clues(finding: Finding, evidence: TroubleEvidence, told: Sequence[Pa
     for turn, name in enumerate(_TURNS):
         new = [clue for clue in _worthwhile(name, finding, evidence) if not _is_told(name, clue, finding, told)]
         for number, clue in enumerate(new):
+            position = number // 2 if name == "said" else number
             # The service's own words get two turns for each of the others, and minor clues miss one.
-            places[clue] = (number // 2 if name == "said" else number) + clue.is_minor, clue.is_minor, number, turn
+            places[clue] = position + clue.is_minor, clue.is_minor, number, turn
     best = sorted(places, key=places.__getitem__)
     if finding.basis is Basis.CONFIRMED:
         return best[:_CLUES_FOR_CONFIRMED_CAUSE]

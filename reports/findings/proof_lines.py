@@ -39,7 +39,9 @@ def proofs_of(incident: Incident, findings: Sequence[Finding], verdict: Verdict)
     failures = incident.failed_operations
     reasons = {source: failed.exit_reason for failed in failures if failed.exit_reason for source in failed.sources}
     ids = {finding.symptom for finding in findings} - {None}
-    symptoms_by_id = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids} if ids else {}
+    symptoms_by_id = {}
+    if ids:
+        symptoms_by_id = {row.id: row for row in (*symptoms(), *daemon_symptoms()) if row.id in ids}
     proofs = {
         verdict.evidence: _build_proof(verdict.evidence, _exit_reason_candidates(verdict.evidence, reasons), events)
     }
@@ -68,9 +70,9 @@ def _build_proof(
     ]
     deciding, words = next(iter(candidates), ((like_first_line or informative)[0], ""))
     event = events.get(Source(deciding.file, deciding.line))
-    marked = _fragments_in_line(words, deciding) or _fragments_in_line(
-        _SUBSYSTEM.sub("", message_text(event.text)) if event else "", deciding
-    )
+    marked = _fragments_in_line(words, deciding)
+    if not marked and event:
+        marked = _fragments_in_line(_SUBSYSTEM.sub("", message_text(event.text)), deciding)
     by_kind: dict[str, Evidence] = {}
     for line in (deciding, *informative):
         by_kind.setdefault(_equivalence_key(line, events), line)
@@ -105,7 +107,8 @@ def _quotation_candidates(finding: Finding, symptom: Symptom | None) -> Iterator
     quotations = [
         (line, part.words or "") for part in finding.parts if part.aspect is Aspect.SAID for line in part.proof
     ]
-    yield from _symptom_candidates([line for line, _ in quotations], None if finding.claim.faulty else symptom)
+    preferred = None if finding.claim.faulty else symptom
+    yield from _symptom_candidates([line for line, _ in quotations], preferred)
     yield from quotations
 
 

@@ -164,7 +164,10 @@ def _verification_lines(finding: Finding) -> list[str]:
         elif commands and not text.startswith("$ "):
             is_past_first_check = True
         elif not is_past_first_check:
-            (commands if text.startswith("$ ") else sentences).append(text)
+            if text.startswith("$ "):
+                commands.append(text)
+            else:
+                sentences.append(text)
     if commands and not sentences:
         expected = (EXPECTED_RESULTS[start] for start in EXPECTED_RESULTS if commands[0].startswith(f"$ {start}"))
         sentences.append(next(expected, Phrase("Check that the fault is gone:")))
@@ -231,9 +234,8 @@ def group_under_headings(steps: Sequence[RemedyStep]) -> list[tuple[str, list[Re
     for kind, (first, *others) in groupby(steps, lambda step: step.kind):
         heading = THEN_RESTORE_HEADING if kind == "restore" and first.number > 1 else HEADINGS[kind]
         belongs_to_further_steps = kind != "verify" and (heading in by_heading or FURTHER_STEPS_HEADING in by_heading)
-        by_heading.setdefault(FURTHER_STEPS_HEADING if belongs_to_further_steps else heading, []).extend(
-            (first, *others)
-        )
+        shown_heading = FURTHER_STEPS_HEADING if belongs_to_further_steps else heading
+        by_heading.setdefault(shown_heading, []).extend((first, *others))
     return list(by_heading.items())
 
 

@@ -80,7 +80,8 @@ def render_page(template: jinja2.Template, styles: Sequence[str], scripts: Seque
 
 def load_asset(name: str) -> Asset:
     """Return a style sheet or script of this package, which must not contain its own end tag."""
-    text = (TEMPLATES / ("styles" if name.endswith(".css") else "scripts") / name).read_text(encoding="utf-8")
+    folder = "styles" if name.endswith(".css") else "scripts"
+    text = (TEMPLATES / folder / name).read_text(encoding="utf-8")
     digest = base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()
     return Asset(Markup(text), f"'sha256-{digest}'")  # noqa: S704 -- a file of this package, and no input
 
@@ -90,7 +91,9 @@ def printable(value: Any, say: Language = ENGLISH) -> Any:
     if isinstance(value, Markup):
         return value
     if isinstance(value, str):
-        return visible(value if say.code == ENGLISH.code else say.text(value))
+        if say.code == ENGLISH.code:
+            return visible(value)
+        return visible(say.text(value))
     return "" if value is None else value
 
 

@@ -53,9 +53,9 @@ def translated_markup(text: str, say: Language, markup: Callable[[str], Markup])
     html = Markup()
     for piece in say.pieces(text):
         part = markup(piece.text)
-        html += separator_before(html, piece) + (
-            part if piece.known else Markup('<span lang="en">{}</span>').format(part)
-        )
+        if not piece.known:
+            part = Markup('<span lang="en">{}</span>').format(part)
+        html += separator_before(html, piece) + part
     return html
 
 
@@ -85,7 +85,8 @@ def breakable(text: str | None) -> Markup:
     if not text:
         return Markup()
     shown = visible(text)
-    parts = re.split("(?<=/)" if "/" in shown else r"(?<=\.)", shown)
+    break_point = "(?<=/)" if "/" in shown else r"(?<=\.)"
+    parts = re.split(break_point, shown)
     return Markup("<wbr>".join(escape(part) for part in parts))  # noqa: S704 -- each part is escaped
 
 
@@ -159,9 +160,12 @@ def event_table_rows(
     """
     for row, sources, numbers in events:
         (file, line), copies = sources[0], " ".join(f"{source.file}:{source.line}" for source in sources[1:])
-        more = f' <span class="soft" title="{printed(copies)}">+{len(sources) - 1}</span>' if copies else ""
+        more = ""
+        if copies:
+            more = f' <span class="soft" title="{printed(copies)}">+{len(sources) - 1}</span>'
+        routine = "" if key_rows is None or numbers[0] in key_rows else " routine"
         yield Markup(  # noqa: S704 -- each part of it is escaped
-            f'        <tr id="e{numbers[0]}" class="{row.severity}{"" if key_rows is None or numbers[0] in key_rows else " routine"}">\n'
+            f'        <tr id="e{numbers[0]}" class="{row.severity}{routine}">\n'
             f'          <td class="num">{printed(clock_text(row.time, day))}</td>\n'
             f"          <td>{node_name(row.node)}</td>\n"
             f'          <td class="kind">{printed(row.kind)}</td>\n'

@@ -136,12 +136,13 @@ def page_environment(report: Report, say: Language) -> jinja2.Environment:
         "colour": colour,
         "further_reading": further_reading,
     }
+    answers = None
+    if report.placement_answers and report.placement_answers.resources:
+        answers = PlacementTable(report.placement_answers)
     jinja.globals |= {
         "operation": operation_text,
         "layout": layout,
-        "answers": PlacementTable(report.placement_answers)
-        if report.placement_answers and report.placement_answers.resources
-        else None,
+        "answers": answers,
         "svg": SvgWriter(layout, colour, printed, day, in_english, folder=folder) if layout else None,
         "event_table_rows": partial(event_table_rows, printed=printed, path=path_printer(folder), day=day),
         "fail_counts": partial(counts_by_node, counts=counts_by_resource(report.fail_counts)),

@@ -42,16 +42,23 @@ def availability_of(incident: Incident, period: tuple[int, int]) -> list[Service
         name for each in disruptions_of(incident) for name in services_without_downtime(incident, each)
     )
     unmonitored = _services_in_maintenance(incident, period)
-    return [
-        ServiceAvailability(
-            service=name,
-            incidents=count + unmeasured[name],
-            downtime=Bounds(least_us, None if unmeasured[name] else most_us),
-            planned_downtime=Bounds(planned[name][1], None if name in unmonitored else planned[name][2]),
-            percent=(None if unmeasured[name] else 100 * (1 - most_us / length_us), 100 * (1 - least_us / length_us)),
+    rows = []
+    for name, (count, least_us, most_us) in _totals(disruptions_of(incident), names, period).items():
+        if unmeasured[name]:
+            downtime, least_percent = Bounds(least_us, None), None
+        else:
+            downtime, least_percent = Bounds(least_us, most_us), 100 * (1 - most_us / length_us)
+        most_planned_us = None if name in unmonitored else planned[name][2]
+        rows.append(
+            ServiceAvailability(
+                service=name,
+                incidents=count + unmeasured[name],
+                downtime=downtime,
+                planned_downtime=Bounds(planned[name][1], most_planned_us),
+                percent=(least_percent, 100 * (1 - least_us / length_us)),
+            )
         )
-        for name, (count, least_us, most_us) in _totals(disruptions_of(incident), names, period).items()
-    ]
+    return rows
 
 
 def _services_in_maintenance(incident: Incident, period: tuple[int, int]) -> set[str]:

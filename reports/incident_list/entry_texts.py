@@ -29,7 +29,9 @@ def length_text(length: Bounds) -> str:
     least_s = (length.earliest_us or 0) / SECOND
     least = fine_duration_text(least_s, math.floor)
     if length.latest_us is None:
-        return Phrase("at least {length}", length=least) if least_s >= 1 else Phrase("not known")
+        if least_s >= 1:
+            return Phrase("at least {length}", length=least)
+        return Phrase("not known")
     most_s = length.latest_us / SECOND
     if most_s - least_s <= 1 or fine_duration_text(least_s) == fine_duration_text(most_s):
         return fine_duration_text((least_s + most_s) / 2)

@@ -107,7 +107,8 @@ def _table(rows: Sequence[Sequence[str]], terminal: Terminal, *, wraps: bool) ->
     widths = [max(map(display_width, column)) for column in zip(*texts, strict=True)]
     is_split = wraps and sum(widths) + 2 * (len(widths) - 1) > terminal.width
     for number, cells in enumerate(texts):
-        line = "  ".join(map(padded, cells[:-1] if is_split else cells, widths)).rstrip()
+        cells_in_line = cells[:-1] if is_split else cells
+        line = "  ".join(map(padded, cells_in_line, widths)).rstrip()
         yield line if number else terminal.paint(line, "soft")
         if is_split and number:
             yield from terminal.wrapped(cells[-1], "     ")

@@ -54,9 +54,9 @@ def story_line(step: StoryStep, day: date | None, say: Language) -> str:
     """Return one step: time, sentence, and the log line that reports it."""
     sentence = prose(step.sentence, say)
     where = f" ({code(f'{step.source.file}:{step.source.line}')})" if step.source else ""
-    return (
-        f"- {say.text(clock_text(step.time, day))} {f'**{sentence}**' if step.severity == 'error' else sentence}{where}"
-    )
+    if step.severity == "error":
+        sentence = f"**{sentence}**"
+    return f"- {say.text(clock_text(step.time, day))} {sentence}{where}"
 
 
 def failures_section(report: Report, say: Language) -> MarkdownSection:

@@ -44,7 +44,9 @@ class MarkdownSection(NamedTuple):
 
     def _text(self, count: int, say: Language) -> str:
         missing = len(self.pieces) + self.omitted_count - count
-        lines = [*([self.head] if self.head else []), *self.pieces[:count]]
+        lines = list(self.pieces[:count])
+        if self.head:
+            lines.insert(0, self.head)
         if missing:
             lines += ["", say.counted("{count} more is in report.json.", "{count} more are in report.json.", missing)]
         body = "\n".join(lines).strip("\n")
@@ -68,9 +70,13 @@ def escaped(text: str) -> str:
     """Escape a text so that Markdown shows it literally; its `quoted` parts become code spans."""
     shown = ""
     for number, part in enumerate(_QUOTED.split(one_line(visible(text)))):
-        for piece in [code(part)] if number % 2 else _escaped_words(part):
+        pieces = [code(part)] if number % 2 else _escaped_words(part)
+        for piece in pieces:
             # Two code spans without a space between them would be one.
-            shown += f" {piece}" if piece.startswith("`") and shown.endswith("`") else piece
+            if piece.startswith("`") and shown.endswith("`"):
+                shown += f" {piece}"
+            else:
+                shown += piece
     if _LIST_OR_RULE.match(shown):
         return _LIST_OR_RULE.sub(r"\1\\\2", shown, count=1)
     return shown
@@ -80,7 +86,10 @@ def _escaped_words(text: str) -> Iterator[str]:
     """Yield the words of a text and their separators, each escaped or put in a code span."""
     for word in _SEPARATORS.split(text):
         if word:
-            yield code(word) if _NEEDS_CODE_SPAN.search(word) else _SPECIAL.sub(r"\\\g<0>", word)
+            if _NEEDS_CODE_SPAN.search(word):
+                yield code(word)
+            else:
+                yield _SPECIAL.sub(r"\\\g<0>", word)
 
 
 def code(text: str) -> str:

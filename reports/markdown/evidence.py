@@ -48,18 +48,16 @@ def proof_section(report: Report, say: Language) -> MarkdownSection:
     pieces = []
     for line in ordered:
         if line[:2] not in printed:
-            passage = (
-                [neighbour for neighbour in _line_with_neighbours(report, line) if neighbour[:2] not in printed]
-                if line in with_context
-                else []
-            )
+            passage = []
+            if line in with_context:
+                passage = [
+                    neighbour for neighbour in _line_with_neighbours(report, line) if neighbour[:2] not in printed
+                ]
             printed.update(neighbour[:2] for neighbour in passage)
-            pieces.append(
-                "\n".join(
-                    _passage_block(line, passage, proof_sources) if passage[1:] else proof_block([line], LONGEST_LINE)
-                )
-            )
-    return MarkdownSection(say("Proof") if verdict.finding else say("Log lines about it"), pieces, weight=4)
+            block = _passage_block(line, passage, proof_sources) if passage[1:] else proof_block([line], LONGEST_LINE)
+            pieces.append("\n".join(block))
+    heading = say("Proof") if verdict.finding else say("Log lines about it")
+    return MarkdownSection(heading, pieces, weight=4)
 
 
 def kernel_section(report: Report, say: Language) -> MarkdownSection:
@@ -91,7 +89,9 @@ def agents_line(report: Report) -> str | None:
 def _line_with_neighbours(report: Report, line: Evidence) -> list[Evidence]:
     """Return a line with its neighbours, trimming Pacemaker's routine messages at both ends."""
     context = report.contexts.get(line)
-    lines = [entry.line for entry in context.lines if entry.line.file == line.file] if context else []
+    lines = []
+    if context:
+        lines = [entry.line for entry in context.lines if entry.line.file == line.file]
     relevant = [
         index
         for index, neighbour in enumerate(lines)
@@ -102,26 +102,25 @@ def _line_with_neighbours(report: Report, line: Evidence) -> list[Evidence]:
 
 def _passage_block(line: Evidence, lines: list[Evidence], quoted: Collection[tuple[str, int]]) -> Iterator[str]:
     """Yield a code block with a line and its neighbours; lines of the proof are marked with ">"."""
-    texts = (
-        f"  > {shortened(neighbour.text, LONGEST_LINE)}"
-        if neighbour[:2] in quoted
-        else f"    {shortened(neighbour.text, LONGEST_NEIGHBOUR)}"
-        for neighbour in lines
-    )
+    texts = []
+    for neighbour in lines:
+        if neighbour[:2] in quoted:
+            texts.append(f"  > {shortened(neighbour.text, LONGEST_LINE)}")
+        else:
+            texts.append(f"    {shortened(neighbour.text, LONGEST_NEIGHBOUR)}")
     return code_block([f"{one_line(line.file)}:{line.line}", *(text[:4] + one_line(text[4:]) for text in texts)])
 
 
 def differences_section(report: Report, say: Language) -> MarkdownSection:
     """Return the table of what differs between the nodes; what a finding rests on is bold."""
     nodes, entries = differences_table(report.differences)
-    rows = [
-        (
-            f"**{prose(entry.name, say)}**" if entry.is_relevant else prose(entry.name, say),
-            prose(entry.label, say),
-            *(prose(value.text, say) if value else say("not known") for value in entry.values),
-        )
-        for entry in entries
-    ]
+    rows = []
+    for entry in entries:
+        name = prose(entry.name, say)
+        if entry.is_relevant:
+            name = f"**{name}**"
+        values = [prose(value.text, say) if value else say("not known") for value in entry.values]
+        rows.append((name, prose(entry.label, say), *values))
     title = say("What differs between the nodes ({count})", count=f"{len(rows):,}")
     return table_section(title, (say("Name"), say("Kind"), *map(escaped, nodes)), rows)
 
@@ -184,7 +183,9 @@ def _setting_text(setting: ConfigurationRow) -> str:
     if setting.kind in ("primitive", "template", *_PARENT_KINDS):
         return f"{setting.kind} {setting.value}"
     if setting.kind == "operation":
-        return f"op {setting.name}" + (f": {setting.value}" if setting.value else "")
+        if setting.value:
+            return f"op {setting.name}: {setting.value}"
+        return f"op {setting.name}"
     is_pair = setting.kind in ("parameter", "meta", "property") or setting.kind.endswith("default")
     return f"{setting.name}={setting.value}" if is_pair else setting.value
 

@@ -33,7 +33,8 @@ def finding_lines(
     for part in explanation_blocks(finding, say, printed):
         yield from part
     lines = report.proof(finding.evidence)
-    yield from proof_block(lines.first if is_short else (*lines.first, *lines.rest))
+    shown = lines.first if is_short else (*lines.first, *lines.rest)
+    yield from proof_block(shown)
     for step in remedy_blocks(finding, report.node_names, say, printed):
         yield from step
     yield from reference_lines(finding, say)
@@ -42,7 +43,8 @@ def finding_lines(
 def explanation_blocks(subject: Finding | Verdict, say: Language, printed: set[str]) -> Iterator[list[str]]:
     """Yield the lines of each part of an explanation, without the sentences that are in `printed`."""
     own_parts = labelled_parts(subject)
-    for labelled in with_clues(own_parts, subject.finding if isinstance(subject, Verdict) else subject):
+    finding = subject.finding if isinstance(subject, Verdict) else subject
+    for labelled in with_clues(own_parts, finding):
         label = f"**{prose(labelled.label, say)}:**"
         if labelled.aspect is Aspect.SAID:
             quotations = [prose(part.words or part.sentence, say) for part in labelled.parts]
@@ -55,7 +57,8 @@ def explanation_blocks(subject: Finding | Verdict, say: Language, printed: set[s
             ]
             yield [label, "", *(f"- {item}" for item in items), ""] if items else []
         elif text := take_new_sentences(prose(labelled.text, say), printed):
-            yield [text if isinstance(subject, Verdict) and not subject.finding else f"{label} {text}", ""]
+            paragraph = text if isinstance(subject, Verdict) and not subject.finding else f"{label} {text}"
+            yield [paragraph, ""]
 
 
 def prose(text: str, say: Language) -> str:
@@ -68,7 +71,8 @@ def take_new_sentences(text: str, printed: set[str]) -> str:
     sentences = _BETWEEN_SENTENCES.split(text)
     new = [sentence for sentence in sentences if sentence not in printed]
     printed.update(sentences)
-    return ("" if "。" in text else " ").join(new)
+    separator = "" if "。" in text else " "
+    return separator.join(new)
 
 
 def certainty_line(finding: Finding, say: Language) -> str:
@@ -124,7 +128,9 @@ def step_lines(step: RemedyStep, number: int, say: Language, printed: set[str]) 
 
 def command_lines(command: StepCommand, say: Language) -> Iterator[str]:
     """Yield a command below its machine and its effect."""
-    marks = [*([command.shell] if command.shell else []), *map(say.text, command.inline_labels)]
+    marks = [say.text(label) for label in command.inline_labels]
+    if command.shell:
+        marks.insert(0, command.shell)
     if marks:
         yield f"{escaped(', '.join(marks))}:"
     yield from code_block([one_line(command.paste_safe_text)], "sh")

@@ -124,7 +124,8 @@ def header_lines(window: Window, names: Sequence[str], title: str) -> Iterator[s
     yield "gantt"
     yield f"    title {mermaid_safe(title)}"
     yield "    dateFormat YYYY-MM-DD HH:mm:ss.SSS"
-    yield f"    axisFormat {'%H:%M:%S' if window[0].date() == window[1].date() else '%m-%d %H:%M'}"
+    axis_format = "%H:%M:%S" if window[0].date() == window[1].date() else "%m-%d %H:%M"
+    yield f"    axisFormat {axis_format}"
     yield f"    tickInterval {tick_interval(window[1] - window[0])}"
     yield "    todayMarker off"
 
@@ -204,7 +205,8 @@ def mark_rows(marks: Sequence[Mark], window: Window, say: Language) -> Iterator[
 
 def section_name(lane: Lane, say: Language) -> str:
     """Return the name of a row's section."""
-    return mermaid_safe(say("partition") if lane.kind == "partitions" else short_name(lane.name)) or "?"
+    name = say("partition") if lane.kind == "partitions" else short_name(lane.name)
+    return mermaid_safe(name) or "?"
 
 
 def task_line(row: GanttRow) -> str:
@@ -213,7 +215,9 @@ def task_line(row: GanttRow) -> str:
         time.strftime("%Y-%m-%d %H:%M:%S.") + f"{time.microsecond // 1000:03}" for time in (row.begin, row.end)
     )
     text = mermaid_safe(row.text)
-    return f"    {'– ' if KEYWORD.match(text) else ''}{text} :{row.tags}, {begin}, {end}"
+    if KEYWORD.match(text):
+        text = f"– {text}"
+    return f"    {text} :{row.tags}, {begin}, {end}"
 
 
 def short_name(text: str) -> str:

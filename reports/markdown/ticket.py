@@ -50,6 +50,7 @@ def render(report: Report, language: str = "en") -> str:
         evidence.changes_section(report, say),
         details.story_section(report, say),
     )
+    chart_pieces = ["\n".join(code_block(chart, "mermaid"))] if chart else []
     sections = [
         evidence.proof_section(report, say),
         evidence.kernel_section(report, say),
@@ -60,7 +61,7 @@ def render(report: Report, language: str = "en") -> str:
         story._replace(pieces=[line for line in story.pieces if line not in changes.pieces]),
         MarkdownSection(
             say("Timeline ({zone})", zone=report.zone_name),
-            ["\n".join(code_block(chart, "mermaid"))] if chart else [],
+            chart_pieces,
             is_folded=True,
         ),
         details.failures_section(report, say),
@@ -109,7 +110,8 @@ def headline_blocks(report: Report, say: Language) -> Iterator[list[str]]:
     state = []
     for part in report.state_lines:
         text = prose(part.full_text, say)
-        state.append(f"- **{text}**" if part.label else f"- {text}")
+        item = f"- **{text}**" if part.label else f"- {text}"
+        state.append(item)
     if state:
         yield [*state, ""]
     yield [f"# {prose(report.verdict.sentence, say)}", ""]

@@ -36,7 +36,9 @@ def cause_blocks(scope: PostmortemScope) -> Iterator[PostmortemBlock]:
         yield from _known_cause_blocks(scope, finding)
     else:
         yield from _unknown_cause_blocks(scope, finding)
-    later = setback_finding(scope.disruption, finding, scope.report.findings) if scope.disruption else None
+    later = None
+    if scope.disruption:
+        later = setback_finding(scope.disruption, finding, scope.report.findings)
     if later and later.basis is Basis.QUOTED:  # one that names a cause is among the others
         yield from paragraph([Phrase("{label}: {text}", label=Phrase("Also found"), text=as_sentence(later.title))])
         yield from last_action_blocks(scope, later)

@@ -37,13 +37,14 @@ def _replace_user_names(text: str, accounts: Collection[str], *, is_first: bool)
             _replace_user_names(part, accounts, is_first=start) for part, start in zip(text.parts, starts, strict=True)
         )
         return Phrase.joined(parts, text.gap)
-    words = {}
+    words: dict[str, str] = {}
     for name, word in text.words.items():
         leads = is_first and text.template.startswith("{" + name)
         person = Phrase("An administrator") if leads else Phrase("an administrator")
-        words[name] = (
-            person if name == "user" and word in accounts else _replace_user_names(word, accounts, is_first=leads)
-        )
+        if name == "user" and word in accounts:
+            words[name] = person
+        else:
+            words[name] = _replace_user_names(word, accounts, is_first=leads)
     if text.plural is None or text.number is None:
         return Phrase(text.template, **words)
     return Phrase.counted(text.template, text.plural, text.number, **words)

@@ -39,7 +39,8 @@ def no_failure_verdict(
     has_cluster_data = incident.event_rows or any(
         snapshot.nodes or snapshot.resources for snapshot in incident.snapshots
     )
-    sentence = Phrase.counted(*(NO_FAILURE if has_cluster_data else NO_CLUSTER), len(files_read))
+    templates = NO_FAILURE if has_cluster_data else NO_CLUSTER
+    sentence = Phrase.counted(*templates, len(files_read))
     if not has_cluster_data and any(
         configuration.resources or configuration.nodes for configuration in configurations(incident)
     ):
@@ -64,7 +65,8 @@ def no_failure_verdict(
             COVERAGE_CAVEAT,
         ]
     )
-    return Verdict(sentence, "warning" if is_doubtful else "notice", None, cause, None)
+    severity = "warning" if is_doubtful else "notice"
+    return Verdict(sentence, severity, None, cause, None)
 
 
 def _severity_counts(incident: Incident) -> Counter[str]:
@@ -149,11 +151,10 @@ def coverage_sentences(incident: Incident, files_read: Sequence[InputFile]) -> I
         yield Phrase("The files contain no cluster messages.")
     elif end is not None:
         window = window_text((local(begin, incident.zone), local(end, incident.zone)))
-        yield (
-            Phrase("The files of {nodes} cover {window}.", nodes=list_text(nodes), window=window)
-            if nodes
-            else Phrase("The files cover {window}.", window=window)
-        )
+        if nodes:
+            yield Phrase("The files of {nodes} cover {window}.", nodes=list_text(nodes), window=window)
+        else:
+            yield Phrase("The files cover {window}.", window=window)
 
 
 def snapshot_problem_sentences(incident: Incident) -> Iterator[str]:
@@ -161,13 +162,12 @@ def snapshot_problem_sentences(incident: Incident) -> Iterator[str]:
     down = [
         Phrase("{node} was {state}", node=node.name, state=node.state) for node in incident.nodes if node.is_offline
     ]
-    stuck = [
-        Phrase("{resource} was blocked", resource=resource.id)
-        if resource.blocked
-        else Phrase("{resource} was marked as failed", resource=resource.id)
-        for resource in incident.resources
-        if resource.blocked or resource.failed
-    ]
+    stuck = []
+    for resource in incident.resources:
+        if resource.blocked:
+            stuck.append(Phrase("{resource} was blocked", resource=resource.id))
+        elif resource.failed:
+            stuck.append(Phrase("{resource} was marked as failed", resource=resource.id))
     missing, _ = down_and_disabled_resources(incident)
     nowhere = [Phrase("{resource} was not running", resource=name) for name in missing]
     if down or stuck or nowhere:

@@ -21,7 +21,8 @@ def recovered_lines(incident: Incident, told: Disruption | None, *, is_healthy: 
     if told:
         yield from _lines(incident, Phrase("Was down"), [told])
         return
-    yield from _lines(incident, Phrase("Interrupted") if is_healthy else Phrase("Was down"), disruptions_of(incident))
+    label = Phrase("Interrupted") if is_healthy else Phrase("Was down")
+    yield from _lines(incident, label, disruptions_of(incident))
     yield from _lines(incident, Phrase("Interrupted on request"), planned_work_of(incident))
 
 

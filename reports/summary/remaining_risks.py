@@ -38,7 +38,8 @@ def remaining_risk_lines(incident: Incident, state: ServiceState) -> tuple[State
 
 def other_causes(findings: Sequence[Finding], verdict: Verdict) -> tuple[Finding, ...]:
     """Return the first finding on each outage that the headline does not explain."""
-    explained, causes = set(verdict.finding.claim.outages if verdict.finding else ()), []
+    explained = set(verdict.finding.claim.outages) if verdict.finding else set()
+    causes = []
     for finding in findings:
         if not explained.issuperset(finding.claim.outages):
             explained.update(finding.claim.outages)
@@ -72,11 +73,9 @@ def _still_running_lines(incident: Incident, state: ServiceState) -> Iterator[St
 
 def _fencing_risk_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
     down = {node.name for node in state.members.down}
-    failed = (
-        [fact for fact in facts_of(incident, FactKind.FENCING_FAILED) if fact.lasts and fact.node in down]
-        if down
-        else []
-    )
+    failed = []
+    if down:
+        failed = [fact for fact in facts_of(incident, FactKind.FENCING_FAILED) if fact.lasts and fact.node in down]
     if failed:
         nodes = list_text(sorted(down & {fact.node for fact in failed}))
         yield StateLine("doubtful", Phrase("Cannot fence"), nodes, tuple(fact.id for fact in failed))

@@ -76,23 +76,25 @@ def state_lines_of(
         nothing = StateLine("good", text, None, _running_fact_ids(incident))
         interrupted = recovered_lines(incident, told, is_healthy=True)
         return (nothing, *disabled_lines(incident, state), *interrupted, *as_of_lines(incident, state))
-    return (
+    lines = [
         *outage_lines(incident, state.outages),
         *node_lines(incident, state.members.down),
         *degraded_lines(incident, state),
         *overall_lines(incident, state, is_sure=is_sure),
         *count_lines(incident, state),
         *recovered_lines(incident, told, is_healthy=False),
-        *(() if has_failures or state.has_trouble else nothing_failed_lines(state, has_logs=has_logs)),
-        *as_of_lines(incident, state),
-    )
+    ]
+    if not has_failures and not state.has_trouble:
+        lines += nothing_failed_lines(state, has_logs=has_logs)
+    return (*lines, *as_of_lines(incident, state))
 
 
 def outage_lines(incident: Incident, outages: Sequence[Outage]) -> Iterator[StateLine]:
     """Yield the services in trouble, a line for each kind of trouble."""
     for trouble, label in LABELS.items():
         if facts := {outage.name: _outage_facts(incident, outage) for outage in outages if outage.trouble == trouble}:
-            yield _line_with_start_times(incident, "bad" if trouble in CERTAIN_TROUBLES else "doubtful", label, facts)
+            kind = "bad" if trouble in CERTAIN_TROUBLES else "doubtful"
+            yield _line_with_start_times(incident, kind, label, facts)
 
 
 def _outage_facts(incident: Incident, outage: Outage) -> list[Fact]:
@@ -227,11 +229,10 @@ def count_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:
         yield StateLine("plain", None, nodes_text(members, state.in_maintenance), ids_of(facts))
     if state.resources > state.resources_unknown or state.outages:
         resources = {"count": f"{state.resources_running:,}", "all": f"{state.resources:,}"}
-        text = (
-            Phrase("{count} of {all} resources known to be running", **resources)
-            if state.resources_unknown or any(outage.trouble not in CERTAIN_TROUBLES for outage in state.outages)
-            else Phrase("{count} of {all} resources running", **resources)
-        )
+        if state.resources_unknown or any(outage.trouble not in CERTAIN_TROUBLES for outage in state.outages):
+            text = Phrase("{count} of {all} resources known to be running", **resources)
+        else:
+            text = Phrase("{count} of {all} resources running", **resources)
         if not members.is_split:
             yield StateLine("plain", None, text, _running_fact_ids(incident))
     yield from disabled_lines(incident, state)
@@ -279,7 +280,8 @@ def nodes_text(members: Members, in_maintenance: Sequence[str]) -> str:
 def nothing_failed_lines(state: ServiceState, *, has_logs: bool) -> Iterator[StateLine]:
     """Yield "nothing failed", provided that the state of some node or resource is known."""
     if state.members.online or state.resources > state.resources_unknown:
-        yield StateLine("plain", None, NOTHING_FAILED if has_logs else NO_FAILURE_LISTED)
+        text = NOTHING_FAILED if has_logs else NO_FAILURE_LISTED
+        yield StateLine("plain", None, text)
 
 
 def as_of_lines(incident: Incident, state: ServiceState) -> Iterator[StateLine]:

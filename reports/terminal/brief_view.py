@@ -130,15 +130,17 @@ def _fitting_steps(plan: list[RemedyStep], terminal: Terminal, hard_limit: int, 
     shown = {step.number: step for step in first}
     for step in (step for step in plan if step.number not in shown):
         has_command = any(earlier.commands for earlier in shown.values())
-        part = next(
-            (
-                part
-                for part in ((step,) if has_command else _truncations(step))
-                if _row_count(_step_block([*shown.values(), part], terminal), terminal)
-                <= (soft_limit if has_command else hard_limit)
-            ),
-            None,
+        candidates: Iterable[RemedyStep]
+        if has_command:
+            candidates, max_rows = [step], soft_limit
+        else:
+            candidates, max_rows = _truncations(step), hard_limit
+        fitting = (
+            part
+            for part in candidates
+            if _row_count(_step_block([*shown.values(), part], terminal), terminal) <= max_rows
         )
+        part = next(fitting, None)
         if part:
             shown |= {part.number: part}
         if part != step:

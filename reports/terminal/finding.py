@@ -58,7 +58,9 @@ def title_labels(finding: Finding, terminal: Terminal) -> str:
 def headline_lines(headline: Verdict, terminal: Terminal) -> list[str]:
     """Return the headline, and how sure its cause is."""
     title, confidence = terminal.say.text(headline.sentence), confidence_of(headline, terminal)
-    return terminal.wrapped(f"{title} ({confidence})" if confidence else title, style=headline.severity)
+    if confidence:
+        title = f"{title} ({confidence})"
+    return terminal.wrapped(title, style=headline.severity)
 
 
 def verdict_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
@@ -76,7 +78,8 @@ def verdict_lines(report: Summary, terminal: Terminal) -> Iterator[str]:
         yield from plan_lines(numbered_steps(finding, report.node_names), terminal)
     if headline.evidence:
         proof = report.proof(headline.evidence)
-        yield from terminal.heading(say("Proof") if headline.finding else say("Log lines about it"))
+        heading = say("Proof") if headline.finding else say("Log lines about it")
+        yield from terminal.heading(heading)
         for line in (*proof.first, *proof.rest):
             yield from quoted_line(line, proof.highlighted_words, terminal)
 
@@ -121,7 +124,8 @@ def _part_lines(group: LabelledParts, margin: str, terminal: Terminal) -> Iterat
         return
     cited_files: set[str] = set()
     for part in group.parts:
-        lines = terminal.wrapped(quotation(part.words) if part.words else part.sentence, margin)
+        text = quotation(part.words) if part.words else part.sentence
+        lines = terminal.wrapped(text, margin)
         place = file_and_line(part.proof[0]) if part.proof else ""
         if place and lines and display_width(f"{lines[-1]}  {place}") <= terminal.width:
             lines[-1] += "  " + terminal.paint(place, "soft")
@@ -202,7 +206,9 @@ def step_lines(step: RemedyStep, terminal: Terminal) -> Iterator[str]:
     for command in step.commands:
         label = ", ".join(map(terminal.say.text, (*_shell_label(command, shells), *command.inline_labels)))
         if label and label != previous_label:
-            style = "soft" if command.effect in (None, "reads") and not command.placeholder_spans else "warning"
+            style = "warning"
+            if command.effect in (None, "reads") and not command.placeholder_spans:
+                style = "soft"
             yield from terminal.wrapped(f"{label}:", COMMAND_INDENT, style=style)
         yield COMMAND_INDENT + command_line(command, terminal)
         previous_label = label

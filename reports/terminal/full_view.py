@@ -47,11 +47,12 @@ def lines(
     """Return the lines to print; those of the plot are ASCII where `encoding` lacks block characters."""
     report, terminal = report.in_local_time, Terminal(colour, language_of(language), width)
     told = report.told_incident
+    recovery_rows = all_recovery_rows(told) if told else ()
     return [
         *state_lines(report, terminal),
         "",
         *verdict_lines(report, terminal),
-        *recovery_lines(all_recovery_rows(told) if told else (), terminal),
+        *recovery_lines(recovery_rows, terminal),
         *other_incident_lines(report, terminal),
         *timeline_section(report, terminal, encoding),
         *story_section(report, terminal),
@@ -109,7 +110,9 @@ def failure_lines(group: FailureGroup, report: Report, terminal: Terminal) -> It
         last = clock_text(group.last_time, day)
         what = say("{failure}  {count} times, last {time}", failure=what, count=f"{group.count:,}", time=last)
     yield from terminal.wrapped(f"{say.text(clock_text(failed.time, day))}  {what}", "  ", "    ")
-    reason = f": {say.text(list_text(list(group.exit_reasons)))}" if group.exit_reasons else ""
+    reason = ""
+    if group.exit_reasons:
+        reason = f": {say.text(list_text(list(group.exit_reasons)))}"
     result = say.text(result_text(failed)) + reason
     yield from terminal.wrapped(result, "    ", style="error")
 
@@ -163,7 +166,8 @@ def event_lines(event: MergedEvent, report: Report, terminal: Terminal) -> Itera
     row = event.row
     time = terminal.say.text(clock_text(row.time, common_day(report.window)))
     text = f"{time}  {row.node or '-'}  {' '.join(message_text(row.text).split())}"
-    yield from terminal.wrapped(text, "  ", "      ", None if row.severity == "notice" else row.severity)
+    style = None if row.severity == "notice" else row.severity
+    yield from terminal.wrapped(text, "  ", "      ", style)
 
 
 def cluster_section(report: Report, terminal: Terminal) -> Iterator[str]:
@@ -188,7 +192,9 @@ def card_text(card: NodeCard, terminal: Terminal) -> str:
     """Return a node with its state and resources: "node01 (online, DC): r_ip"."""
     state = ", ".join([card.node.state or terminal.say("state unknown"), *card.node.roles])
     resources = list_text([resource_with_role(resource) for resource in card.resources], MAX_ROWS)
-    return f"{card.node.name} ({state})" + (f": {terminal.say.text(resources)}" if resources else "")
+    if resources:
+        return f"{card.node.name} ({state}): {terminal.say.text(resources)}"
+    return f"{card.node.name} ({state})"
 
 
 def inputs_section(report: Report, terminal: Terminal) -> Iterator[str]:

@@ -95,7 +95,10 @@ def _message_lines(shown: ShownMessage, time: str, terminal: Terminal) -> Iterat
 def _header(message: LogMessage) -> str:
     header = message.node or "-"
     if message.program:
-        header += f" {message.program}({message.resource}):" if message.resource else f" {message.program}:"
+        if message.resource:
+            header += f" {message.program}({message.resource}):"
+        else:
+            header += f" {message.program}:"
     if message.level in _STYLES and message.level[:4] not in message.text[:_LEVEL_COLUMNS].lower():
         header += f" {message.level}:"
     return one_line(header)

@@ -42,7 +42,9 @@ class Terminal(NamedTuple):
     def wrapped(self, text: str, first: str = "", later: str | None = None, style: str | None = None) -> list[str]:
         """Translate and wrap a text; `first` is the indent of the first line, `later` that of the others."""
         plain = one_line(self.say.text(text))
-        lines = wrapped(plain, self.width, first, first if later is None else later)
+        if later is None:
+            later = first
+        lines = wrapped(plain, self.width, first, later)
         return [self.paint(line, style) for line in lines]
 
     def heading(self, title: str) -> tuple[str, str]:
@@ -70,14 +72,18 @@ def wrapped(text: str, width: int, first: str, later: str) -> list[str]:
         if display_width(lines[-1]) + display_width(unit.rstrip()) > width:
             lines[-1] = lines[-1].rstrip()
             lines.append(later)
-        lines[-1] += "" if unit.isspace() and lines[-1] in (first, later) else unit
+        if not (unit.isspace() and lines[-1] in (first, later)):
+            lines[-1] += unit
     return [line.rstrip() for line in lines if line.strip()]
 
 
 def _unbreakable_units(text: str, most: int) -> Iterator[str]:
     """Yield the parts of a text within which no line may end."""
     for unit in re.findall(_UNBREAKABLE_UNIT, text):
-        yield from (unit[at : at + most] for at in range(0, len(unit), most)) if display_width(unit) > most else (unit,)
+        if display_width(unit) > most:
+            yield from (unit[at : at + most] for at in range(0, len(unit), most))
+        else:
+            yield unit
 
 
 def display_width(text: str) -> int:

@@ -62,7 +62,8 @@ def iso_time(time: datetime) -> str:
 
 def count_text(number: int, noun: str) -> str:
     """Return "1 file", "2,000 files"."""
-    return f"{number:,} {noun}{'' if number == 1 else 's'}"
+    ending = "" if number == 1 else "s"
+    return f"{number:,} {noun}{ending}"
 
 
 def list_text(items: Sequence[str], most: int = 3) -> str:
@@ -115,8 +116,9 @@ def clock_text(time: datetime | None, day: date | None) -> str:
     """Return "02:01:35.575", preceded by the date unless that is `day`."""
     if time is None:
         return Phrase("no time")
+    precision = "milliseconds" if time.microsecond else "seconds"
     # isoformat of the bare time is ten times as fast as strftime.
-    clock = time.time().isoformat("milliseconds" if time.microsecond else "seconds")
+    clock = time.time().isoformat(precision)
     return clock if time.date() == day else f"{time.date()} {clock}"
 
 

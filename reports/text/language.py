@@ -66,7 +66,8 @@ class Language(NamedTuple):
 
     def ngettext(self, singular: str, plural: str, number: int) -> str:
         """Return a message of the page's templates that depends on a number in this language."""
-        return self.catalogue.ngettext(singular, plural, number) or (singular if number == 1 else plural)
+        english = singular if number == 1 else plural
+        return self.catalogue.ngettext(singular, plural, number) or english
 
 
 @lru_cache(maxsize=len(LANGUAGES))

@@ -28,7 +28,8 @@ _KINDS_BY_STATE: dict[str, tuple[FactKind, ...]] = {
 
 def with_facts(incident: Incident, lane: Lane, *, only_outages: bool) -> Lane:
     """Return a lane with fact ids on its bars; "possibly running", log gaps and merged bars get none."""
-    states = {bar.state for bar in lane.bars}.intersection(["down"] if only_outages else _KINDS_BY_STATE)
+    wanted_states = ["down"] if only_outages else _KINDS_BY_STATE
+    states = {bar.state for bar in lane.bars}.intersection(wanted_states)
     indexes = {
         state: TimeIndex(_facts_of_lane(incident, lane, _KINDS_BY_STATE[state]), partial(_drawn_span, incident))
         for state in states

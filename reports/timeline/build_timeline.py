@@ -144,7 +144,8 @@ def _evidence_by_source(incident: Incident, spans: Mapping[str, Sequence[Span]])
 
 def _partition_bar(incident: Incident, partition: Partition, timeline_end: datetime) -> Bar:
     fact = fact_of_partition(incident, partition)
-    end = utc(fact.end.time_us if fact.end else None) or timeline_end
+    end_us = fact.end.time_us if fact.end else None
+    end = utc(end_us) or timeline_end
     sides = " | ".join(listed(side) for side in partition.sides)
     return Bar(instant(fact.time_us or partition.begin_us), min(end, timeline_end), "parted", sides)
 

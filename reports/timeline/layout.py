@@ -20,21 +20,14 @@ OVERHANG = 0.3  # percent: a bar that goes on beyond the visible time ends this 
 DESKTOP_WIDTH, PHONE_WIDTH = 960, 270  # pixels of the lanes on a common screen, and on a phone
 CHARACTER_WIDTH = 6.7  # pixels of a letter; a CJK character is as wide as two
 MIN_MARK_DISTANCE = 17  # pixels: marks closer than this would overlap
-PLAIN_MARK_EXTENT, LETTERED_MARK_EXTENT = (
-    9,
-    24,
-)  # pixels from the left edge of a mark to its centre, without and with a letter
+# Pixels from the left edge of a mark to its centre, without and with a letter.
+PLAIN_MARK_EXTENT, LETTERED_MARK_EXTENT = 9, 24
 DIGIT_WIDTH = 7  # pixels of a digit in the number behind a mark
 SNAPSHOT_WIDTH = 16  # pixels of a state that only one snapshot shows, for no length of time
-BAR_HEIGHT, STACKED_BARS_HEIGHT, TOP_MARGIN = (
-    18,
-    30,
-    4,
-)  # pixels of bars, of lanes with bars that overlap, and above them
-ERRORS_HEIGHT, GAP = (
-    34,
-    8,
-)  # percent of the strip's height: the errors at its top, and the space between them and the lines
+# Pixels of bars, of lanes with bars that overlap, and above them.
+BAR_HEIGHT, STACKED_BARS_HEIGHT, TOP_MARGIN = 18, 30, 4
+# Percent of the strip's height: the errors at its top, and the space between them and the lines.
+ERRORS_HEIGHT, GAP = 34, 8
 WITH_NODE_LETTER = ("started", "promoted", "unpromoted", "part", "possibly")  # states of bars
 _IN_LEGEND = ("down", "possibly", "twice", "silent", "busy")  # states whose bars may have no text
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
@@ -194,12 +187,13 @@ class TimelineLayout(NamedTuple):
             free = _first_span_with_room(spans, text, DESKTOP_WIDTH)
             if free is not None:
                 x, dx = _text_position(free, begin, is_centred=name == "short" or bar.state == "down")
-                on_phone = (
-                    None
-                    if _first_span_with_room([free], text, PHONE_WIDTH)
-                    else _first_span_with_room(spans, short, PHONE_WIDTH)
-                )
-                other = f"{on_phone.middle * 100 / DESKTOP_WIDTH:.3f}%" if on_phone and bar.state == "down" else ""
+                if _first_span_with_room([free], text, PHONE_WIDTH):
+                    on_phone = None
+                else:
+                    on_phone = _first_span_with_room(spans, short, PHONE_WIDTH)
+                other = ""
+                if on_phone and bar.state == "down":
+                    other = f"{on_phone.middle * 100 / DESKTOP_WIDTH:.3f}%"
                 return BarLabel(
                     name,
                     f"{x * 100 / DESKTOP_WIDTH:.3f}%",
@@ -217,12 +211,10 @@ class TimelineLayout(NamedTuple):
             for mark in self._collapse_group(group, has_room=has_room)
         ]
         mark_extents = self.mark_extents(marks)
-        return [
-            mark._replace(has_letter=False)
-            if mark.has_letter and self._bar_repeats_letter(mark, lane.bars, mark_extents)
-            else mark
-            for mark in marks
-        ]
+        for index, mark in enumerate(marks):
+            if mark.has_letter and self._bar_repeats_letter(mark, lane.bars, mark_extents):
+                marks[index] = mark._replace(has_letter=False)
+        return marks
 
     def _overlapping_groups(self, marks: Sequence[Mark]) -> Iterator[tuple[list[Mark], bool]]:
         """Yield the groups of marks that would overlap, and whether there is room for a letter before each group."""

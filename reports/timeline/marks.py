@@ -96,7 +96,8 @@ def _ranked_sources(failed: FailedOperation, events: EventsBySource) -> list[Sou
 
 def _evidence_at(source: Source, events: EventsBySource) -> Evidence:
     event = events.get(source)
-    return Evidence(source.file, source.line, event.text[:LONGEST_QUOTE] if event else "")
+    text = event.text[:LONGEST_QUOTE] if event else ""
+    return Evidence(source.file, source.line, text)
 
 
 def _exact_time(time: datetime, sources: Iterable[Source], events: EventsBySource) -> datetime:
@@ -142,7 +143,9 @@ def _quorum_marks(incident: Incident, time_us: int, loss: Fact, evidence: tuple[
 def _facts_with_evidence(incident: Incident, *kinds: FactKind) -> Iterator[tuple[int, Fact, tuple[Evidence, ...]]]:
     """Yield the facts of some kinds that have a time, each with that time and its lines."""
     facts = with_times(facts_of(incident, *kinds))
-    events = events_at(incident, {source for _, fact in facts for source in fact.sources}) if facts else {}
+    events = {}
+    if facts:
+        events = events_at(incident, {source for _, fact in facts for source in fact.sources})
     for time_us, fact in facts:
         yield time_us, fact, tuple(_evidence_at(source, events) for source in fact.sources[:MAX_EVIDENCE])
 
@@ -169,7 +172,8 @@ def transition_marks(incident: Incident) -> list[Mark]:
 
 def _transition_mark(event: TimedEvent) -> Mark:
     words = {"number": event.value or "?", "status": event.status or "", "node": event.writer or ""}
-    return _event_mark(event, "transition" if event.status == "Complete" else "stopped", words)
+    kind = "transition" if event.status == "Complete" else "stopped"
+    return _event_mark(event, kind, words)
 
 
 def change_marks(incident: Incident) -> list[Mark]:
@@ -196,7 +200,9 @@ def _message_evidence(incident: Incident, source: Source) -> tuple[Evidence, ...
         source.file, [(source.line, source.line)]
     )
     text = "" if is_costly_to_read else incident.fields_of(incident.quotes.evidence(source).text).message.strip()
-    return (Evidence(*source, text if len(text) <= LONGEST_QUOTE else ""),)
+    if len(text) > LONGEST_QUOTE:
+        text = ""
+    return (Evidence(*source, text),)
 
 
 def _event_mark(event: TimedEvent, kind: str, words: dict[str, str]) -> Mark:
@@ -256,7 +262,8 @@ def decision_marks(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -
 
 
 def _run_span(run: RunInterval) -> tuple[int, int]:
-    return run.begin_us, END_OF_TIME if run.end_us is None else run.end_us - 1
+    last_us = END_OF_TIME if run.end_us is None else run.end_us - 1
+    return run.begin_us, last_us
 
 
 def _first_activity_times(incident: Incident, failures: Mapping[str, Sequence[Mark]]) -> dict[str, int]:

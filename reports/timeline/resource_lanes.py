@@ -68,10 +68,12 @@ def _container(incident: Incident, name: str) -> Container:
     """Return the outermost group or clone of a resource, or the resource itself."""
     parents = parents_of(incident, name)
     if parents:
-        return Container(parents[-1].id, "clone" if parents[-1].kind in CLONES else "group")
+        kind = "clone" if parents[-1].kind in CLONES else "group"
+        return Container(parents[-1].id, kind)
     state = next((instance for instance in states_of(incident, name) if instance.parent), None)
     if state is not None and state.parent is not None:
-        return Container(state.parent, "clone" if state.id != name else "group")
+        kind = "clone" if state.id != name else "group"
+        return Container(state.parent, kind)
     return Container(name, "resource")
 
 

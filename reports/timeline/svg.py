@@ -135,25 +135,28 @@ class SvgWriter:
         length = text if bar.state == "down" and bar.facts else self.printed(duration_text(bar.begin, bar.end))
         box, label = layout.box(bar, height), layout.bar_label(bar, text, letter, mark_extents)
         roomy = "roomy" if label.fits_phone else ""
-        classes = filter(None, ("bar", bar.state, "dc" if bar.is_dc else "", self.colour(bar.node), roomy))
-        time = (
-            clock_text(bar.begin, self.day)
-            if in_one_snapshot
-            else f"{span_text(bar.begin, bar.end, self.day)} ({length})"
-        )
+        dc_class = "dc" if bar.is_dc else ""
+        classes = filter(None, ("bar", bar.state, dc_class, self.colour(bar.node), roomy))
+        if in_one_snapshot:
+            time = clock_text(bar.begin, self.day)
+        else:
+            time = f"{span_text(bar.begin, bar.end, self.day)} ({length})"
         frame = f'x="{box.x}" width="{box.width}" y="{box.y}" height="{box.height}"'
         hatch = _hatching(box, has_text=bool(text)) if bar.state in _HATCHED_STATES else ""
-        words = state_macro(
-            "down-since" if bar.state == "down" and not is_over else bar.state, bar.is_dc, bar.node, bar.quantity
-        )
+        worded_state = "down-since" if bar.state == "down" and not is_over else bar.state
+        words = state_macro(worded_state, bar.is_dc, bar.node, bar.quantity)
+        tracks = bar.tracks if bar.tracks > 1 else ""
+        rows = layout.row_ids([bar.evidence]) if bar.evidence else ""
+        description = self._desc_element([bar.evidence]) if bar.evidence else ""
+        arrow = _arrow(box) if bar.state == "down" and is_over else ""
         return (
             f'<g class="{" ".join(classes)}"{_data_attribute("text", text)}{_data_attribute("letter", letter)}'
             f' data-a="{layout.offset(bar.begin)}" data-b="{layout.offset(bar.end)}"'
-            f"{_data_attribute('tracks', bar.tracks if bar.tracks > 1 else '')}"
-            f"{_data_attribute('rows', layout.row_ids([bar.evidence]) if bar.evidence else '')}"
+            f"{_data_attribute('tracks', tracks)}"
+            f"{_data_attribute('rows', rows)}"
             f"><title>{subject}: {str(words).strip()}, {time}</title>"
-            f'{self._desc_element([bar.evidence]) if bar.evidence else ""}<rect class="body" {frame}/>{hatch}'
-            f"{_arrow(box) if bar.state == 'down' and is_over else ''}"
+            f'{description}<rect class="body" {frame}/>{hatch}'
+            f"{arrow}"
             f"{_bar_text(label, box, text, letter)}</g>\n"
         )
 
@@ -164,8 +167,12 @@ class SvgWriter:
             return clock_text(instant(time_us).astimezone(bar.begin.tzinfo).replace(microsecond=0), self.day)
 
         outage, short = bar.outage, str(state_macro("down-short", bar.is_dc, "", 0, brief=True)).strip()
-        time = outage and (since_phrase(outage.begin, clock) if outage.lasts else for_how_long(outage.length))
-        return str(state_macro("down", bar.is_dc, self.printed(time), 0, brief=True)).strip() if time else short, short
+        if not outage:
+            return short, short
+        time = since_phrase(outage.begin, clock) if outage.lasts else for_how_long(outage.length)
+        if not time:
+            return short, short
+        return str(state_macro("down", bar.is_dc, self.printed(time), 0, brief=True)).strip(), short
 
     def _bar_labels(self, bar: Bar, state_macro: SentenceMacro) -> tuple[str, str]:
         """Return the text in a bar, and a short one for where that does not fit."""
@@ -175,13 +182,14 @@ class SvgWriter:
             letter = self.layout.timeline.letters.get(bar.node or "", "")
         else:
             letter = _SNAPSHOT_SIGNS.get(bar.state, "") if bar.begin == bar.end else ""
-        words = (
-            ""
-            if bar.state in _STATES_WITHOUT_TEXT
-            else state_macro(bar.state, bar.is_dc, bar.node, bar.quantity, brief=True)
-        )
+        if bar.state in _STATES_WITHOUT_TEXT:
+            words = ""
+        else:
+            words = state_macro(bar.state, bar.is_dc, bar.node, bar.quantity, brief=True)
         names_node = bar.state in WITH_NODE_LETTER and bar.node
-        return str(words).strip() if names_node else f"{letter} {words}".strip(), letter
+        if names_node:
+            return str(words).strip(), letter
+        return f"{letter} {words}".strip(), letter
 
     @cached_property
     def _connections(self) -> dict[int, list[Connection]]:
@@ -190,13 +198,13 @@ class SvgWriter:
     def connections(self, lane: Lane, height: int) -> Iterator[Markup]:
         """Yield a lane's segments of the lines from departed nodes; its bars are `height` pixels high."""
         for part in self._connections.get(id(lane), ()):
-            x, begin = self.layout.x_attribute(part.time), TOP_MARGIN + height // 2 if part.begins else -_SECTION_GAP
+            x = self.layout.x_attribute(part.time)
+            begin = TOP_MARGIN + height // 2 if part.begins else -_SECTION_GAP
             end = height + 2 * TOP_MARGIN + _SECTION_GAP if part.continues else TOP_MARGIN
-            tip = (
-                f'<svg class="at" x="{x}" y="{TOP_MARGIN}"><path class="tip" d="M-4-7H4L0 0z"/></svg>'
-                if part.points_here
-                else ""
-            )
+            if part.points_here:
+                tip = f'<svg class="at" x="{x}" y="{TOP_MARGIN}"><path class="tip" d="M-4-7H4L0 0z"/></svg>'
+            else:
+                tip = ""
             yield Markup(  # noqa: S704 -- only numbers
                 f'<g class="cause" data-t="{self.layout.offset(part.time)}">'
                 f'<line x1="{x}" x2="{x}" y1="{begin}" y2="{end}"/>{tip}</g>'
@@ -218,11 +226,13 @@ class SvgWriter:
         """Return a mark; one that is hidden below another gets its sign from timeline_lanes.js once there is room."""
         layout, mark = self.layout, shown.mark
         rows = layout.row_ids(mark.evidence)
+        under = "" if shown.occurrences else " under"
+        glyph = _mark_glyph(shown, layout.x_attribute(mark.time), middle) if shown.occurrences else ""
         return (
-            f'<a class="mark {mark.kind}{"" if shown.occurrences else " under"}" href="#{first_row(rows)}"'
+            f'<a class="mark {mark.kind}{under}" href="#{first_row(rows)}"'
             f'{_data_attribute("letter", shown.letter)} data-t="{layout.offset(mark.time)}" data-n="{mark.occurrences}"'
             f"{_data_attribute('rows', rows)}><title>{clock_text(mark.time, self.day)} {sentence}</title>"
-            f"{self._desc_element(mark.evidence)}{_mark_glyph(shown, layout.x_attribute(mark.time), middle) if shown.occurrences else ''}</a>\n"
+            f"{self._desc_element(mark.evidence)}{glyph}</a>\n"
         )
 
     def _desc_element(self, evidence: Sequence[Evidence]) -> str:
@@ -254,18 +264,21 @@ def _bar_text(label: BarLabel, box: Box, text: str, letter: str) -> str:
     is_long = label.fits == "long"
     centred = "" if is_long and label.dx else ' class="short"'
     dx = f' dx="{label.dx}"' if label.dx else ""
-    narrow = (
-        f'<text class="short phone" x="{label.phone_x}" y="{box.baseline}">{letter}</text>' if label.phone_x else ""
-    )
-    return f'<text{centred} x="{label.x}"{dx} y="{box.baseline}">{text if is_long else letter}</text>{narrow}'
+    narrow = ""
+    if label.phone_x:
+        narrow = f'<text class="short phone" x="{label.phone_x}" y="{box.baseline}">{letter}</text>'
+    content = text if is_long else letter
+    return f'<text{centred} x="{label.x}"{dx} y="{box.baseline}">{content}</text>{narrow}'
 
 
 def _mark_glyph(shown: ShownMark, x: str, y: int) -> str:
     """Return the sign of a mark, with the letter of its node and the number of events that it stands for."""
-    letter = (
-        f'<text class="where" x="-10" y="4">{shown.letter if shown.has_letter else ""}</text>' if shown.letter else ""
-    )
+    letter = ""
+    if shown.letter:
+        visible_letter = shown.letter if shown.has_letter else ""
+        letter = f'<text class="where" x="-10" y="4">{visible_letter}</text>'
+    times = shown.occurrences if shown.occurrences > 1 else ""
     return (
         f'<svg class="at" x="{x}" y="{y}"><circle class="hit" r="11"/><use href="#glyph-{shown.mark.kind}"/>{letter}'
-        f'<text class="times" x="8" y="-4">{shown.occurrences if shown.occurrences > 1 else ""}</text></svg>'
+        f'<text class="times" x="8" y="-4">{times}</text></svg>'
     )

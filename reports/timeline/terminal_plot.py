@@ -127,11 +127,10 @@ def _row(lane: Lane, timeline: Timeline, columns: int) -> PlotRow:
     rank = [-1] * columns
     order = [*STATE_SIGNS]
     for bar in lane.bars:
-        sign = (
-            DC
-            if bar.is_dc and bar.state == "online"
-            else STATE_SIGNS.get(bar.state) or _letter(bar.node, timeline.letters)
-        )
+        if bar.is_dc and bar.state == "online":
+            sign = DC
+        else:
+            sign = STATE_SIGNS.get(bar.state) or _letter(bar.node, timeline.letters)
         if bar.state == "silent":
             continue
         severity = order.index(bar.state) if bar.state in STATE_SIGNS else 0
@@ -146,7 +145,8 @@ def _row(lane: Lane, timeline: Timeline, columns: int) -> PlotRow:
     text = "".join(cells)
     letter = timeline.letters.get(lane.name) if lane.kind == "node" else None
     name = one_line(lane.name)
-    return PlotRow(f"{letter} {name}" if letter else name, text, bool(FAILURE_CHARACTERS & set(text)))
+    label = f"{letter} {name}" if letter else name
+    return PlotRow(label, text, bool(FAILURE_CHARACTERS & set(text)))
 
 
 def _letter(node: str | None, letters: Mapping[str, str]) -> str:
@@ -159,9 +159,9 @@ def _letter(node: str | None, letters: Mapping[str, str]) -> str:
 
 def _column(time: datetime, timeline: Timeline, columns: int, *, last: bool = False) -> int:
     """Return the column of a time; with `last`, the last column of a stretch that ends at that time."""
-    part = (time - (timedelta(microseconds=1) if last else timedelta(0)) - timeline.begin) / (
-        timeline.end - timeline.begin
-    )
+    if last:
+        time -= timedelta(microseconds=1)
+    part = (time - timeline.begin) / (timeline.end - timeline.begin)
     return min(max(int(part * columns), 0), columns - 1)
 
 

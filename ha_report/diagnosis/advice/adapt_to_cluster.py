@@ -36,7 +36,10 @@ def for_this_cluster(incident: Incident, steps: Iterable[str]) -> tuple[str, ...
         distinct = dict.fromkeys(command.warning for command in commands)
         warnings = [warning for warning in distinct if warning and warning not in "".join(introduction)]
         if commands:
-            lines += [Phrase.joined([*warnings, *introduction])] if warnings else introduction
+            if warnings:
+                lines.append(Phrase.joined([*warnings, *introduction]))
+            else:
+                lines += introduction
             lines += commands
     return tuple(lines)
 
@@ -77,7 +80,8 @@ def _without_systemd(incident: Incident, words: list[str]) -> str | None:
     program, verb, *units = words
     if program == "journalctl":
         searched = [word for option, word in pairwise(words) if option in _FILTER_OPTIONS]
-        searched = searched or (["kernel:"] if JOURNAL_KERNEL_FILTER in words else [])
+        if not searched and JOURNAL_KERNEL_FILTER in words:
+            searched = ["kernel:"]
         if not any(word.startswith("systemd") for word in searched):
             patterns = "".join(f" -e {shlex.quote(word)}" for word in searched)
             if searched:
@@ -86,7 +90,8 @@ def _without_systemd(incident: Incident, words: list[str]) -> str | None:
     elif verb in ("status", "start", "stop", "restart") and not any(
         unit.startswith("systemd") or "*" in unit for unit in units
     ):
-        return ("; " if verb == "status" else " && ").join(f"service {shlex.quote(unit)} {verb}" for unit in units)
+        separator = "; " if verb == "status" else " && "
+        return separator.join(f"service {shlex.quote(unit)} {verb}" for unit in units)
     elif verb == "disable":
         unit = shlex.join(units)
         if is_debian(incident):

@@ -118,11 +118,9 @@ class Command(str):
     def for_each_disk(self, names: Mapping[str, str]) -> tuple[Command, ...]:
         """Fill in the placeholders once for each disk of a list. The result is empty if a value is missing."""
         list_parameter = next((name for name in _DISK_LISTS if f"{{{name}" in self and names.get(name)), None)
-        variants = (
-            [{**names, list_parameter: disk} for disk in _DISK.findall(names[list_parameter])]
-            if list_parameter
-            else [names]
-        )
+        variants = [names]
+        if list_parameter:
+            variants = [{**names, list_parameter: disk} for disk in _DISK.findall(names[list_parameter])]
         return tuple(dict.fromkeys(filter(None, map(self.fill_or_none, variants))))
 
     def fill(self, **names: str | None) -> Command:

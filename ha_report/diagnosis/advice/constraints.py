@@ -24,7 +24,8 @@ def add_colocation(incident: Incident, resource: str, primary: str) -> tuple[Com
     if is_promotable(incident, primary):
         has_new_role_names, version = has_pacemaker(incident, 2, 1), package_version(incident, "pcs")
         crm_role = ":Promoted" if has_new_role_names else ":Master"
-        pcs_role = "Promoted " if (version >= _PCS_WITH_PROMOTED_ROLE if version else has_new_role_names) else "master "
+        pcs_has_new_names = version >= _PCS_WITH_PROMOTED_ROLE if version else has_new_role_names
+        pcs_role = "Promoted " if pcs_has_new_names else "master "
     name = quote(f"{resource}-with-{primary}")
     return for_each_shell(
         incident,

@@ -50,7 +50,8 @@ def steps_to_reconnect(incident: Incident, device: str) -> Iterator[str]:
     elif resource:
         yield from _steps_to_discard(resource.parameters.get("drbd_resource"), victim, statuses)
     else:
-        yield from _steps_to_discard(None if is_numbered(device) else device, victim, statuses)
+        drbd_resource = None if is_numbered(device) else device
+        yield from _steps_to_discard(drbd_resource, victim, statuses)
 
 
 def _steps_to_discard(name: str | None, victim: DrbdStatus, statuses: list[DrbdStatus]) -> Iterator[str]:

@@ -75,7 +75,9 @@ def fence_devices_now(incident: Incident) -> Command:
 
 def installed_fence_agents(incident: Incident) -> Command:
     """Return the command that lists the fence agents of a node."""
-    return Command("stonith_admin --list-installed" if has_pacemaker(incident, 1, 1, 6) else "stonith -L")
+    if has_pacemaker(incident, 1, 1, 6):
+        return Command("stonith_admin --list-installed")
+    return Command("stonith -L")
 
 
 def fencing_property(incident: Incident) -> str:
@@ -123,11 +125,10 @@ def _steps_to_query_device(incident: Incident, device: str, action: str, target:
         yield Phrase("Ask the device which machines it knows. This powers nothing off:")
         yield Command(f"{program} -o list")
     elif program.startswith("fence_") and parameters:
-        request = (
-            Phrase("Ask the device for the power state. This powers nothing off; expect ON or OFF:")
-            if action == "status"
-            else Phrase("Ask the device which machines it knows. This powers nothing off:")
-        )
+        if action == "status":
+            request = Phrase("Ask the device for the power state. This powers nothing off; expect ON or OFF:")
+        else:
+            request = Phrase("Ask the device which machines it knows. This powers nothing off:")
         if any(name in parameters for name in _PASSWORDS):
             request = Phrase.joined([Phrase("SCRIPT stands for your own script that prints the password."), request])
         yield request
@@ -195,9 +196,10 @@ def confirm_off(incident: Incident, node: str) -> Iterator[str]:
         " elsewhere:",
         node=node,
     )
-    text = (
-        f"crm node clearstate {quote(node)}" if is_pacemaker_1_0(incident) else f"stonith_admin --confirm {quote(node)}"
-    )
+    if is_pacemaker_1_0(incident):
+        text = f"crm node clearstate {quote(node)}"
+    else:
+        text = f"stonith_admin --confirm {quote(node)}"
     yield Command(text, "destroys")
 
 

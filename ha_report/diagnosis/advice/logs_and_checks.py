@@ -158,9 +158,13 @@ def journal(incident: Incident, time_us: int | None, *options: str, words: tuple
     patterns = "".join(f" -e {quote(word)}" for word in words)
     if not has_systemd(incident):
         log = system_log(incident)
-        return Command(f"grep -i{patterns} {log} | less" if words else f"less {log}")
+        if words:
+            return Command(f"grep -i{patterns} {log} | less")
+        return Command(f"less {log}")
     text = " ".join(["TZ=UTC journalctl", *map(quote, (*_time_range_options(time_us), *options))])
-    return Command(f"{text} | grep -i{patterns}" if words else text)
+    if words:
+        text += f" | grep -i{patterns}"
+    return Command(text)
 
 
 def _time_range_options(time_us: int | None) -> tuple[str, ...]:
@@ -175,7 +179,8 @@ def kernel_log(incident: Incident, _resource: str, time_us: str | int | None = N
     """Return the command that shows a node's kernel messages near the time of a failure."""
     if not has_systemd(incident):
         return journal(incident, None, words=("kernel:",))
-    return journal(incident, int(time_us) if time_us else None, JOURNAL_KERNEL_FILTER)
+    around_us = int(time_us) if time_us else None
+    return journal(incident, around_us, JOURNAL_KERNEL_FILTER)
 
 
 def boot_history(_incident: Incident) -> Command:

@@ -39,7 +39,9 @@ CHECK_CONFIGURATION = cluster.CHECK_CONFIGURATION
 
 def watch(incident: Incident) -> Command:
     """Return the command that shows the state of the cluster, with inactive resources and fail counts."""
-    return Command("crm_mon -1 -r -f" if is_pacemaker_1_0(incident) else "crm_mon -1rf")
+    if is_pacemaker_1_0(incident):
+        return Command("crm_mon -1 -r -f")
+    return Command("crm_mon -1rf")
 
 
 def watch_operations(_incident: Incident) -> Command:
@@ -63,12 +65,16 @@ def show_configuration(incident: Incident) -> tuple[Command, ...]:
 def show_scores(incident: Incident) -> Command:
     """Return the command that shows the score of each resource on each node."""
     # Before 1.1, crm_simulate was called ptest.
-    return Command("ptest -Ls" if is_pacemaker_1_0(incident) else "crm_simulate --live-check --show-scores")
+    if is_pacemaker_1_0(incident):
+        return Command("ptest -Ls")
+    return Command("crm_simulate --live-check --show-scores")
 
 
 def show_utilization(incident: Incident) -> Command:
     """Return the command that shows what resources need, and how much of it each node has left."""
-    return Command("ptest -LU" if is_pacemaker_1_0(incident) else "crm_simulate --live-check --show-utilization")
+    if is_pacemaker_1_0(incident):
+        return Command("ptest -LU")
+    return Command("crm_simulate --live-check --show-utilization")
 
 
 def copy_corosync_files(_incident: Incident, source: str, target: str, *, only_key: bool = False) -> Iterator[str]:
@@ -106,9 +112,8 @@ def grant_ticket(incident: Incident, ticket: str) -> Iterator[str]:
 def delete_attribute(incident: Incident, node: str, name: str) -> Command:
     """Return the command that deletes a transient attribute of a node; before 1.1.13 it must run there."""
     node_option = f" --node {quote(node)}" if has_pacemaker(incident, 1, 1, 13) else ""
-    return Command(
-        f"attrd_updater --delete --name {quote(name)}{node_option}", "changes", None if node_option else node
-    )
+    run_on = None if node_option else node
+    return Command(f"attrd_updater --delete --name {quote(name)}{node_option}", "changes", run_on)
 
 
 def remove_node_entry(_incident: Incident, node_id: str | None = None) -> tuple[Command, ...]:
@@ -129,16 +134,19 @@ def start_cluster(incident: Incident) -> Command:
     """Return the command that starts the cluster on a node."""
     uses_heartbeat = is_pacemaker_1_0(incident) or is_heartbeat(incident)
     # Pacemaker's unit starts corosync, and its init script starts cman, but not corosync.
-    services = "pacemaker" if has_systemd(incident) or incident.cluster.stack == "cman" else "corosync pacemaker"
-    return Command("service heartbeat start" if uses_heartbeat else f"systemctl start {services}", "changes")
+    services = "corosync pacemaker"
+    if has_systemd(incident) or incident.cluster.stack == "cman":
+        services = "pacemaker"
+    if uses_heartbeat:
+        return Command("service heartbeat start", "changes")
+    return Command(f"systemctl start {services}", "changes")
 
 
 def stop_cluster(incident: Incident, node: str) -> Command:
     """Return the command that stops the cluster on a node, with all resources there."""
     uses_heartbeat = is_pacemaker_1_0(incident) or is_heartbeat(incident)
-    return Command(
-        "service heartbeat stop" if uses_heartbeat else "systemctl stop pacemaker corosync", "interrupts", node
-    )
+    text = "service heartbeat stop" if uses_heartbeat else "systemctl stop pacemaker corosync"
+    return Command(text, "interrupts", node)
 
 
 def lost_node_steps(incident: Incident, node: str, reporter: str | None, *, fenced: bool = False) -> Iterator[str]:
@@ -151,7 +159,10 @@ def lost_node_steps(incident: Incident, node: str, reporter: str | None, *, fenc
         yield Phrase("Check whether {node} responds:", node=name)
         other = reporter if reporter and reporter != name else Phrase("another node")
         yield networking.REACHABLE.fill(ip=name).on(other)
-        yield from _steps_to_rejoin(incident, name) if fenced else _steps_to_stop_duplicates(incident, name)
+        if fenced:
+            yield from _steps_to_rejoin(incident, name)
+        else:
+            yield from _steps_to_stop_duplicates(incident, name)
     yield Phrase(
         "If it does not respond, check its power and console (BMC or hypervisor), and start it. Its logs will be"
         " available once it is back up."
@@ -197,7 +208,9 @@ def remove_stray_address(incident: Incident, resource: str, ip: str, holders: li
 def node_command(incident: Incident, verb: str, node: str) -> tuple[Command, ...]:
     """Return the commands that change a node ("standby", "unstandby", "maintenance", ...), one for each shell."""
     # In pcs for Pacemaker up to 1.1.14, the standby of a node is under "pcs cluster".
-    noun = "cluster" if verb.endswith("standby") and not has_pacemaker(incident, 1, 1, 15) else "node"
+    noun = "node"
+    if verb.endswith("standby") and not has_pacemaker(incident, 1, 1, 15):
+        noun = "cluster"
     texts = {"crm": f"crm node {_CRM_VERBS.get(verb, verb)} {quote(node)}", "pcs": f"pcs {noun} {verb} {quote(node)}"}
     effect: Effect = "interrupts" if verb == "standby" else "changes"
     return tuple(Command(texts[shell], effect) for shell in shells(incident))

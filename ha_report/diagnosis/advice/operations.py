@@ -37,9 +37,10 @@ def set_timeout(
 ) -> Iterator[str]:
     """Yield the steps to set a longer timeout for an operation; `interval_s` is None if it is not known."""
     configured = _operation(incident, resource, operation, interval_s)
-    pcs = (
-        _pcs_timeout_command(incident, resource, operation, interval_s, seconds) if "pcs" in shells(incident) else None
-    )
+    if "pcs" in shells(incident):
+        pcs = _pcs_timeout_command(incident, resource, operation, interval_s, seconds)
+    else:
+        pcs = None
     if pcs and configured is None:
         yield Phrase("pcs replaces the whole operation, so check which other options it has, and specify them again:")
         yield show_resource(incident, resource)

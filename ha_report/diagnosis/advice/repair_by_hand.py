@@ -52,7 +52,10 @@ def _steps_while_stopped(
     yield locate(incident, top_resource)
     yield watch(incident)
     for step in steps:
-        yield Phrase.joined([condition, step.sentence]) if step.effect == "destroys" else step.sentence
+        if step.effect == "destroys":
+            yield Phrase.joined([condition, step.sentence])
+        else:
+            yield step.sentence
         yield from (Command(text, step.effect, node) for text in step.texts)
     yield Phrase("Let the cluster run {resource} again:", resource=resource)
     yield from start(incident, top_resource)
@@ -140,7 +143,10 @@ def rebuild_replica(incident: Incident, resource: str, node: str) -> Iterator[st
         " directory aside and keep it. Then copy the data, and put back that node's own settings:",
         node=node,
     )
-    yield step if primary else Phrase.joined([Phrase("Do this only if another node is promoted."), step])
+    if primary:
+        yield step
+    else:
+        yield Phrase.joined([Phrase("Do this only if another node is promoted."), step])
     names = {"master_ip": primary or "ADDRESS", **_postgresql_settings(incident, resource)}
     yield databases.COPY_POSTGRESQL_DATA.fill(**names).on(node)
 

@@ -109,7 +109,8 @@ def allow_more_time(incident: Incident, resource: str, name: str, minimum: str, 
     """Return the commands that raise a time limit to twice its current or any `exceeded` value, and at least to `minimum`."""
     configured = (parameters_of(incident, resource) or {}).get(name, "")
     seconds = max(_seconds(minimum), *(2 * _seconds(value) for value in (configured, *exceeded)))
-    return set_parameter(incident, resource, name, f"{seconds}{'s' if minimum.endswith('s') else ''}")
+    unit = "s" if minimum.endswith("s") else ""
+    return set_parameter(incident, resource, name, f"{seconds}{unit}")
 
 
 def _seconds(text: str) -> int:
@@ -151,7 +152,8 @@ def set_clone_meta(incident: Incident, resource: str, name: str, value: str) -> 
     )
     if not clones and name in _PROMOTABLE_ATTRIBUTES and _has_no_parent(incident, resource):
         return _make_promotable(incident, resource, name, value, warning)
-    return set_meta(incident, clones[0] if clones else "CLONE", name, value, warning)
+    clone_id = clones[0] if clones else "CLONE"
+    return set_meta(incident, clone_id, name, value, warning)
 
 
 def _has_no_parent(incident: Incident, resource: str) -> bool:
@@ -165,7 +167,10 @@ def _has_no_parent(incident: Incident, resource: str) -> bool:
 def _make_promotable(incident: Incident, resource: str, name: str, value: str, warning: str) -> tuple[Command, ...]:
     """Return the commands that wrap a resource in a promotable clone with the given meta attribute."""
     quoted, clone = quote(resource), quote(f"{resource}-clone")
-    options = format_options({"notify": "true"} | ({} if name == "promotable" else {name: value}))
+    attributes = {"notify": "true"}
+    if name != "promotable":
+        attributes[name] = value
+    options = format_options(attributes)
     if not has_pacemaker(incident, 2):  # which replaced master/slave resources by promotable clones, as did pcs 0.10
         return for_each_shell(
             incident,
@@ -231,7 +236,9 @@ def restart(incident: Incident, resource: str, node: str) -> tuple[Command, ...]
 def _for_shell(incident: Incident, crm: str, pcs: str, crm_resource: str, effect: Effect) -> Command:
     """Return the command for the cluster's shell; if that is not known, for Pacemaker's own tool."""
     possible_shells = shells(incident)
-    return Command(crm_resource if len(possible_shells) > 1 else {"crm": crm, "pcs": pcs}[possible_shells[0]], effect)
+    if len(possible_shells) > 1:
+        return Command(crm_resource, effect)
+    return Command({"crm": crm, "pcs": pcs}[possible_shells[0]], effect)
 
 
 def manage(incident: Incident, resource: str) -> tuple[Command, ...]:

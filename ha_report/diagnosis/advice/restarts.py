@@ -123,7 +123,8 @@ def _restart_graph(incident: Incident) -> _RestartGraph | None:
     instances = [part for top in model.resources for part in top.walk() if part.kind == ResourceKind.PRIMITIVE]
     names = frozenset(base_name(part.id) for part in instances)
     active = {base_name(part.id) for part in instances if part.active_on}
-    return _RestartGraph(dict(follows), names, names - active if is_current else frozenset())
+    inactive = names - active if is_current else frozenset()
+    return _RestartGraph(dict(follows), names, inactive)
 
 
 def _structure_edges(model: ClusterModel) -> Iterator[tuple[_Restart, _Restart]]:

@@ -28,7 +28,12 @@ def for_each_shell(incident: Incident, crm: str, pcs: str, warning: str | None =
 def pcs_command_prefix(incident: Incident, verb: str, resource: str, subject: str | None = None) -> str:
     """Return the start of a pcs command for a resource or fence device. `subject` is used instead of its id."""
     version = package_version(incident, "pcs")
-    has_verb = verb == "update" or (version >= _PCS_WITH_STONITH_META if version else has_pacemaker(incident, 3))
+    if verb == "update":
+        has_verb = True
+    elif version:
+        has_verb = version >= _PCS_WITH_STONITH_META
+    else:
+        has_verb = has_pacemaker(incident, 3)
     noun = "stonith" if has_verb and is_fence_device(incident, resource) else "resource"
     return f"pcs {noun} {verb} {quote(subject or resource)}"
 

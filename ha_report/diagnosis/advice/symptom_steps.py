@@ -35,7 +35,10 @@ def expand_steps(incident: Incident, steps: Iterable[Step], names: Mapping[str, 
             if not introduction:
                 yield from lines
         elif lines:
-            yield from (*introduction, *lines) if is_command(lines[0]) else lines
+            if is_command(lines[0]):
+                yield from (*introduction, *lines)
+            else:
+                yield from lines
             introduction = ()
 
 

@@ -124,7 +124,8 @@ def full_nodes(incident: Incident) -> list[str]:
     """Return the nodes that run corosync or Heartbeat: no remote and guest nodes."""
     others = {node.name for node in incident.nodes if {"remote", "guest", "ping"} & set(node.roles)}
     for resource in primitives(incident):
-        others.add(resource.id if resource.agent == REMOTE_AGENT else resource.meta.get("remote-node", ""))
+        node_name = resource.id if resource.agent == REMOTE_AGENT else resource.meta.get("remote-node", "")
+        others.add(node_name)
     names = [name for name in known_nodes(incident) if name not in others]
     return names or [member.name for member in corosync_node_list(incident) if member.name]
 
@@ -270,8 +271,14 @@ def token_ms(incident: Incident) -> int | None:
     if running := corosync_number(incident, "runtime.config.totem.token"):
         return running
     version = package_version(incident, "corosync")
-    default = (3000 if version >= (3, 1) else 1000) if version and corosync_settings(incident) else None
+    default = None
+    if version and corosync_settings(incident):
+        default = 3000 if version >= (3, 1) else 1000
     token = corosync_number(incident, "totem.token") or default
     coefficient = corosync_number(incident, "totem.token_coefficient")
-    further_nodes = max(0, len(corosync_node_list(incident)) - TWO_NODES) if not version or version >= (2,) else 0
-    return token and token + further_nodes * (_TOKEN_COEFFICIENT_MS if coefficient is None else coefficient)
+    further_nodes = 0
+    if not version or version >= (2,):
+        further_nodes = max(0, len(corosync_node_list(incident)) - TWO_NODES)
+    if coefficient is None:
+        coefficient = _TOKEN_COEFFICIENT_MS
+    return token and token + further_nodes * coefficient

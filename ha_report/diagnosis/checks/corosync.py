@@ -87,7 +87,10 @@ def _check_same_files(incident: Incident) -> Verdicts:
     files = {
         node: _comparable_settings(settings) for node, settings in corosync_files(incident, "settings").items() if node
     }
-    yield PASSED if len(files) >= min(TWO_NODES, node_count(incident)) else MissingInput("corosync.conf")
+    if len(files) >= min(TWO_NODES, node_count(incident)):
+        yield PASSED
+    else:
+        yield MissingInput("corosync.conf")
     names = dict.fromkeys(name for settings in files.values() for name in settings)
     different = [name for name in names if len({_value(settings.get(name)) for settings in files.values()}) > 1]
     for name in different[:_MAX_SETTINGS]:
@@ -102,7 +105,10 @@ def _check_loaded(incident: Incident) -> Verdicts:
         node: settings for node, settings in corosync_files(incident, "loaded").items() if "totem.version" in settings
     }
     files = corosync_files(incident, "settings")
-    yield PASSED if dumps.keys() & files.keys() else MissingInput("corosync.dump" if files else "corosync.conf")
+    if dumps.keys() & files.keys():
+        yield PASSED
+    else:
+        yield MissingInput("corosync.dump" if files else "corosync.conf")
     for node in (node for node in dumps if node in files):
         file, running = _comparable_settings(files[node]), _comparable_settings(dumps[node])
         names = [*file, *(name for name in running if name not in file and _FILE_ONLY_KEY.fullmatch(name))]
@@ -136,14 +142,12 @@ def _vendor_guide(incident: Incident, guides: list[dict[str, Any]]) -> dict[str,
 
     Clouds are recognized by their agents; a guide without agents is SUSE's.
     """
-    return next(
-        (
-            guide
-            for guide in guides
-            if (resources_with_agent(incident, *guide["agents"]) if guide["agents"] else is_suse(incident))
-        ),
-        None,
-    )
+    for guide in guides:
+        if guide["agents"] and resources_with_agent(incident, *guide["agents"]):
+            return guide
+        if not guide["agents"] and is_suse(incident):
+            return guide
+    return None
 
 
 @check("consensus", _needs_corosync)
@@ -154,8 +158,9 @@ def _check_consensus(incident: Incident) -> Verdicts:
     elif consensus is None or token is None or consensus >= token * 6 // 5:
         yield PASSED
     else:
+        kind = "below-token" if consensus < token and node_count(incident) > TWO_NODES else "short"
         yield Violation(
-            "below-token" if consensus < token and node_count(incident) > TWO_NODES else "short",
+            kind,
             [corosync_source(incident, name) for name in ("totem.consensus", "totem.token")],
             [cluster_daemons.COROSYNC_TIMES],
             consensus=consensus,
@@ -166,7 +171,10 @@ def _check_consensus(incident: Incident) -> Verdicts:
 @check("links")
 def _check_links(incident: Incident) -> Verdicts:
     statuses = list(link_statuses(incident))
-    yield PASSED if statuses else MissingInput("cl_status.txt" if is_heartbeat(incident) else "corosync_status.txt")
+    if statuses:
+        yield PASSED
+    else:
+        yield MissingInput("cl_status.txt" if is_heartbeat(incident) else "corosync_status.txt")
     down = defaultdict(list)
     for status in statuses:
         if status.peer is None or is_node_up(incident, status.peer):  # all links to a node are down while that node is
@@ -230,6 +238,7 @@ def _check_quorum_policy(incident: Incident) -> Verdicts:
     elif has_more_than_two or fencing_is_off(incident):
         steps = tuple(require_quorum(incident)) or turn_on_fencing(incident)
         sources = [property_source(incident, "no-quorum-policy")]
-        yield Violation("more-nodes" if has_more_than_two else "two-nodes", sources, steps, verify=[QUORUM])
+        kind = "more-nodes" if has_more_than_two else "two-nodes"
+        yield Violation(kind, sources, steps, verify=[QUORUM])
     else:
         yield PASSED  # fencing decides which of the two nodes survives

@@ -1,6 +1,7 @@
 """Checks of what keeps resources from moving: old constraints, old failures, maintenance, absent nodes, capacity."""
 
 from collections import Counter, defaultdict
+from collections.abc import Iterable
 
 from ha_report.diagnosis.advice import (
     CLEAN_UP,
@@ -121,15 +122,17 @@ def _check_maintenance(incident: Incident) -> Verdicts:
         is_in_maintenance = is_true(resource.meta.get("maintenance"))
         if is_in_maintenance or boolean(resource.meta.get("is-managed")) is False:
             states = (state for name in primitives_in(incident, resource.id) for state in states_of(incident, name))
+            if is_in_maintenance:
+                setting, steps = "maintenance=true", set_meta(incident, resource.id, "maintenance", "false")
+            else:
+                setting, steps = "is-managed=false", manage(incident, resource.id)
             yield Violation(
                 "resource",
                 [resource.source],
-                set_meta(incident, resource.id, "maintenance", "false")
-                if is_in_maintenance
-                else manage(incident, resource.id),
+                steps,
                 at_most=failing_if(any(state.runs for state in states)),
                 resource=resource.id,
-                setting="maintenance=true" if is_in_maintenance else "is-managed=false",
+                setting=setting,
             )
 
 
@@ -154,10 +157,17 @@ def _check_spare_node(incident: Incident) -> Verdicts:
         yield PASSED
     for name in absent:
         is_offline = "offline" in states[name]
+        steps: Iterable[str]
+        if is_offline:
+            kind, sources = "offline", _node_lines(incident, name, "")
+            steps = [start_cluster(incident).on(name)]
+        else:
+            kind, sources = "standby", _node_lines(incident, name, "standby")
+            steps = node_command(incident, "unstandby", name)
         yield Violation(
-            "offline" if is_offline else "standby",
-            _node_lines(incident, name, "" if is_offline else "standby"),
-            [start_cluster(incident).on(name)] if is_offline else node_command(incident, "unstandby", name),
+            kind,
+            sources,
+            steps,
             at_most=failing_if(len(states) - len(absent) + len(remote) < TWO_NODES),
             node=name,
         )

@@ -106,7 +106,9 @@ def _host_lists(device: ConfiguredResource) -> list[str]:
     """Return the parameters that list a device's targets. external/ipmi of cluster-glue uses "hostname" for this."""
     lists = [name for name in HOST_LISTS if name in device.parameters]
     is_ipmi = device.agent == "stonith:external/ipmi" and "hostname" in device.parameters
-    return lists or (["hostname"] if is_ipmi else [])
+    if is_ipmi and not lists:
+        return ["hostname"]
+    return lists
 
 
 def devices_for(incident: Incident, node: str) -> list[ConfiguredResource]:
@@ -140,7 +142,9 @@ def _outlet(device: ConfiguredResource, node: str) -> tuple[str, ...] | None:
     if device.by_rule or "port_as_ip" in values or agent_type(device.agent) in (*STORAGE_AGENTS, WATCHDOG):
         return None
     if agent_type(device.agent) in BMC_AGENTS:
-        return (address, "", *(values.get(name, "") for name in _ADDRESS_QUALIFIERS)) if address else None
+        if not address:
+            return None
+        return address, "", *(values.get(name, "") for name in _ADDRESS_QUALIFIERS)
     return (
         address,
         fixed_plug or plug_of(device, node),
@@ -166,9 +170,8 @@ def wrong_targets(incident: Incident) -> list[tuple[Violation, set[str]]]:
         steps, (node, *others) = [show_resource(incident, name) for name in names], devices_by_node
         words: Words = {"devices": listed(names), "nodes": listed(devices_by_node), "address": address, "plug": plug}
         if others:
-            violations.append(
-                (Violation("same-plug" if plug else "same-board", sources, steps, **words), set(devices_by_node))
-            )
+            kind = "same-plug" if plug else "same-board"
+            violations.append((Violation(kind, sources, steps, **words), set(devices_by_node)))
         elif plug != node and plug in nodes:
             violations.append((Violation("other-node", sources, steps, **words), {node}))
     action = f"pcmk_{fencing_option(incident, 'action')[1] or 'reboot'}_action".replace("poweroff", "off")
@@ -202,11 +205,10 @@ def _check_device_for_each_node(incident: Incident) -> Verdicts:
     else:
         remote = [resource.id for resource in primitives(incident) if resource.agent == REMOTE_AGENT]
         for node in (*full_nodes(incident), *remote):
-            yield (
-                PASSED
-                if devices_for(incident, node)
-                else _no_device_violation(incident, node, is_remote=node in remote)
-            )
+            if devices_for(incident, node):
+                yield PASSED
+            else:
+                yield _no_device_violation(incident, node, is_remote=node in remote)
 
 
 def _no_device_violation(incident: Incident, node: str, *, is_remote: bool) -> Violation:
@@ -228,8 +230,10 @@ def _check_device_state(incident: Incident) -> Verdicts:
             last = [row for row in incident.failed_operations if base_name(row.resource) == device.id][-1:]
             sources = [*(source for row in last for source in row.sources[:1]), device.source]
             yield Violation("failed", sources, try_fence_device(incident, device.id), resource=device.id)
+        elif any(state.role for state in states_of(incident, device.id)):
+            yield PASSED
         else:
-            yield PASSED if any(state.role for state in states_of(incident, device.id)) else MissingInput("crm_mon.txt")
+            yield MissingInput("crm_mon.txt")
 
 
 @check("device-placement", needs_configuration, needs_fencing)
@@ -288,16 +292,16 @@ def fencing_timeout_ms(incident: Incident, device: ConfiguredResource) -> int:
 
 
 def _timeout_parameter(incident: Incident) -> str:
-    return "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
+    if fencing_option(incident, "action")[1] not in (None, "reboot"):
+        return "pcmk_off_timeout"
+    return "pcmk_reboot_timeout"
 
 
 def _timeout_setting(incident: Incident, device: ConfiguredResource) -> tuple[str, str | None]:
     parameter = _timeout_parameter(incident)
-    return (
-        (parameter, device.parameters[parameter])
-        if parameter in device.parameters
-        else fencing_option(incident, "timeout")
-    )
+    if parameter in device.parameters:
+        return parameter, device.parameters[parameter]
+    return fencing_option(incident, "timeout")
 
 
 @check("fence-timeout", needs_configuration, needs_fencing)
@@ -311,11 +315,10 @@ def _check_fence_timeout(incident: Incident) -> Verdicts:
             yield PASSED
             continue
         advised = f"{(minimum_ms + _DEFAULT_FENCING_MS) // 1000}s"
-        steps = (
-            set_parameter(incident, device.id, parameter, advised)
-            if name == parameter
-            else set_property(incident, name, advised)
-        )
+        if name == parameter:
+            steps = set_parameter(incident, device.id, parameter, advised)
+        else:
+            steps = set_property(incident, name, advised)
         sources = [
             device.parameter_sources.get(parameter) or property_source(incident, name),
             *map(device.parameter_sources.get, waits),

@@ -45,7 +45,10 @@ _CLUSTER_FOLDERS = ("/", "/var/lib/pacemaker", "/var/log", "/run", "/dev/shm", "
 def _check_hosts_file(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
     files = {node: hosts for node in nodes if (hosts := system_of(incident, node).hosts)}
-    yield PASSED if nodes and len(files) == len(nodes) else MissingInput("hosts")
+    if nodes and len(files) == len(nodes):
+        yield PASSED
+    else:
+        yield MissingInput("hosts")
     links = [address for member in corosync_node_list(incident) for address in member.addresses]
     names = [link for link in links if ip_of(link) is None]
     for name in dict.fromkeys([*nodes, *names]):
@@ -85,11 +88,10 @@ def _check_free_space(incident: Incident) -> Verdicts:
         for disk in facts.file_systems:
             disks[node][disk.mount, disk.of_inodes] = disk
     is_truncated = any(file.is_cut_off and file.path.endswith("disks.txt") for file in incident.inputs)
-    yield (
-        PASSED
-        if disks and not is_truncated and disks.keys() >= set(full_nodes(incident))
-        else MissingInput("disks.txt")
-    )
+    if disks and not is_truncated and disks.keys() >= set(full_nodes(incident)):
+        yield PASSED
+    else:
+        yield MissingInput("disks.txt")
     managed = {
         resource.parameters.get("directory", "").rstrip("/")
         for resource in resources_with_agent(incident, "Filesystem")
@@ -98,7 +100,8 @@ def _check_free_space(incident: Incident) -> Verdicts:
         used = managed | {_mount_of(folder, {mount for mount, _ in node_disks}) for folder in _CLUSTER_FOLDERS}
         for disk in node_disks.values():
             if disk.used_percent > _FULL_PERCENT and disk.mount in used:
-                steps = [(system.FREE_INODES if disk.of_inodes else system.FREE_SPACE).on(node)]
+                command = system.FREE_INODES if disk.of_inodes else system.FREE_SPACE
+                steps = [command.on(node)]
                 kind = "inodes" if disk.of_inodes else "blocks"
                 yield Violation(kind, [disk.source], steps, node=node, mount=disk.mount, percent=disk.used_percent)
 
@@ -121,11 +124,10 @@ def _check_started_at_boot(incident: Incident) -> Verdicts:
 
 def _enabled_unit_verdicts(incident: Incident, resource: ConfiguredResource, usual_units: list[str]) -> Verdicts:
     nodes = full_nodes(incident)
-    yield (
-        PASSED
-        if nodes and all(system_of(incident, node).unit_files for node in nodes)
-        else MissingInput("unit_files.txt")
-    )
+    if nodes and all(system_of(incident, node).unit_files for node in nodes):
+        yield PASSED
+    else:
+        yield MissingInput("unit_files.txt")
     enabled: dict[str, dict[str, UnitFile]] = defaultdict(dict)
     for node in nodes:
         units = [system_facts_by_name(incident, node, "unit_files").get(f"{name}.service") for name in usual_units]
@@ -133,8 +135,9 @@ def _enabled_unit_verdicts(incident: Incident, resource: ConfiguredResource, usu
             if unit.state == "enabled":
                 enabled[unit.name][node] = unit
     for name, by_node in enabled.items():
+        kind = "usual" if usual_units else "enabled"
         yield Violation(
-            "usual" if usual_units else "enabled",
+            kind,
             [row.source for row in by_node.values()],
             [system.NOT_AT_BOOT.fill(unit=name).on(node) for node in by_node],
             at_most=CheckLevel.ADVICE if clone_of(incident, resource.id) else CheckLevel.AT_RISK,
@@ -149,9 +152,10 @@ def _check_mounted_at_boot(incident: Incident) -> Verdicts:
     nodes = full_nodes(incident)
     for resource in resources_with_agent(incident, "Filesystem"):
         if clone_of(incident, resource.id) is None:
-            yield from (
-                (_fstab_verdict(incident, node, resource) for node in nodes) if nodes else [MissingInput("fstab")]
-            )
+            if nodes:
+                yield from (_fstab_verdict(incident, node, resource) for node in nodes)
+            else:
+                yield MissingInput("fstab")
 
 
 def _fstab_verdict(incident: Incident, node: str, resource: ConfiguredResource) -> Verdict:

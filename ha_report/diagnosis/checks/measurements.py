@@ -164,7 +164,9 @@ def _limit_ms(incident: Incident, event: Event) -> float | None:
     if event.kind == "late-heartbeat":
         return _deadtime_ms(incident)
     threshold = _THRESHOLD.search(event.text)
-    return _token_ms(incident) or (float(threshold[1]) / 0.8 if threshold else None)
+    if token := _token_ms(incident):
+        return token
+    return float(threshold[1]) / 0.8 if threshold else None
 
 
 _token_ms = per_incident(token_ms)
@@ -203,14 +205,19 @@ def _needs_pandas(_incident: Incident) -> UnmetCondition:
 @check("durations", _needs_pandas)
 def _check_durations(incident: Incident) -> Verdicts:
     table = durations_of(incident)
-    yield PASSED if len(table) else MissingInput("pacemaker.log" if primitives(incident) else "cib.xml")
+    if len(table):
+        yield PASSED
+    else:
+        yield MissingInput("pacemaker.log" if primitives(incident) else "cib.xml")
     for worst, sources, _ in _near_their_limit(table, "resource", "operation"):
         name, operation = worst["resource"], worst["operation"]
         advised_s = round(2 * max(worst["seconds"], worst["limit_s"]))
+        kind = "near" if worst["share"] < 1 else "over"
+        interval_s = None if operation == "monitor" else 0
         yield Violation(
-            "near" if worst["share"] < 1 else "over",
+            kind,
             sources,
-            set_timeout(incident, name, operation, None if operation == "monitor" else 0, advised_s),
+            set_timeout(incident, name, operation, interval_s, advised_s),
             resource=name,
             operation=operation,
             seconds=format_seconds(worst["seconds"] * 1000),

@@ -66,7 +66,9 @@ def _monitors_of(resource: ConfiguredResource) -> list[ConfiguredOperation]:
 
 def _complete_primitives(incident: Incident) -> list[ConfiguredResource]:
     """Return the primitives, without the last one if the file is truncated."""
-    return primitives(incident)[:-1] if is_configuration_truncated(incident) else primitives(incident)
+    if is_configuration_truncated(incident):
+        return primitives(incident)[:-1]
+    return primitives(incident)
 
 
 @check("monitors", needs_configuration)
@@ -74,7 +76,8 @@ def _check_monitors(incident: Incident) -> Verdicts:
     needing_monitor = [
         resource for resource in _complete_primitives(incident) if agent_type(resource.agent) not in _NEVER_MONITORED
     ]
-    yield from [PASSED] if needing_monitor else []
+    if needing_monitor:
+        yield PASSED
     unmonitored = [resource for resource in needing_monitor if not _monitors_of(resource)]
     for ping in (resource for resource in unmonitored if agent_type(resource.agent) == "ping"):
         yield Violation("ping", [ping.source], add_monitor(incident, ping.id), resource=ping.id)
@@ -113,7 +116,10 @@ def _check_monitors_of_roles(incident: Incident) -> Verdicts:
             else:
                 kind = None
             sources, steps = [row.source for row in _monitors_of(resource)], [show_resource(incident, resource.id)]
-            yield Violation(kind, sources, steps, resource=resource.id) if kind else PASSED
+            if kind:
+                yield Violation(kind, sources, steps, resource=resource.id)
+            else:
+                yield PASSED
 
 
 @check("short-timeouts", needs_configuration)
@@ -155,7 +161,8 @@ def _check_advised_timeouts(incident: Incident) -> Verdicts:
         used = ["start", "stop"]
         if _monitors_of(resource):
             used.append("monitor")
-        used += ["promote", "demote"] if is_promotable(incident, resource.id) else []
+        if is_promotable(incident, resource.id):
+            used += ["promote", "demote"]
         if not metadata:
             continue
         for name in used:
@@ -165,10 +172,12 @@ def _check_advised_timeouts(incident: Incident) -> Verdicts:
             )
             if advised and timeout < advised and not is_short:  # short timeouts have their own check
                 configured = [row.source for row in resource.operations if row.name == name] or [resource.source]
+                kind = "stop" if name == "stop" else "other"
+                interval_s = None if name == "monitor" else 0
                 yield Violation(
-                    "stop" if name == "stop" else "other",
+                    kind,
                     [*configured, metadata[0].source],
-                    set_timeout(incident, resource.id, name, None if name == "monitor" else 0, advised // 1000),
+                    set_timeout(incident, resource.id, name, interval_s, advised // 1000),
                     resource=resource.id,
                     operation=name,
                     timeout=format_seconds(timeout),
@@ -191,7 +200,8 @@ def _check_parameters(incident: Incident) -> Verdicts:
             similar = next(iter(get_close_matches(name, supported.keys() - configured.keys(), 1)), None)
             sources = [resource.parameter_sources.get(name), metadata[0].source]
             words: Words = {"parameter": name, "agent": resource.agent, "similar": similar}
-            yield Violation("misspelt" if similar else "unknown", sources, steps, resource=resource.id, **words)
+            kind = "misspelt" if similar else "unknown"
+            yield Violation(kind, sources, steps, resource=resource.id, **words)
         merged = resource_of(incident, resource.id) or resource  # pcs shows only one of several sets of parameters
         unset = supported.keys() - {*configured, *merged.parameters, *merged.by_rule}
         for name in (name for name, row in supported.items() if row.required and not row.default and name in unset):
@@ -232,7 +242,10 @@ def _check_order_and_colocation(incident: Incident) -> Verdicts:
         steps = add_colocation(incident, then, first)
         violation = Violation("no-colocation", [order.source], steps, at_most=level, resource=then, first=first)
         is_placed = any(is_linked(incident, kind, then, first) for kind in ("colocation", "anti-colocation"))
-        yield PASSED if is_placed or _share_their_only_node(incident, first, then) else violation
+        if is_placed or _share_their_only_node(incident, first, then):
+            yield PASSED
+        else:
+            yield violation
     for storage, user, colocation in _mandatory_pairs(incident, "colocation"):
         if _uses_only_agents(incident, storage, _STORAGE_AGENTS) and not _uses_only_agents(
             incident, user, _ADDRESS_AGENTS
@@ -270,9 +283,8 @@ def _check_stickiness(incident: Incident) -> Verdicts:
         if stickiness >= margin:
             yield PASSED
         else:
-            steps = set_meta(
-                incident, name, "resource-stickiness", "INFINITY" if score >= INFINITY else str(margin + 1)
-            )
+            advised = "INFINITY" if score >= INFINITY else str(margin + 1)
+            steps = set_meta(incident, name, "resource-stickiness", advised)
             words: Words = {"target": constraint.node, "score": constraint.score, "stickiness": stickiness}
             yield Violation("returns", [constraint.source], steps, resource=name, **words)
     yield from _hana_stickiness(incident)
@@ -318,7 +330,8 @@ def _check_failures_expire(incident: Incident) -> Verdicts:
     limited = [resource for resource in primitives(incident) if _can_reach_threshold(incident, resource)]
     never_expiring = [row for row in limited if not milliseconds(meta_of(incident, row, "failure-timeout")[0])]
     if not never_expiring:
-        yield from [PASSED] if limited else []
+        if limited:
+            yield PASSED
         return
     levels = (level for resource in never_expiring for level in (resource, *parents_of(incident, resource.id)))
     with_threshold = list({level.id: level for level in levels if "migration-threshold" in level.meta}.values())
@@ -328,9 +341,8 @@ def _check_failures_expire(incident: Incident) -> Verdicts:
     names = listed(resource.id for resource in with_threshold)
     owners: list[str | None] = [row.id for row in with_threshold]
     steps = [step for name in owners or [None] for step in set_failure_timeout(incident, name)]
-    yield Violation(
-        "own" if with_threshold else "default", [source], steps, resource=first, value=value, resources=names
-    )
+    kind = "own" if with_threshold else "default"
+    yield Violation(kind, [source], steps, resource=first, value=value, resources=names)
 
 
 def _can_reach_threshold(incident: Incident, resource: ConfiguredResource) -> bool:

@@ -48,7 +48,8 @@ def results_of(incident: Incident, subject: str, check: str) -> Iterator[CheckRe
     if missing_files:
         yield _result(subject, check, CheckOutcome.NOT_MADE)._replace(lacks=missing_files)
     elif not violations:
-        yield _result(subject, check, CheckOutcome.PASSED if verdicts else CheckOutcome.NOT_APPLICABLE)
+        outcome = CheckOutcome.PASSED if verdicts else CheckOutcome.NOT_APPLICABLE
+        yield _result(subject, check, outcome)
 
 
 def violations_of(incident: Incident, subject: str, check: str) -> list[Violation]:

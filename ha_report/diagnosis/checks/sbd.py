@@ -99,13 +99,18 @@ def _check_watchdog(incident: Incident) -> Verdicts:
     yield _settings_verdict(incident)
     watchdogs_by_node = {node: facts.watchdogs for node, facts in machine_facts(incident) if facts.watchdogs}
     for node, setting in _setting_by_node(incident, "SBD_WATCHDOG_DEV").items():
-        path = system_facts_by_name(incident, node, "paths").get(setting.value) if node else None
-        others = watchdogs_by_node.get(node, ()) if re.fullmatch(r"/dev/watchdog\d+", setting.value) else ()
+        path = None
+        if node:
+            path = system_facts_by_name(incident, node, "paths").get(setting.value)
+        is_numbered = re.fullmatch(r"/dev/watchdog\d+", setting.value)
+        others = watchdogs_by_node.get(node, ()) if is_numbered else ()
         steps = [cluster_daemons.WATCHDOG_FILES.on(node)]
         if setting.value == "/dev/null":
             yield Violation("off", [setting.source], steps, node=node)
         elif (path and not path.exists) or (others and setting.value not in {row.name for row in others}):
-            sources = [setting.source, *(row.source for row in others), path.source if path else None]
+            sources = [setting.source, *(row.source for row in others)]
+            if path:
+                sources.append(path.source)
             yield Violation("missing", sources, steps, node=node, device=setting.value)
     if boolean(properties_of(incident).get("have-watchdog")) is False:
         yield Violation("not-seen", [property_source(incident, "have-watchdog")], [fence_devices.SBD_SERVICE])
@@ -129,26 +134,28 @@ def _check_fencing_timeout(incident: Incident) -> Verdicts:
 
 
 def _timeout_verdict(incident: Incident, device: ConfiguredResource, header: SbdHeader) -> Verdict:
-    parameter = (
-        "pcmk_reboot_timeout" if fencing_option(incident, "action")[1] in (None, "reboot") else "pcmk_off_timeout"
-    )
-    name, value = (
-        (parameter, device.parameters[parameter])
-        if parameter in device.parameters
-        else fencing_option(incident, "timeout")
-    )
+    parameter = "pcmk_off_timeout"
+    if fencing_option(incident, "action")[1] in (None, "reboot"):
+        parameter = "pcmk_reboot_timeout"
+    value: str | None
+    if parameter in device.parameters:
+        name, value = parameter, device.parameters[parameter]
+    else:
+        name, value = fencing_option(incident, "timeout")
     timeout_ms, msgwait_ms = milliseconds(value) or _DEFAULT_FENCING_MS, header.msgwait_s * 1000
     if timeout_ms >= msgwait_ms * 6 // 5:
         return PASSED
     advised = f"{2 * header.msgwait_s}s"
     # external/sbd refuses once, and then raises the property itself: sbd_validate_timeout() in agent/sbd.in.
     has_no_fallback = agent_type(device.agent) == "fence_sbd" and len(devices(incident)) == 1
+    if name == parameter:
+        steps = set_parameter(incident, device.id, parameter, advised)
+    else:
+        steps = set_property(incident, name, advised)
     return Violation(
         "short",
         [device.parameter_sources.get(parameter) or property_source(incident, name), header.sources[1]],
-        set_parameter(incident, device.id, parameter, advised)
-        if name == parameter
-        else set_property(incident, name, advised),
+        steps,
         at_most=failing_if(timeout_ms < msgwait_ms and has_no_fallback and not fences_by_watchdog(incident)),
         resource=device.id,
         setting=name,
@@ -268,9 +275,10 @@ def _check_diskless_timeout(incident: Incident) -> Verdicts:
         kind = "tight"
     else:
         kind = "equal"
+    setting_source = setting.source if setting else None
     yield Violation(
         kind,
-        [property_source(incident, name, "have-watchdog"), setting.source if setting else None],
+        [property_source(incident, name, "have-watchdog"), setting_source],
         set_property(incident, name, f"{2 * watchdog_s}s"),
         at_most=failing_if(is_configuration_complete(incident)),
         setting=name,
@@ -305,8 +313,9 @@ def _check_quorum_device(incident: Incident) -> Verdicts:
     elif has_quorum_device(incident):
         watchdog_s, setting = min(_watchdog_timeouts(incident), key=lambda row: row[0])
         sync_ms = corosync_number(incident, "quorum.device.sync_timeout") or _DEFAULT_SYNC_MS
+        setting_source = setting.source if setting else None
         sources = [
-            setting.source if setting else None,
+            setting_source,
             corosync_source(incident, "quorum.device.sync_timeout", "quorum.device.model"),
         ]
         times: Words = {
@@ -314,8 +323,7 @@ def _check_quorum_device(incident: Incident) -> Verdicts:
             "sync": format_seconds(sync_ms),
             "least": sync_ms // 1000 + _SYNC_MARGIN_S,
         }
-        yield (
-            PASSED
-            if watchdog_s * 1000 > sync_ms
-            else Violation("short", sources, [cluster_daemons.SBD_SETTINGS], **times)
-        )
+        if watchdog_s * 1000 > sync_ms:
+            yield PASSED
+        else:
+            yield Violation("short", sources, [cluster_daemons.SBD_SETTINGS], **times)

@@ -75,8 +75,9 @@ def _violations_on_spares(incident: Incident, service: CheckedService, *kinds: s
     for (kind, subject), by_node in groups.items():
         faults = list(by_node.values())
         words: Words = dict.fromkeys(("nic", "agent", "path", "account"), subject)
+        violation_kind = "masked" if kind == "unit-masked" else "missing"
         yield Violation(
-            "masked" if kind == "unit-masked" else "missing",
+            violation_kind,
             [source for fault in faults for source in start_proof(incident, resource.id, fault)],
             [step for fault in faults for step in (*fault.fix, *fault.verify)],
             at_most=failing_if(service.has_no_spare_but(by_node) and all(fault.rc for fault in faults)),
@@ -132,7 +133,10 @@ def _check_interface_names(incident: Incident) -> Verdicts:
         interfaces = interfaces_in_segment(incident, address)
         names = {name for name, _ in interfaces.values()}
         if len(names) <= 1:
-            yield PASSED if len(last_networks(incident)) > 1 else MissingInput("ip_addr.txt")
+            if len(last_networks(incident)) > 1:
+                yield PASSED
+            else:
+                yield MissingInput("ip_addr.txt")
             continue
         yield Violation(
             "differ",
@@ -211,11 +215,10 @@ def _check_certificates(incident: Incident, service: CheckedService) -> Verdicts
     for node in (*service.runs_on, *service.spares):
         for path, end_us, source in certificates_of(incident, node, name):
             expires_soon = now_us is not None and end_us < now_us + EXPIRES_SOON
-            yield (
-                Violation("ends", [source], resource=name, node=node, path=path, time=format_date_time(end_us))
-                if expires_soon
-                else PASSED
-            )
+            if expires_soon:
+                yield Violation("ends", [source], resource=name, node=node, path=path, time=format_date_time(end_us))
+            else:
+                yield PASSED
 
 
 @per_incident
@@ -245,7 +248,8 @@ def _check_order_of_clients(incident: Incident, service: CheckedService) -> Verd
     local = {"localhost", "127.0.0.1", *(address for _, address in address_resources(incident))} if wanted else set()
     for host, port, source in {row[1]: row for row in wanted}.values():
         servers, entry = _servers(incident).get(port, {}), host_entry(incident, node, host)
-        if name in servers or local.isdisjoint((host, entry.address if entry else host)):
+        resolved = entry.address if entry else host
+        if name in servers or local.isdisjoint((host, resolved)):
             continue
         for server, listener in servers.items():
             is_ordered = is_linked(incident, "order", name, server) or is_linked(incident, "order", server, name)

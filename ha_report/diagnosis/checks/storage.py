@@ -83,8 +83,10 @@ def _check_drbd_fencing(incident: Incident) -> Verdicts:
         ):
             yield PASSED
         else:
-            sources = [options["fencing"].source if "fencing" in options else source]
-            yield Violation("no-handler" if has_policy else "none", sources, steps, resource=resource.id)
+            policy_source = options["fencing"].source if "fencing" in options else source
+            sources = [policy_source]
+            kind = "no-handler" if has_policy else "none"
+            yield Violation(kind, sources, steps, resource=resource.id)
 
 
 @check("drbd-protocol", needs_configuration)
@@ -226,9 +228,8 @@ def _check_cloned_file_system(incident: Incident) -> Verdicts:
         is_refused = kind in (*types["local"], *types["writable"])  # newer agents know more shared types
         sources, steps = [resource.parameter_sources.get("fstype"), clone.source], [show_resource(incident, clone.id)]
         level = failing_if(is_refused)
-        yield Violation(
-            "forced" if is_forced else "refused", sources, steps, at_most=level, resource=resource.id, type=kind
-        )
+        outcome = "forced" if is_forced else "refused"
+        yield Violation(outcome, sources, steps, at_most=level, resource=resource.id, type=kind)
 
 
 @check("hana-in-sync", needs_configuration)

@@ -58,9 +58,8 @@ class _TableReader:
             self.ip_versions = ()
         elif self.open_chain and (hook := _NFT_HOOK.match(text)):
             self.hooks[self.open_chain] = hook[1]
-            self.policies[self.open_chain] = FirewallRule(
-                text, (), "drop" if "policy drop" in text else "accept", source
-            )
+            action = "drop" if "policy drop" in text else "accept"
+            self.policies[self.open_chain] = FirewallRule(text, (), action, source)
         elif self.open_chain:
             self._add(self.open_chain, nft_rules(text, source), line, source)
 
@@ -130,4 +129,5 @@ def _rule_from_columns(chain: str, columns: Sequence[str]) -> str:
     conditions = [f"{name} {value}" for name, value in options.items() if value not in ("*", "all", "0.0.0.0/0")]
     words = _LISTED_PORTS.sub(r"-m \1 --\2port ", rest.partition("reject-with")[0]).split()
     conditions += [_LISTED_OPTIONS.get(word, word) for word in words if word != "[goto]"]
-    return " ".join(["-A", chain, *conditions, "-g" if "[goto]" in words else "-j", target])
+    jump_option = "-g" if "[goto]" in words else "-j"
+    return " ".join(["-A", chain, *conditions, jump_option, target])

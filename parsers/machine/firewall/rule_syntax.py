@@ -75,7 +75,8 @@ def _nft_conditions(text: str) -> Iterator[PacketCondition]:
     for match in _NFT_CONDITION.finditer(text):
         header, key = match["header"], match["key"]
         if header in ("ip", "ip6"):
-            yield PacketCondition("family", ("ipv4" if header == "ip" else "ipv6",))
+            family = "ipv4" if header == "ip" else "ipv6"
+            yield PacketCondition("family", (family,))
         elif header in ("tcp", "udp", "sctp", "icmp", "icmpv6"):
             yield PacketCondition("protocol", (header,))
         if header is None:
@@ -104,7 +105,8 @@ def iptables_rules(text: str, source: Source) -> Iterator[FirewallRule]:
     if end[2] in _IPTABLES_VERDICTS:
         yield FirewallRule(text, tuple(conditions), _IPTABLES_VERDICTS[end[2]], source)
     else:
-        yield FirewallRule(text, tuple(conditions), "goto" if end[1] == "g" else "jump", source, end[2])
+        action = "goto" if end[1] == "g" else "jump"
+        yield FirewallRule(text, tuple(conditions), action, source, end[2])
 
 
 def _condition(field: str, text: str, *, is_negated: bool) -> PacketCondition:

@@ -105,7 +105,8 @@ class _Spool:
         first, second = (
             entry.text if entry.header is None else f"{time.text} {entry.header}{entry.text}" for time in both
         )
-        self._group.append((entry.line_number, first, first if len(readings) == 1 else second))
+        alternative = first if len(readings) == 1 else second
+        self._group.append((entry.line_number, first, alternative))
 
     def _record_date_clues(self, entry: Entry, readings: Sequence[WrittenTime]) -> None:
         time = self.example = readings[0]
@@ -170,4 +171,5 @@ def _add_clues(viewer_time: LineTime, line: str, facts: ExportFacts) -> None:
     if abs(naive_us - viewer_time.time_us) <= DAY:
         facts.dates.append(naive_us)
         offset_s = zone_difference_s(naive_us - viewer_time.time_us, VIEWER_LAG_S)
-        facts.offsets += [offset_s] if viewer_time.absolute and offset_s is not None else []
+        if viewer_time.absolute and offset_s is not None:
+            facts.offsets.append(offset_s)

@@ -84,7 +84,8 @@ def _table_entries(lines: Lines) -> Iterator[Entry]:
 
     def texts() -> Iterator[str]:
         nonlocal line_number
-        for number, text in chain(first[1:] if _layout_from_header([first[0][1]]) else first, rest):
+        first_rows = first[1:] if _layout_from_header([first[0][1]]) else first
+        for number, text in chain(first_rows, rest):
             line_number = line_number or number
             yield text + "\n"
 

@@ -77,11 +77,8 @@ def _flatten(entry: Any, name: str = "") -> dict[str, Any]:
     """Flatten nested objects into dotted names such as "host.name"."""
     if not isinstance(entry, Mapping):
         return {name: entry[0] if isinstance(entry, list) and len(entry) == 1 else entry}
-    return {
-        inner: value
-        for key, item in entry.items()
-        for inner, value in _flatten(item, f"{name}.{key}" if name else str(key)).items()
-    }
+    prefix = f"{name}." if name else ""
+    return {inner: value for key, item in entry.items() for inner, value in _flatten(item, f"{prefix}{key}").items()}
 
 
 def _row_as_object(row: Any, heading: Any) -> Any:

@@ -30,7 +30,9 @@ def is_log(head: str) -> bool:
 def syslog_header(host: str | None, program: str | None, pid: str | None) -> str:
     """Return the host, program and PID part of a syslog line."""
     tag = (program or "journal").replace(" ", "_")
-    return f"{host or '-'} {tag}{f'[{pid or str()}]' if '[' not in tag else ''}: "
+    if "[" not in tag:
+        tag += f"[{pid}]" if pid else "[]"
+    return f"{host or '-'} {tag}: "
 
 
 def iso_time(microseconds: str | None) -> str | None:
@@ -51,4 +53,5 @@ def journal_line(fields: Mapping[str, str]) -> str:
         message = f"{LEVELS[int(priority)]}: {message}"
     program = fields.get("SYSLOG_IDENTIFIER") or fields.get("_COMM")
     header = syslog_header(fields.get("_HOSTNAME"), program, fields.get("SYSLOG_PID") or fields.get("_PID"))
-    return (f"{time} {header}{message}" if time else message).replace("\n", " ")
+    line = f"{time} {header}{message}" if time else message
+    return line.replace("\n", " ")

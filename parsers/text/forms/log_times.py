@@ -27,7 +27,8 @@ def _split_timestamps(lines: Lines) -> Iterator[Entry]:
             yield Entry(number, text)
             continue
         rest = _FACILITY.sub("", f" {time_and_rest[1].lstrip(' :')}", count=1)
-        yield Entry(number, rest[1:], time_and_rest[0], "- " if _TAG.match(rest) else "")
+        header = "- " if _TAG.match(rest) else ""
+        yield Entry(number, rest[1:], time_and_rest[0], header)
 
 
 def _has_non_syslog_times(head: str) -> bool:
@@ -64,7 +65,8 @@ def _timed_entries(lines: Lines) -> Iterator[Entry]:
     reader = LineReader()
     for number, text in lines:
         _, second, fraction, _ = reader.split(text)
-        yield Entry(number, text, f"{second}.{fraction or 0}" if second else "")
+        time = f"{second}.{fraction or 0}" if second else ""
+        yield Entry(number, text, time)
 
 
 NON_SYSLOG_TIMES = Export(

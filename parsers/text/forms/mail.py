@@ -155,7 +155,8 @@ def _from_uuencoded(lines: Lines) -> Iterator[NumberedLine]:
 def _uudecoded(lines: Lines) -> Iterator[tuple[int, bytes]]:
     for number, text in lines:
         with suppress(Error):
-            yield number, a2b_uu(text.encode("ascii", "replace")) if text.strip() else b""
+            decoded = a2b_uu(text.encode("ascii", "replace")) if text.strip() else b""
+            yield number, decoded
 
 
 def _is_quoted_printable(head: str) -> bool:

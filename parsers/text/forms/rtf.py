@@ -82,7 +82,8 @@ class _Reader:
     def _add(self, text: str) -> None:
         skipped = min(self._to_skip, len(text))
         self._to_skip -= skipped
-        self.text += "" if self._hidden else text[skipped:]
+        if not self._hidden:
+            self.text += text[skipped:]
 
     def _add_byte(self, code: bytes) -> None:
         if self._to_skip:
@@ -107,7 +108,8 @@ def _codec_of(document: str) -> str:
     page = re.search(r"\\ansicpg(\d{3,5})", document[:2000])
     if page:
         with suppress(LookupError):
-            return codecs.lookup("mac_roman" if page[1] == _MAC_PAGE else f"cp{page[1]}").name
+            codec = "mac_roman" if page[1] == _MAC_PAGE else f"cp{page[1]}"
+            return codecs.lookup(codec).name
     return "cp1252"
 
 
@@ -115,13 +117,15 @@ def _extract_text(lines: Lines) -> Iterator[NumberedLine]:
     raw = list(lines)
     document = "\n".join(text for _, text in raw)
     reader = _Reader(_codec_of(document))
-    row, line_number = 0, raw[0][0] if raw else 1
+    row = 0
+    line_number = raw[0][0] if raw else 1
     for token in _TOKEN.finditer(document):
         if reader.read_token(token):
             yield line_number, reader.end_line()
             line_number = 0
         row += token[0].count("\n")
-        line_number = line_number if line_number and reader.text else raw[min(row, len(raw) - 1)][0]
+        if not (line_number and reader.text):
+            line_number = raw[min(row, len(raw) - 1)][0]
     if last := reader.end_line().strip("\0"):
         yield line_number, last
 

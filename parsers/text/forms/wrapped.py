@@ -96,12 +96,12 @@ def _unwrap(lines: Lines) -> Iterator[NumberedLine]:
     line_number, joined_line, last, parts = 0, "", "", 0
     for number, text in all_lines:
         if parts and width and parts < _MAX_PARTS and _continues(last, text, width):
-            joined_line = (
-                joined_line.rstrip()
-                if _BROKEN_WORD.search(joined_line)
-                else joined_line + _separator(last, text, width)
-            )
-            joined_line += (_QUOTE.sub("", text) if joined_line.startswith(">") else text).lstrip(" ")
+            if _BROKEN_WORD.search(joined_line):
+                joined_line = joined_line.rstrip()
+            else:
+                joined_line += _separator(last, text, width)
+            continuation = _QUOTE.sub("", text) if joined_line.startswith(">") else text
+            joined_line += continuation.lstrip(" ")
             parts += 1
         else:
             if parts:
@@ -140,7 +140,8 @@ def _join_flowed(lines: Lines) -> Iterator[NumberedLine]:
             if parts:
                 yield (line_number, "".join(parts))
             line_number, parts = number, []
-        parts.append(_QUOTE.sub("", text) if parts and parts[0].startswith(">") else text)
+        unquoted = _QUOTE.sub("", text) if parts and parts[0].startswith(">") else text
+        parts.append(unquoted)
     if parts:
         yield (line_number, "".join(parts))
 

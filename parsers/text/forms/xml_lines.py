@@ -68,8 +68,9 @@ def _is_embedded_xml(head: str) -> bool:
 
 
 def _closing_tag(root: str, text: str) -> str:
-    match = re.search(r"<(cib|crm_mon|pacemaker-result)\b", text) if root == "?xml" else None
-    return f"</{match[1] if match else root}>"
+    if root == "?xml" and (match := re.search(r"<(cib|crm_mon|pacemaker-result)\b", text)):
+        return f"</{match[1]}>"
+    return f"</{root}>"
 
 
 def _extract_document(lines: Lines) -> Iterator[NumberedLine]:

@@ -30,10 +30,12 @@ def _as_json(lines: Lines) -> Iterator[NumberedLine]:
         for event in yaml.parse(_UNPRINTABLE.sub(" ", joined(raw)), getattr(yaml, "CBaseLoader", yaml.BaseLoader)):
             line_number = raw[min(event.start_mark.line, len(raw) - 1)][0]
             if isinstance(event, yaml.CollectionEndEvent):
-                yield line_number, "}" if open_collections.pop()[0] else "]"
+                closing = "}" if open_collections.pop()[0] else "]"
+                yield line_number, closing
             elif isinstance(event, yaml.CollectionStartEvent):
                 is_mapping = isinstance(event, yaml.MappingStartEvent)
-                yield line_number, _separator(open_collections) + ("{" if is_mapping else "[")
+                opening = "{" if is_mapping else "["
+                yield line_number, _separator(open_collections) + opening
                 open_collections.append([is_mapping, 0])
             elif isinstance(event, yaml.NodeEvent):
                 yield line_number, _separator(open_collections) + json.dumps(getattr(event, "value", ""))
