@@ -1,4 +1,4 @@
-"""The time after which the cluster declares a silent node lost: corosync's token, or Heartbeat's deadtime.
+"""The time after which the cluster reacts to a silent node: corosync's token, or Heartbeat's deadtime.
 
 Sources: corosync.conf(5), and exec/totemconfig.c of corosync 2.3 and 3.1 for the defaults.
 """
@@ -33,7 +33,7 @@ class TokenTimeout(NamedTuple):
     def sentence(self) -> Phrase:
         """The setting with its meaning."""
         return Phrase(
-            'The cluster is configured with "{setting}", so it declares a node lost after {seconds} s of silence{more}.',
+            'The cluster is configured with "{setting}", so it begins to react after {seconds} s of silence{more}.',
             setting=self.setting,
             seconds=f"{self.length_ms / 1000:g}",
             more=Phrase(", plus token_coefficient for each node after the second") if self.grows else "",
