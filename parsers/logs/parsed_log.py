@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ha_report.incident.lines.quotes import LineOffsets
-from ha_report.incident.model.core import Event, InputFile, OperationRecord, Source
+from ha_report.incident.model.core import InputFile, OperationRecord, Source
 from parsers.logs.line_headers import LineHeader
 from parsers.logs.message_matching import EventFields
 from parsers.logs.timestamps_and_year_rollover import FileClock, LineTime
@@ -50,24 +50,6 @@ class ParsedLog:
     line_offsets: LineOffsets = field(default_factory=LineOffsets)  # where lines begin
     section: LogSection | None = None  # the part of the file that was read; None for all of it
     left_out: Counter[str] = field(default_factory=Counter)  # kinds of the events that exceeded the limit
-
-    @property
-    def events(self) -> list[Event]:
-        """The events, with naive times and the nodes that the lines name."""
-        path, rows = self.input.path, zip(self.times, self.lines, self.headers, self.event_fields, strict=True)
-        return [
-            Event(
-                time_us,
-                writer=header.host,
-                program=header.program,
-                level=header.level,
-                file=path,
-                line=line,
-                pid=header.pid,
-                **event._asdict(),
-            )
-            for time_us, line, header, event in rows
-        ]
 
     def add(self, moment: LineTime | None, line: int, begin: int, header: LineHeader, event: EventFields) -> None:
         """Add an event.  Without a time it counts as absolute and dated, so that it gives no clue to zone and year."""

@@ -10,6 +10,7 @@ from parsers.logs.event_limit import dropped_event_notes, trim_events
 from parsers.logs.log_file import read_log
 from parsers.logs.parsed_log import ParsedLog
 from parsers.read import ReadOptions, read
+from tests.parsers.logs.naive_events import naive_events
 
 LINE = "Nov 23 02:{:02}:{:02} node02 pacemaker-controld[96]:  notice: {}\n"
 MONITOR = (
@@ -44,7 +45,7 @@ def test_failures_and_rare_kinds_stay_and_of_the_others_the_latest(log):
     assert [record for _, record, _ in reading.records] == [record for _, record, _ in whole.records]
     assert len(reading.records) == 30
     assert [event.kind for event in reading.event_fields].count("controller-state") == 5
-    assert len(reading.times) == len(reading.events) == 100
+    assert len(reading.times) == len(naive_events(reading)) == 100
     assert reading.lines[-30:] == list(range(876, 906))
     assert reading.left_out == {"operation-result": 805}
 
@@ -64,7 +65,7 @@ def test_more_failures_than_there_is_room_for_are_cut_too(log):
 def test_what_has_room_stays_as_it_is(log):
     reading = reading_of(log)
     trim_events([reading], 905)
-    assert (reading.events, reading.left_out) == (reading_of(log).events, {})
+    assert (naive_events(reading), reading.left_out) == (naive_events(reading_of(log)), {})
 
 
 @pytest.mark.parametrize("jobs", [1, 3])

@@ -5,6 +5,7 @@ import pytest
 from ha_report.incident.model.core import InputFile
 from parsers.logs.log_file import read_log
 from parsers.logs.parsed_log import ParsedLog
+from tests.parsers.logs.naive_events import naive_events
 
 RESULT = "Result of start operation for r_ip on node02: error ([findif] failed) | call=6 key=r_ip_start_0 rc=1"
 DETAIL = f"Nov 23 02:01:35.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: {RESULT}\n"
@@ -24,7 +25,7 @@ def read(tmp_path):
 
 def test_a_result_line_is_an_event_and_a_record(read):
     reading = read("noise\n" + DETAIL)
-    [event] = reading.events
+    [event] = naive_events(reading)
     assert (event.kind, event.resource, event.rc, event.line) == ("operation-result", "r_ip", 1, 2)
     [(index, record, _)] = reading.records
     assert (index, record.call, record.exit_reason, record.reported_by) == (0, 6, "[findif] failed", "controller")
@@ -32,7 +33,7 @@ def test_a_result_line_is_an_event_and_a_record(read):
 
 def test_a_result_that_is_ok_is_an_event_but_no_record(read):
     reading = read(DETAIL.replace("error ([findif] failed)", "ok").replace("rc=1", "rc=0"))
-    assert [event.rc for event in reading.events] == [0]
+    assert [event.rc for event in naive_events(reading)] == [0]
     assert reading.records == []
 
 
@@ -54,15 +55,15 @@ def test_a_daemons_line_of_no_row_is_counted_and_shown(read):
 
 def test_an_error_of_a_daemon_is_kept_though_no_row_knows_it(read):
     reading = read("Nov 23 02:01:35 node02 pacemaker-controld[96]:  error: The moon is full\n")
-    assert [(event.kind, event.level) for event in reading.events] == [("unexplained", "error")]
+    assert [(event.kind, event.level) for event in naive_events(reading)] == [("unexplained", "error")]
 
 
 def test_an_error_of_another_program_is_none_of_ours(read):
-    assert read("Nov 23 02:01:35 node02 backup[96]:  error: tape torn\n").events == []
+    assert naive_events(read("Nov 23 02:01:35 node02 backup[96]:  error: tape torn\n")) == []
 
 
 def test_an_agents_error_names_its_resource(read):
-    [event] = read("Nov 23 02:01:35  IPaddr2(r_ip)[158]:    ERROR: [findif] failed\n").events
+    [event] = naive_events(read("Nov 23 02:01:35  IPaddr2(r_ip)[158]:    ERROR: [findif] failed\n"))
     assert (event.kind, event.program, event.resource) == ("agent-error", "IPaddr2", "r_ip")
 
 
@@ -71,7 +72,7 @@ def test_a_node_name_with_dashes_is_told_from_the_resource_by_the_host(read):
         "Nov 23 02:01:35 db-2 pacemaker-controld  [912] (process_lrm_event) \tnotice: "
         r"db-2-mysql_start_0:18 [ ocf-exit-reason:Setup problem\n ]" + "\n"
     )
-    assert [(event.node, event.resource, event.call) for event in reading.events] == [("db-2", "mysql", 18)]
+    assert [(event.node, event.resource, event.call) for event in naive_events(reading)] == [("db-2", "mysql", 18)]
 
 
 def test_a_monitor_that_answers_as_asked_is_no_failure(read):
@@ -85,7 +86,9 @@ def test_a_monitor_that_answers_as_asked_is_no_failure(read):
 
 @pytest.mark.parametrize("damage", [b"\xff\xfe", b"\0" * 4096, b"\x1b[32m"])
 def test_bytes_that_are_no_text_hide_no_event(read, damage):
-    assert [event.kind for event in read(damage + b"\n" + damage + DETAIL.encode()).events] == ["operation-result"]
+    assert [event.kind for event in naive_events(read(damage + b"\n" + damage + DETAIL.encode()))] == [
+        "operation-result"
+    ]
 
 
 def test_corosync_2_writes_no_time_into_its_own_log_and_pacemakers_next_line_gives_it(read):
@@ -94,7 +97,7 @@ def test_corosync_2_writes_no_time_into_its_own_log_and_pacemakers_next_line_giv
         "[434] node01 corosyncwarning [MAIN  ] Totem is unable to form a cluster because of an operating system fault\n"
         "Dec 20 15:24:09 [501] node01       crmd:   notice: peer_update:    Node node02 state is now lost | nodeid=2\n"
     )
-    left, fault, lost = log.events
+    left, fault, lost = naive_events(log)
     assert left.time_us == lost.time_us is not None
     assert fault.time_us is None  # nothing answers to that, so the next line may be from much later
     assert {event.program for event in (left, fault)} == {"corosync"}
@@ -122,4 +125,4 @@ def test_corosync_2_writes_no_time_into_its_own_log_and_pacemakers_next_line_giv
 )
 def test_a_quick_good_monitor_in_a_debug_log_is_no_event(read, message, is_event):
     log = read(f"Nov 23 02:01:35.047 node01 pacemaker-execd     [92] (log_finished) \t{message}")
-    assert (len(log.events), log.input.undecoded_count) == (is_event, 0)
+    assert (len(naive_events(log)), log.input.undecoded_count) == (is_event, 0)

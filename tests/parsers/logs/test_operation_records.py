@@ -7,6 +7,7 @@ from ha_report.knowledge.model import Pattern
 from parsers.logs.log_file import read_blocks
 from parsers.logs.message_matching import MessageMatcher, anchors_of, pattern_table
 from parsers.logs.parsed_log import ParsedLog
+from tests.parsers.logs.naive_events import naive_events
 
 RESULT = "Result of start operation for r_ip on node02: error | call=6 key=r_ip_start_0 rc=1"
 
@@ -83,7 +84,7 @@ def test_a_row_matches_only_messages_with_its_anchor():
     ],
 )
 def test_the_kind_of_an_event_depends_on_the_program_that_wrote_its_words(line, kinds):
-    assert [event.kind for event in log_of(line).events] == kinds
+    assert [event.kind for event in naive_events(log_of(line))] == kinds
 
 
 @pytest.mark.parametrize(
