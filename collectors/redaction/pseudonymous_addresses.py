@@ -22,10 +22,13 @@ IPV6 = lazy_compile(
     rb"(?<![\w:.])(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}){0,7}(?:::)?(?![\w:])|(?<![\w:.])::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
 )
 MAC = lazy_compile(rb"(?<![\w:-])[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}(?![\w:-])")
-PREFIX = lazy_compile(
-    rb"(?:\d{1,3}\.){3}\d{1,3}/(\d{1,2})\b|\bcidr_netmask=[\"']?(\d{1,2})\b|name=\"cidr_netmask\"[^<>]*value=\"(\d{1,2})\""
+# These start with a literal and only then look behind, which lets `re` skip quickly to candidates.
+PREFIX_LENGTHS = (
+    lazy_compile(rb"\.(?<=\d\.)\d{1,3}\.\d{1,3}\.\d{1,3}/(\d{1,2})\b"),
+    lazy_compile(rb"cidr_netmask(?<=\bcidr_netmask)=[\"']?(\d{1,2})\b"),
+    lazy_compile(rb"name=\"cidr_netmask\"[^<>]*value=\"(\d{1,2})\""),
 )
-NETMASK = lazy_compile(rb"\b(?:[Mm]ask[: ]+|netmask[ =\"]+)(255\.\d{1,3}\.\d{1,3}\.\d{1,3})\b")
+NETMASK = lazy_compile(rb"ask(?:(?<=\b[Mm]ask)[: ]+|(?<=\bnetmask)[ =\"]+)(255\.\d{1,3}\.\d{1,3}\.\d{1,3})\b")
 # Context that distinguishes a version, "5.5.2.5-2", from an address: deb-version(7), and rpm's
 # NAME-VERSION-RELEASE.ARCH.
 VERSION_LABEL = lazy_compile(rb"(?i)(?:version|release)[\"']?[ \t]{0,16}[:=]?[ \t]{0,16}[\"']?\Z")
@@ -52,10 +55,10 @@ class Addresses:
 
     def learn(self, text: bytes) -> None:
         """Note the prefix lengths that `text` names."""
-        for match in PREFIX.finditer(text):
-            length = int(match[1] or match[2] or match[3])
-            if 8 <= length <= 30:  # noqa: PLR2004 - longer ones name one address or two
-                self.boundaries.add(length)
+        for pattern in PREFIX_LENGTHS:
+            for length in map(int, pattern.findall(text)):
+                if 8 <= length <= 30:  # noqa: PLR2004 - longer ones name one address or two
+                    self.boundaries.add(length)
         for match in NETMASK.finditer(text):
             bits = "".join(f"{min(255, int(part)):08b}" for part in match[1].split(b"."))
             self.boundaries.add(min(30, max(8, bits.rstrip("0").count("1"))))

@@ -32,12 +32,12 @@ HOSTS = (
     rb"^\$ hostname\n([A-Za-z][\w.-]{0,252})$",
     rb"^(?:Online|OFFLINE|Standby|  \* (?:Online|OFFLINE)): \[ ([^\]\n]{1,2000}) \]",
 )
-HOSTS_ANYWHERE = (
-    rb"^[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)? ([A-Za-z][\w.-]{0,252}) \S{1,200} {0,20}\[\d+\]",
-    rb"^\d{4}-\d\d-\d\dT[\d:.]{8,20}(?:Z|[+-][\d:]{4,5}) ([A-Za-z][\w.-]{0,252}) \S{1,200}\[\d+\]",
+HOSTS_ANYWHERE = (  # `re` finds a line break much faster than ^
+    rb"\n[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)? ([A-Za-z][\w.-]{0,252}) \S{1,200} {0,20}\[\d+\]",
+    rb"\n\d{4}-\d\d-\d\dT[\d:.]{8,20}(?:Z|[+-][\d:]{4,5}) ([A-Za-z][\w.-]{0,252}) \S{1,200}\[\d+\]",
     # In a bundle of ha-report: the nodes of the manifest, of which some may have sent nothing, and the machine that collected.
     rb'"name": "(?:[^"@\s]{1,64}@)?([^"\s]{1,253})",\s{1,16}"state": "',
-    rb"^By: ha-report \S+, as [^@\s]+@(\S+)$",
+    rb"\nBy: ha-report \S+, as [^@\s]+@(\S+)$",
 )
 HOSTS_FILE = (rb"^[ \t]*[0-9a-fA-F.:]{3,39}[ \t]+([^#\n]{1,1000})",)
 DOMAINS = (rb"^(?:search|domain)[ \t]+([^#\n]{1,400})$",)
@@ -85,7 +85,7 @@ class Pseudonyms:
         self.resources.update(RESOURCE.findall(text))
         for name in dict.fromkeys(accounts_in(text)):
             self.learn_account(name)
-        for name in dict.fromkeys(_matched_names(HOSTS_ANYWHERE, text)):
+        for name in dict.fromkeys(_matched_names(HOSTS_ANYWHERE, b"\n" + text)):
             self.learn_host(name)
         for name in dict.fromkeys(hosts_in(text)):
             self._learn_other_host(name)
