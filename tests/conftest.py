@@ -15,6 +15,7 @@ from pathlib import Path
 import hypothesis
 import pytest
 
+from ha_report.__main__ import GC_THRESHOLD
 from tests.support.paths import ROOT, SHARED, programs_missing
 
 pytest_plugins = ["tests.plugins.scheduling", "tests.plugins.suites", "tests.sentences.plugin"]
@@ -27,7 +28,7 @@ del os.environ["COLUMNS"]
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 sys.dont_write_bytecode = False
 
-gc.set_threshold(50_000)  # the program raises it, too: it makes many rows and few cycles
+gc.set_threshold(GC_THRESHOLD)  # as the program does: it makes many rows and few cycles
 
 # Logs without a zone are read in that of the machine, and developers live everywhere.
 os.environ["TZ"] = "UTC"

@@ -31,7 +31,6 @@ sys.path[:0] = [str(HERE.parents[1]), str(HERE)]
 from standing import check, nothing_leaked  # noqa: E402 - found by the line above
 
 from ha_report.commands.main import main as commands  # noqa: E402
-from parsers.logs.message_matching import scanner  # noqa: E402
 
 SECRET = "Kx7.pQ2z"  # noqa: S105 - for a test
 LINE = (
@@ -315,12 +314,19 @@ def load(*modules):
         importlib.import_module(module)
 
 
+def warm_up(here):
+    """Compile the regexes and templates before the runs are forked, each of which would compile them anew."""
+    source = str(here / "source")
+    commands(["analyze", "-q", source, "-o", str(here / "first report")], standalone_mode=False)
+    commands(["redact", "-q", "--anonymize", source, str(here / "first copy")], standalone_mode=False)
+
+
 def trials(here, names, step, only=None):
     """Yield what came of each command; called in a process that has the library."""
-    load(*(f"ha_report.commands.{name}" for name in ("collect", "demo", "diff", "redact", "show")))
+    load(*(f"ha_report.commands.{name}" for name in ("collect", "collect_result", "demo", "diff", "redact", "show")))
     os.environ.pop("LD_PRELOAD", None)  # of what collect starts nothing is to fail
     os.environ["PATH"] = f"{here / 'bin'}:{os.environ['PATH']}"
-    scanner()
+    warm_up(here)
     program = Program(here)
     with scheduler(here, program) if FLEET.keys() & set(names) else nullcontext():
         for name in names:
@@ -332,7 +338,7 @@ def trials(here, names, step, only=None):
 @contextmanager
 def scheduler(here, program):
     """Have a scheduler for what needs one, and an index to report on."""
-    load("distributed", "duckdb", "pyarrow.parquet")
+    load("pandas", "distributed", "duckdb", "pyarrow.parquet")
     environment = os.environ | {"PYTHONPATH": str(HERE.parents[1])}
     with subprocess.Popen(
         [sys.executable, "-c", SCHEDULER], env=environment, cwd=here, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True

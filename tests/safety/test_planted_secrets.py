@@ -139,7 +139,9 @@ def without_places(rows):
 @pytest.mark.long
 def test_of_strangers_bundles_nothing_is_masked_that_the_diagnosis_needs(tmp_path):
     for case in outside_cases("corpus/dev"):
-        done = CliRunner().invoke(main, ["analyze", str(case), "-o", str(tmp_path / "a" / case.name), "-q"])
+        done = CliRunner().invoke(
+            main, ["analyze", str(case), "-o", str(tmp_path / "a" / case.name), "-q", "--logs=none"]
+        )
         if done.exit_code not in (0, 3):
             continue
         run("redact", case, tmp_path / "clean" / case.name, "-q", status=(0, 3))

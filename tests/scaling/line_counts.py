@@ -14,15 +14,25 @@ LESS_WHEN_SMALL = ("second_of_day_in", "agent_lines_before_result", "merge_bars"
 READING = ("/parsers/logs/", "/knowledge/", "/return_codes.py")  # equal messages are parsed once
 
 
+def is_counted(code):
+    """What runs less for a small input, as it is cached or a small file needs none of it, is left out."""
+    return (
+        code.co_filename.startswith(OURS)
+        and code.co_name not in LESS_WHEN_SMALL
+        and not any(part in code.co_filename for part in READING)
+    )
+
+
 class Tracer:
     """Counts the lines of one function."""
 
     def __init__(self, code):
         self.code, self.lines = code, 0
+        self.on_line = self.count if is_counted(code) else None
 
     def count(self, _frame, _event, _value):
         self.lines += 1
-        return self.count
+        return self.on_line
 
 
 @contextmanager
@@ -32,12 +42,10 @@ def lines_run():
     tracers = {}  # by identity: the hash of a code object is computed from all its parts every time
 
     def on_call(frame, _event, _value):
-        code = frame.f_code
-        if id(code) not in tracers:
-            if not code.co_filename.startswith(OURS):
-                return None
-            tracers[id(code)] = Tracer(code)
-        return tracers[id(code)].count
+        key = id(frame.f_code)
+        if key not in tracers:
+            tracers[key] = Tracer(frame.f_code)
+        return tracers[key].on_line
 
     sys.settrace(on_call)
     try:
@@ -55,14 +63,5 @@ def work_on(folder):
 
 
 def faster_than_linear(few, many, least=1000):
-    """Return the functions that run more than nine times as many lines for four times the input.
-
-    What ran less for the smaller input, as it was cached or a small file needs none of it, is left out.
-    """
-    return {
-        code: lines
-        for code, lines in many.items()
-        if lines > 9 * few[code] + least
-        and code.co_name not in LESS_WHEN_SMALL
-        and not any(part in code.co_filename for part in READING)
-    }
+    """Return the functions that run more than nine times as many lines for four times the input."""
+    return {code: lines for code, lines in many.items() if lines > 9 * few[code] + least}
