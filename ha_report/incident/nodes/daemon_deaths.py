@@ -22,6 +22,7 @@ from ha_report.incident.event_lookups import (
 )
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.time_tolerances import AFTER_SPLIT, DAEMON_OUTAGE, DEATH_NOTICED, ORDERLY_STOP, ROUNDING
 
@@ -104,10 +105,9 @@ def _partition_index(incident: Incident) -> TimeIndex[Departure]:
     return TimeIndex(cut_off, lambda split: (split.time_us, (split.back_us or split.time_us) + AFTER_SPLIT))
 
 
-def outage_of_daemon(death: Event) -> tuple[int, int]:
+def outage_of_daemon(death: TimedEvent) -> tuple[int, int]:
     """Return the time in which a daemon that died may have been out of service: it can hang before it is killed."""
-    time_us = death.time_us or 0
-    return time_us - DAEMON_OUTAGE, time_us + DAEMON_OUTAGE
+    return death.time_us - DAEMON_OUTAGE, death.time_us + DAEMON_OUTAGE
 
 
 def causing_death(incident: Incident, departure: Departure) -> Event | None:

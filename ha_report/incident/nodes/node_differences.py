@@ -112,7 +112,7 @@ def _paths(incident: Incident, node: str) -> _Rows:
     for path, status in statuses_of(incident, node).items():
         is_made_by_service = is_volatile(path) or (is_log_path(path) and status.kind == "file")
         if not is_made_by_service:
-            state = MISSING
+            state: str = MISSING
             if status.exists:
                 state = owner_and_mode_of(status) or _PRESENT
             yield path, state, status.source

@@ -28,7 +28,7 @@ def attribute_agent_lines(events: Sequence[Event], agents: Mapping[str, str]) ->
     by_pid = grouped(runs, lambda run: (run.node, run.value))
     by_agent: _Runs = {}
     for run in runs:
-        if run.kind == "operation-started" and run.resource in agents:
+        if run.kind == "operation-started" and run.resource and run.resource in agents:
             by_agent.setdefault((run.node, agents[run.resource].rpartition(":")[2]), []).append(run)
     return [
         _with_operation(event, by_pid, by_agent) if event.kind == "agent-error" and has_time(event) else event

@@ -187,6 +187,8 @@ def _hang_reports(incident: Incident, daemon: str, death: Event) -> list[Event]:
 
 def _broken_connections(incident: Incident, death: Event) -> list[Event]:
     """Return the messages of the node's other daemons about broken connections at that time, each once."""
+    if not has_time(death):
+        return []
     nearby = logged_during(incident, death.writer, outage_of_daemon(death), "unexplained")
     lines = {_NUMBER.sub("", event.text): event for event in reversed(nearby) if _BROKEN_CONNECTION.search(event.text)}
     return [*lines.values()][:_MAX_QUOTED]
@@ -194,7 +196,7 @@ def _broken_connections(incident: Incident, death: Event) -> list[Event]:
 
 def _failures_without_executor(incident: Incident, daemon: str, death: Event) -> list[Failure]:
     """Return the operations that failed because the executor was not running."""
-    if daemon not in _EXECUTORS or death.time_us is None:
+    if daemon not in _EXECUTORS or not has_time(death):
         return []
     meanwhile = {
         fact.id
@@ -221,8 +223,9 @@ def _signalled_daemons(incident: Incident, signal: Event) -> Iterator[tuple[str,
         yield command["daemon"], None
         return
     numbers = {int(number) for number in re.findall(r"\d+", signal.value_text)}
-    caught = logged_during(incident, signal.writer, outage_of_daemon(signal), "signal-caught")
-    nearby = incident.event_rows if signal.time_us is None else caught
+    nearby = incident.event_rows
+    if has_time(signal):
+        nearby = logged_during(incident, signal.writer, outage_of_daemon(signal), "signal-caught")
     events_by_daemon = {
         event.program: event
         for event in nearby
