@@ -2,7 +2,7 @@
 
 from ha_report.disruptions.all_disruptions import disruptions_of
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
-from ha_report.incident.facts.of_runs import corrected_downtimes, corrected_run_intervals
+from ha_report.incident.facts.corrected_runs import corrected_downtimes, corrected_run_intervals
 from ha_report.incident.history.downtime import Downtime, downtime
 from ha_report.incident.history.run_intervals import RunInterval
 from ha_report.incident.incident import Incident

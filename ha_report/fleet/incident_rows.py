@@ -20,7 +20,7 @@ from ha_report.fleet.tables import (
     VersionRow,
 )
 from ha_report.incident.cluster_config.lookups import agent_of, agent_type, known_nodes
-from ha_report.incident.facts.of_runs import corrected_downtimes
+from ha_report.incident.facts.corrected_runs import corrected_downtimes
 from ha_report.incident.history.downtime import downtime
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import StackFacts

@@ -13,7 +13,7 @@ from operator import attrgetter
 from typing import Any, NamedTuple
 
 from ha_report.incident.cluster_config.lookups import CLONES, agent_of, multi_node_resources, parents_of, states_of
-from ha_report.incident.facts.of_runs import corrected_downtimes, corrected_run_intervals
+from ha_report.incident.facts.corrected_runs import corrected_downtimes, corrected_run_intervals
 from ha_report.incident.history.downtime import gaps_of
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import RunInterval, concurrent_runs, possibly_running_periods

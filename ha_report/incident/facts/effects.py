@@ -63,9 +63,10 @@ def _effects_of_failure(incident: Incident, failure: Fact) -> Iterator[Fact]:
     yield from facts_following(
         incident, failure, *OUTAGES, FactKind.BANNED, FactKind.HELD, FactKind.STANDBY, FactKind.FENCING_REQUESTED
     )
-    for outage in _outages_of(incident, failure.resource or "").overlapping(*failure.span):
-        if outage.how not in INTENDED_DOWNTIME and (failure.time_us is not None or outage.lasts):
-            yield outage
+    if failure.resource:
+        for outage in _outages_of(incident, failure.resource).overlapping(*failure.span):
+            if outage.how not in INTENDED_DOWNTIME and (failure.time_us is not None or outage.lasts):
+                yield outage
     if failure.time_us and (_is_unblocked_stop(incident, failure) or failure.id in _blamed_for_fencing(incident)):
         span = failure.time_us, failure.span[1] + FENCE_DEVICE_TO_RESULT
         fencings = facts_during(incident, span, FactKind.FENCING_REQUESTED, *FENCING_RESULTS)
@@ -85,9 +86,9 @@ def _effects_of_outage(incident: Incident, outage: Fact) -> Iterator[Fact]:
 
 
 def _outages_of_dependents(incident: Incident, fact: Fact) -> Iterator[Fact]:
-    if not fact.lasts:
+    if fact.resource is None or not fact.lasts:
         return
-    for edge in waiting_for(incident, fact.resource or ""):
+    for edge in waiting_for(incident, fact.resource):
         last = facts_of_resource(incident, edge.dependent, FactKind.DOWN)[-1:]
         yield from (outage for outage in last if outage.lasts and outage.how not in INTENDED_DOWNTIME)
 
@@ -100,10 +101,10 @@ def _dependent_outages(incident: Incident) -> dict[str | None, TimeIndex[Fact]]:
     """
     by_dependency: dict[str | None, list[Fact]] = {}
     for outage in facts_of(incident, *OUTAGES):
-        if outage.follows is not None or outage.how not in _SCHEDULER_CAUSES:
+        if outage.resource is None or outage.follows is not None or outage.how not in _SCHEDULER_CAUSES:
             continue
         if constraint_edges(incident):
-            for needed in _dependencies_of(incident, outage.resource or ""):
+            for needed in _dependencies_of(incident, outage.resource):
                 by_dependency.setdefault(needed, []).append(outage)
         elif outage.how == PeriodCause.DEPENDENCY.value:
             by_dependency.setdefault(None, []).append(outage)

@@ -43,8 +43,8 @@ def _evidence_end_us(incident: Incident) -> int | None:
     ):
         return None
     left_us = last_of(*(absence.begin.earliest_us for absence in final_absences))
-    noticed_us = last_of(*(absence.noticed_us for absence in final_absences)) or 0
-    later_statuses = (status for status in statuses(incident) if status.order_us > noticed_us)
+    noticed_us = last_of(*(absence.noticed_us for absence in final_absences))
+    later_statuses = (status for status in statuses(incident) if noticed_us is None or status.order_us > noticed_us)
     if any(state.startswith(ACTIVE_NODE_STATES) for status in later_statuses for state in status.node_states.values()):
         return None
     return left_us

@@ -163,7 +163,7 @@ def shutdown_of(incident: Incident, episode: Episode) -> ShutdownRequest | None:
     if stop is None:
         return None
     return with_requester(
-        incident, episode.node, ShutdownRequest(stop.time_us or 0, is_reboot=False, sources=(stop,), of_machine=False)
+        incident, episode.node, ShutdownRequest(stop.time_us, is_reboot=False, sources=(stop,), of_machine=False)
     )
 
 

@@ -14,6 +14,7 @@ from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.membership_changes import name_if_known, node_names
 from ha_report.incident.nodes.partitions import Partition
+from ha_report.incident.time_order import is_after
 from ha_report.incident.time_tolerances import ATTRIBUTE_TO_STOP, CAUSE_TO_SPLIT, CLOCK_SKEW, LONGEST_TOKEN, ROUNDING
 
 _CONNECTIVITY_KINDS = ("link-lost", "token-lost", "membership", "link-state", "stack-started")
@@ -42,7 +43,7 @@ def is_part_of_departure(incident: Incident, link: Fact) -> bool:
     """Say whether a link went down as a node left or the cluster split, and had not come back when the others reported that."""
     failure_span = link.span[0], link.time_us or 0
     splits = facts_during(incident, (failure_span[0], failure_span[1] + CLOCK_SKEW), FactKind.SPLIT)
-    if any(link.span[1] >= (split.time_us or 0) for split in splits):
+    if any(not is_after(split, link.span[1]) for split in splits):
         return True
     endpoints = {link.node, *link.others}
     has_unknown_end = not link.others or name_if_known(link.others[0]) is None
@@ -54,11 +55,9 @@ def is_part_of_departure(incident: Incident, link: Fact) -> bool:
 
 def last_silences(incident: Incident) -> Iterator[Silence]:
     """Yield the reports of lost links or tokens that belong to no departure."""
-    reports = (
-        distinct_events(events_of(incident, *_CONNECTIVITY_KINDS))
-        if events_of(incident, "link-lost", "token-lost")
-        else []
-    )
+    if not events_of(incident, "link-lost", "token-lost"):
+        return
+    reports = distinct_events(events_of(incident, *_CONNECTIVITY_KINDS))
     for node_reports in grouped(reports, lambda event: event.writer).values():
         for report in _unresolved_loss_reports(node_reports):
             time_us = report.time_us
@@ -68,7 +67,7 @@ def last_silences(incident: Incident) -> Iterator[Silence]:
 
 def _belongs_to_departure(incident: Incident, report: Event, time_us: int) -> bool:
     """Say whether a loss was reported in time, or the files show how the silent node had left."""
-    absence = absence_at(incident, node_names(incident).get(report.value or ""), time_us)
+    absence = absence_at(incident, node_names(incident).get(report.value_text), time_us)
     has_left = absence is not None and absence.onset is not Onset.UNKNOWN
     return has_left or bool(episodes_during(incident, (time_us, time_us + LONGEST_TOKEN)))
 
@@ -105,4 +104,4 @@ def outages_after_network_loss(incident: Incident, node: str | None, time_us: in
 def planned_moves_off(incident: Incident, node: str | None, time_us: int) -> list[Event]:
     """Return the planned moves off a node around its report of a lost network; they can precede the report."""
     plans = between(events_of(incident, "action-planned"), time_us - CAUSE_TO_SPLIT, time_us + ATTRIBUTE_TO_STOP)
-    return [plan for plan in distinct_events(plans) if plan.operation == "Move" and f"{node} ->" in (plan.value or "")]
+    return [plan for plan in distinct_events(plans) if plan.operation == "Move" and f"{node} ->" in plan.value_text]

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.changes.tickets_and_dates import ticket_changes
-from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
+from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by, time_or_end
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, sorted_with_ids, with_ids_by_key
 from ha_report.incident.facts.of_nodes import all_absence_facts
 from ha_report.incident.grouping import grouped, in_runs
@@ -16,13 +16,23 @@ from ha_report.incident.history.mode_switches import (
     switch_in_status,
     switched_on_periods,
 )
-from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
+from ha_report.incident.history.time_bounds import (
+    Bounds,
+    at,
+    first_bounds,
+    first_of,
+    is_later,
+    is_same_or_later,
+    last_of,
+    within,
+)
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, Event, Source
 from ha_report.incident.nodes.membership_changes import join_times, label_for_node_id, node_names
 from ha_report.incident.nodes.partitions import Partition, partitions
 from ha_report.incident.nodes.signs_of_life import in_ring_until, silent_since
 from ha_report.incident.nodes.token_timeout import token_timeout
+from ha_report.incident.time_order import follows_within, is_after, untimed_first
 from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
     LINK_DETECTION_TIME,
@@ -42,7 +52,7 @@ def links_down(incident: Incident) -> list[Fact]:
     one_sided = (fact for fact in _links_by_writer(incident) if not _is_due_to_absence(incident, fact))
     merged: list[Fact] = []
     for link_facts in grouped(one_sided, lambda fact: (frozenset((fact.node, *fact.others)), fact.detail)).values():
-        ordered = sorted(link_facts, key=lambda fact: fact.time_us or 0)
+        ordered = sorted(link_facts, key=untimed_first)
         merged += map(_merge_link_reports, in_runs(ordered, _is_peer_report))
     return sorted_with_ids(merged)
 
@@ -55,7 +65,7 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
         if event.kind == "stack-started":
             if "Pacemaker" not in event.text:
                 yield from (fact._replace(end=Bounds(fact.time_us, None)) for fact in down.pop(event.writer).values())
-        elif (link := _link_of(incident, event)) and (event.value or "").lower() in _LINK_DOWN_STATES:
+        elif (link := _link_of(incident, event)) and event.value_text.lower() in _LINK_DOWN_STATES:
             peers = (link[0],) if link[0] else ()
             fact = Fact(
                 FactKind.LINK_DOWN,
@@ -67,9 +77,7 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
             )
             down_links.setdefault(link, fact._replace(sources=distinct_sources(event)))
         elif (
-            link in down_links
-            and link
-            and (event.kind == "link-joined" or (event.value or "").lower() in _LINK_UP_STATES)
+            link in down_links and link and (event.kind == "link-joined" or event.value_text.lower() in _LINK_UP_STATES)
         ):
             fact = down_links.pop(link)
             end = _link_change_bounds(incident, event)
@@ -83,7 +91,7 @@ def _links_by_writer(incident: Incident) -> Iterator[Fact]:
 def _end_if_peer_rejoined(incident: Incident, fact: Fact) -> Fact:
     """Give a link that was never reported up an unknown end, if its peer has joined since."""
     joined_us = last_of(*(time_us for peer in fact.others for time_us in join_times(incident, peer)[-1:]))
-    if (joined_us or 0) > (fact.time_us or END_OF_TIME):
+    if fact.time_us and is_later(joined_us, fact.time_us):
         return fact._replace(end=Bounds(fact.time_us, None))
     return fact
 
@@ -114,10 +122,10 @@ def _is_due_to_absence(incident: Incident, fact: Fact) -> bool:
     if not fact.time_us:
         return False
     for node in (fact.node, *fact.others):
-        absence = absence_at(incident, node, fact.time_us or 0)
+        absence = absence_at(incident, node, fact.time_us)
         if absence is None:
             continue
-        has_halted = absence.halt.latest_us and (absence.halt.earliest_us or 0) <= (fact.time_us or 0)
+        has_halted = absence.halt.latest_us and not is_later(absence.halt.earliest_us, fact.time_us)
         if absence.onset is not Onset.CUT_OFF or has_halted:
             return True
     return False
@@ -125,10 +133,9 @@ def _is_due_to_absence(incident: Incident, fact: Fact) -> bool:
 
 def _is_peer_report(run: list[Fact], fact: Fact) -> bool:
     first = run[0]
-    is_still_down = first.end is None or (fact.time_us or 0) <= (
-        first.end.latest_us or first.end.earliest_us or 0
-    ) + _begin_uncertainty_us(first)
-    return len(run) == 1 and first.node != fact.node and is_still_down
+    if len(run) > 1 or first.node == fact.node:
+        return False
+    return first.end is None or follows_within(first.end, fact, _begin_uncertainty_us(first))
 
 
 def _begin_uncertainty_us(fact: Fact) -> int:
@@ -138,11 +145,9 @@ def _begin_uncertainty_us(fact: Fact) -> int:
 def _merge_link_reports(run: list[Fact]) -> Fact:
     """Return a link that was down from when one node noticed until both had it again."""
     ends = [fact.end for fact in run if fact.end and fact.end.latest_us] or [fact.end for fact in run if fact.end]
-    end = (
-        Bounds(first_of(*(bounds.earliest_us for bounds in ends)), last_of(*(bounds.latest_us for bounds in ends)))
-        if ends
-        else None
-    )
+    end = None
+    if ends:
+        end = Bounds(first_of(*(time.earliest_us for time in ends)), last_of(*(time.latest_us for time in ends)))
     return run[0]._replace(end=end, sources=distinct_sources(*(source for fact in run for source in fact.sources)))
 
 
@@ -173,11 +178,7 @@ def _split_fact(incident: Incident, partition: Partition) -> Fact:
     ends = [at(partition.end_us)] if partition.end_us else []
     if len(partition.sides) == 2:  # noqa: PLR2004 - with more sides, two are left when one is gone
         ends += filter(None, (_side_down_time(incident, side, partition.begin_us) for side in partition.sides))
-    end = (
-        Bounds(first_of(*(bounds.earliest_us for bounds in ends)), first_of(*(bounds.latest_us for bounds in ends)))
-        if ends
-        else _reunion_by_status(incident, partition)
-    )
+    end = first_bounds(ends) or _reunion_by_status(incident, partition)
     return Fact(
         FactKind.SPLIT,
         begin,
@@ -195,7 +196,7 @@ def reunion_us(incident: Incident, partition: Partition) -> int | None:
 def _reunion_by_status(incident: Incident, partition: Partition) -> Bounds | None:
     """Return by when a split was over, if the last output of crm_mon is later and has all its nodes as members."""
     status = last_status(incident)
-    if status is None or status.is_cib or (status.time_us or 0) <= partition.begin_us + LOSS_REPORTED:
+    if status is None or status.is_cib or not is_after(status, partition.begin_us + LOSS_REPORTED):
         return None
     states = (status.node_states.get(node, "") for side in partition.sides for node in side)
     if not all(state.startswith(ACTIVE_NODE_STATES) for state in states):
@@ -218,7 +219,7 @@ def _next_halt(incident: Incident, node: str, since_us: int) -> Bounds | None:
     """Return when the cluster on a node next stopped running, from a time on."""
     for absence in absences_of(incident, node):
         halt = absence.begin if absence.onset in (Onset.REQUEST, Onset.LEFT) else absence.halt
-        if (halt.latest_us or 0) >= since_us:
+        if is_same_or_later(halt.latest_us, since_us):
             return within(last_of(halt.earliest_us, since_us), halt.latest_us)
     return None
 
@@ -235,7 +236,7 @@ def quorum_loss_facts(incident: Incident) -> list[Fact]:
             for node, events in _quorum_events_by_node(incident).items()
             for fact in _quorum_losses_of(incident, node, events)
         ),
-        key=lambda fact: fact.time_us or 0,
+        key=untimed_first,
     )
     facts = [
         run[0]._replace(others=tuple(sorted(node for loss in run for node in loss.others)))
@@ -270,20 +271,23 @@ def _quorum_losses_of(incident: Incident, node: str | None, events: list[Event])
     if (
         status
         and status.snapshot.cluster.quorum
-        and status.node_states.get(node or "", "").startswith(ACTIVE_NODE_STATES)
+        and node
+        and status.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
     ):
         observations.append(switch_in_status(status.time_us and status.order_us, status.source, is_on=False))
+    nodes = (node,) if node else ()
     for period in switched_on_periods(observations):
-        if period.end and node and _is_starting(incident, node, period.begin.time_us or 0):
-            continue
-        halt = _next_halt(incident, node, period.begin.time_us or 0) if node and period.begin.time_us else None
-        has_halted_first = halt and (
-            period.end is None or (halt.latest_us or 0) < (period.end.latest_us or END_OF_TIME)
-        )
-        end = halt if has_halted_first else period.end
+        lost_us, end = period.begin.time_us, period.end
+        if node and lost_us:
+            if end and _is_starting(incident, node, lost_us):
+                continue
+            halt = _next_halt(incident, node, lost_us)
+            if halt and (end is None or time_or_end(halt) < (end.latest_us or END_OF_TIME)):
+                end = halt
         # Ignore a loss that lasted only while a new membership formed.
-        if end is None or (end.latest_us or END_OF_TIME) - (period.begin.time_us or 0) > CLOCK_SKEW:
-            yield Fact(FactKind.NO_QUORUM, period.begin, end, others=(node,) if node else (), sources=period.sources)
+        is_brief = lost_us and end and end.latest_us and end.latest_us - lost_us <= CLOCK_SKEW
+        if not is_brief:
+            yield Fact(FactKind.NO_QUORUM, period.begin, end, others=nodes, sources=period.sources)
 
 
 def _is_starting(incident: Incident, node: str, time_us: int) -> bool:
@@ -296,8 +300,11 @@ def _is_starting(incident: Incident, node: str, time_us: int) -> bool:
 
 def _is_same_loss(run: list[Fact], fact: Fact) -> bool:
     first = run[0]
-    ends = [loss.end.time_us or 0 if loss.end else END_OF_TIME for loss in (first, fact)]
-    return (fact.time_us or 0) - (first.time_us or 0) <= ONE_MOMENT and abs(ends[0] - ends[1]) <= ONE_MOMENT
+    if not follows_within(first, fact, ONE_MOMENT):
+        return False
+    if first.end is None or fact.end is None:
+        return first.lasts and fact.lasts
+    return first.end.is_near(fact.end, ONE_MOMENT)
 
 
 def _causing_absence_id(incident: Incident, fact: Fact) -> str | None:
@@ -306,7 +313,7 @@ def _causing_absence_id(incident: Incident, fact: Fact) -> str | None:
     ongoing = (
         absence
         for absence in reversed(all_absence_facts(incident))
-        if (absence.time_us or 0) <= time_us <= absence.span[1] + CLOCK_SKEW
+        if not is_after(absence, time_us) and time_us <= absence.span[1] + CLOCK_SKEW
     )
     return next((absence.id for absence in ongoing), None)
 

@@ -2,12 +2,13 @@
 
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import distinct_events, events_of, logged_by, time_or_end
+from ha_report.incident.event_lookups import distinct_events, events_of, has_time, logged_by, time_or_end
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, with_ids_by_key
 from ha_report.incident.facts.of_fencing import result_facts
 from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.boots import Boot, next_boot
 from ha_report.incident.nodes.daemon_deaths import COROSYNC, corosync_stops_under_pacemaker, daemon_deaths
 from ha_report.incident.nodes.fencing import Fencing, fencings_while_away
@@ -61,7 +62,7 @@ def _death_count(incident: Incident, death: Event) -> int:
 
 
 def _death_fact(event: Event) -> Fact:
-    signal = event.reason if (event.reason or "").isdigit() else None
+    signal = event.reason if event.reason_text.isdigit() else None
     time_us = event.time_us
     # Only its clients report the end of corosync.
     time = Bounds(time_us - ROUNDING, time_us) if time_us and event.value == COROSYNC else at(time_us)
@@ -79,14 +80,16 @@ def _death_fact(event: Event) -> Fact:
 
 def corosync_stop_before(incident: Incident, failure: Failure) -> Fact | None:
     """Return the stop of corosync under Pacemaker shortly before a failure, unless the node booted in between."""
-    failed_us = failure.time_us or 0
+    failed_us = failure.time_us
+    if failed_us is None:
+        return None
     for fact in reversed(death_facts(incident).values()):
         if (
             fact.how == "stopped"
             and fact.node == failure.node
             and 0 <= failed_us - order_of(fact) <= CONSEQUENCE_REPORTED
         ):
-            boot = next_boot(incident, fact.node or "", order_of(fact))
+            boot = next_boot(incident, fact.node, order_of(fact)) if fact.node else None
             return None if boot and boot.time_us < failed_us else fact
     return None
 
@@ -104,7 +107,9 @@ def notice_facts(incident: Incident) -> dict[FencingNotice, Fact]:
 
 
 def _build_notice(incident: Incident, line: Event) -> FencingNotice:
-    time_us = line.time_us or 0
+    if not has_time(line):
+        return FencingNotice(line, fencing=None, boot=None, activity=None)
+    time_us = line.time_us
     recent = fencings_while_away(incident, time_us - MAX_FENCING_RETRY_GAP, time_us)
     node_fencings = (fencing for fencing in recent if fencing.node == line.writer)
     fencing = min(node_fencings, key=lambda fencing: abs(fencing.end_us - time_us), default=None)
@@ -120,8 +125,8 @@ def _boot_after(incident: Incident, fencing: Fencing) -> Boot | None:
     return next_boot(incident, fencing.node, since_us)
 
 
-def _last_fencing_activity(incident: Incident, notice: Event) -> Event | None:
-    earlier = logged_by(incident, notice.writer, 0, notice.time_us or 0, "stack-started", *_FENCING_ACTIVITY)
+def _last_fencing_activity(incident: Incident, notice: TimedEvent) -> Event | None:
+    earlier = logged_by(incident, notice.writer, 0, notice.time_us, "stack-started", *_FENCING_ACTIVITY)
     last = next(
         (event for event in reversed(earlier) if event.kind == "stack-started" or event.node == notice.writer), None
     )

@@ -17,13 +17,15 @@ from ha_report.incident.history.mode_switches import (
     switch_in_status,
     switched_on_periods,
 )
+from ha_report.incident.history.model import ANY_NODE
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.remaining_effects import is_cleaned_up
-from ha_report.incident.history.time_bounds import Bounds, at, first_of, within
+from ha_report.incident.history.time_bounds import Bounds, at, first_of, is_same_or_later, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, FailCount, OcfRc, Source, base_name
 from ha_report.incident.operations.folded_failures import failures, failures_at, sources_of
 from ha_report.incident.operations.model import Failure
+from ha_report.incident.time_order import follows_within
 from ha_report.incident.time_tolerances import CLOCK_SKEW, ONE_MOMENT, ROUNDING
 from ha_report.times import microseconds
 
@@ -56,15 +58,18 @@ def _how_it_failed(failure: Failure) -> str:
 
 def _failure_fact(failure: Failure) -> Fact:
     last = failure.operations[-1]
+    last_us = microseconds(last.time) if last.time else failure.time_us
     operation = failure.operation if failure.knows_operation else None
+    if failure.is_probe:
+        operation = "probe"
     return Fact(
         FactKind.FAILED,
         at(failure.time_us),
-        at(microseconds(last.time) if last.time else failure.time_us),
+        at(last_us),
         resource=failure.resource,
         node=failure.node,
         how=_how_it_failed(failure),
-        detail="probe" if failure.is_probe else operation,
+        detail=operation,
         reason=failure.reason or None,
         occurrences=failure.count,
         sources=tuple(sources_of(failure)[:1]),
@@ -74,7 +79,9 @@ def _failure_fact(failure: Failure) -> Fact:
 def last_failure(incident: Incident, resource: str, node: str | None, time_us: int | None) -> Fact | None:
     """Return the failure of a resource on a node that happened last up to a time."""
     runs = _failure_times(incident, resource, node)
-    index = bisect_left(runs, END_OF_TIME + 1 if time_us is None else time_us + CLOCK_SKEW, key=lambda run: run[0])
+    index = len(runs)
+    if time_us is not None:
+        index = bisect_left(runs, time_us + CLOCK_SKEW, key=lambda run: run[0])
     return failed_facts(incident)[runs[index - 1][1]] if index else None
 
 
@@ -94,9 +101,7 @@ def clean_ups(incident: Incident) -> list[Fact]:
     events = (event for event in distinct_events(events_of(incident, "resource-cleaned")) if _is_about_resource(event))
     facts = []
     for (resource, node), clean_up_events in grouped(events, _cleaned_resource_and_node).items():
-        for first, *_ in in_runs(
-            clean_up_events, lambda run, event: (event.time_us or 0) - (run[0].time_us or 0) <= ONE_MOMENT
-        ):
+        for first, *_ in in_runs(clean_up_events, lambda run, event: follows_within(run[0], event, ONE_MOMENT)):
             failure = last_failure(incident, resource, node, first.time_us and first.time_us - CLOCK_SKEW)
             time = at(first.time_us)
             facts.append(
@@ -118,17 +123,18 @@ def _is_about_resource(event: Event) -> bool:
 
 
 def _cleaned_resource_and_node(event: Event) -> _ResourceAndNode:
-    return base_name(event.resource or ""), event.writer or event.node or ""
+    return event.base_resource, event.writer or event.node or ""
 
 
 def failures_with_on_fail(incident: Incident, on_fail: str) -> Iterator[tuple[Fact, Bounds | None]]:
     """Yield the failures of operations with this on-fail, each with the time at which its record was erased."""
     for failure, fact in failed_facts(incident).items():
         if failure.node and failure.has_result and _on_fail(incident, failure) == on_fail:
-            cleaned_us = 0
-            for time_us in (microseconds(run.time) if run.time else None for run in failure.operations):
-                if (time_us or 0) >= cleaned_us:
-                    end = _end_of_record(incident, failure, time_us)
+            cleaned_us = None
+            for run in failure.operations:
+                time_us = microseconds(run.time) if run.time else None
+                if cleaned_us is None or is_same_or_later(time_us, cleaned_us):
+                    end = _end_of_record(incident, failure, failure.node, time_us)
                     cleaned_us = (end and end.latest_us) or END_OF_TIME
                     yield fact._replace(begin=at(time_us)), end
 
@@ -138,21 +144,21 @@ def _on_fail(incident: Incident, failure: Failure) -> str | None:
     resource, interval_ms = resource_at(incident, failure.resource, failure.time_us), failure.first.interval_ms
     if failure.is_probe:
         return None
-    operations = (
-        [operation for operation in resource.operations if operation.name == failure.operation] if resource else []
-    )
+    operations = []
+    if resource:
+        operations = [operation for operation in resource.operations if operation.name == failure.operation]
     settings = {operation.on_fail for operation in operations if interval_ms in (None, operation.interval_ms or 0)}
     if failure.operation == "stop" and settings <= {None} and was_fencing_off(incident, failure.time_us):
         return "block"
     return settings.pop() if len(settings) == 1 else None
 
 
-def _end_of_record(incident: Incident, failure: Failure, time_us: int | None) -> Bounds | None:
+def _end_of_record(incident: Incident, failure: Failure, node: str, time_us: int | None) -> Bounds | None:
     """Return when the cluster erased its record of a failure; None if it has not."""
-    ends = _erasures(incident, failure.resource, failure.node or "")
+    ends = _erasures(incident, failure.resource, node)
     index = bisect_left(ends, time_us or END_OF_TIME, key=lambda observation: observation.time.latest_us or END_OF_TIME)
     if index < len(ends):
-        return within(max(ends[index].time.earliest_us or 0, time_us or 0) or None, ends[index].time.latest_us)
+        return within(last_of(ends[index].time.earliest_us, time_us), ends[index].time.latest_us)
     if not is_cleaned_up(incident, failure):
         return None
     return within(time_us, incident.window_us[1])
@@ -186,20 +192,18 @@ def _fail_count_events(incident: Incident) -> dict[_ResourceAndNode, list[Event]
     kinds = ("fail-count", "resource-cleaned", "banned-by-failures", "restart-prevented")
     by_key: dict[_ResourceAndNode, list[Event]] = {}
     for event in filter(_is_about_resource, events_of(incident, *kinds)):
-        name, node = (
-            _cleaned_resource_and_node(event)
-            if event.kind == "resource-cleaned"
-            else (base_name(event.resource or ""), event.node)
-        )
+        name, node = event.base_resource, event.node
+        if event.kind == "resource-cleaned":
+            name, node = _cleaned_resource_and_node(event)
         members = primitives_in(incident, name)
         if members == [name] and event.kind == "banned-by-failures" and not failures_at(incident, name, node):
             members = _failed_primitive_of_clone(incident, name, node) or members
-        for member in (
-            members
-            if len(members) == 1
-            else [primitive for primitive in members if failures_at(incident, primitive, node)]
-        ):
-            by_key.setdefault((member, "" if event.value == "anywhere" else node or ""), []).append(event)
+        if len(members) > 1:
+            members = [primitive for primitive in members if failures_at(incident, primitive, node)]
+        if node is None or event.value == "anywhere":
+            node = ANY_NODE
+        for member in members:
+            by_key.setdefault((member, node), []).append(event)
     return by_key
 
 
@@ -210,11 +214,9 @@ def _failed_primitive_of_clone(incident: Incident, clone: str, node: str | None)
     pcs and crm name a clone after its primitive.
     """
     failed = {failure.resource for failure in failures(incident) if failure.node == node}
-    names = (
-        clone.removesuffix("-clone"),
-        clone.removesuffix("-master"),
-        clone[3:] if clone[:3] in _CLONE_PREFIXES else "",
-    )
+    names = [clone.removesuffix("-clone"), clone.removesuffix("-master")]
+    if clone.startswith(_CLONE_PREFIXES):
+        names.append(clone[3:])
     return [name for name in names if name in failed][:1]
 
 
@@ -242,7 +244,9 @@ def bans_by_failures(incident: Incident) -> Iterator[Fact]:
 
 def _scheduler_ban_event(incident: Incident, key: _ResourceAndNode, ban: SwitchedOnPeriod) -> Event | None:
     """Return the scheduler's line about a ban that has just begun: it says more than the fail count."""
-    time_us = ban.begin.latest_us or 0
+    time_us = ban.begin.latest_us
+    if time_us is None:
+        return None
     near = between(_fail_count_events(incident).get(key, []), time_us - ROUNDING, time_us + ONE_MOMENT)
     return next((event for event in near if event.kind == "banned-by-failures"), None)
 
@@ -260,11 +264,8 @@ def _ban_periods(incident: Incident, resource: str, node: str, counts: list[Fail
     observations = list(_bans_from_fail_counts(incident, resource, events, threshold))
     if not observations or threshold is None:  # fail counts are preferred: the scheduler can repeat a stale ban
         observations += _bans_from_scheduler(events)
-    observations += (
-        _ban_observation(event, "hard error" if node else "fatal error")
-        for event in events
-        if event.kind == "restart-prevented"
-    )
+    error = "hard error" if node else "fatal error"
+    observations += (_ban_observation(event, error) for event in events if event.kind == "restart-prevented")
     status, failed_on = last_status(incident), node or _node_with_fatal_error(incident, resource) or ""
     if status and any(_reaches_threshold(count, threshold) for count in counts):
         observations.append(
@@ -283,7 +284,9 @@ def _ban_periods(incident: Incident, resource: str, node: str, counts: list[Fail
 def _is_renewed_at_once(run: list[SwitchedOnPeriod], ban: SwitchedOnPeriod) -> bool:
     """Say whether a ban was back before the scheduler could act on its end."""
     end_us = run[-1].end and run[-1].end.earliest_us
-    return ban.how == run[-1].how and (ban.begin.latest_us or END_OF_TIME) - (end_us or 0) < ROUNDING // 2
+    if end_us is None or ban.begin.latest_us is None:
+        return False
+    return ban.how == run[-1].how and ban.begin.latest_us - end_us < ROUNDING // 2
 
 
 def _ban_observation(event: Event, how: str) -> SwitchObservation:
@@ -298,12 +301,8 @@ def _bans_from_scheduler(events: list[Event]) -> Iterator[SwitchObservation]:
             last_count = event
         elif event.kind == "banned-by-failures" and last_count and last_count.value not in _CLEARED_COUNT_VALUES:
             yield _ban_observation(event, "failures")._replace(time=within(last_count.time_us, event.time_us))
-        elif event.kind == "banned-by-failures" and not (last_count and _is_simultaneous(last_count, event)):
+        elif event.kind == "banned-by-failures" and not (last_count and follows_within(last_count, event, ROUNDING)):
             yield _ban_observation(event, "failures")
-
-
-def _is_simultaneous(first: Event, second: Event) -> bool:
-    return (second.time_us or 0) - (first.time_us or 0) <= ROUNDING
 
 
 def _migration_threshold(incident: Incident, resource: str, counts: list[FailCount]) -> int | None:
@@ -340,9 +339,9 @@ def _bans_from_fail_counts(
     counts: dict[tuple[str | None, int | None], int] = {}
     for event in events:
         if event.kind == "fail-count" and event.value != "value++":
-            counts[event.operation, event.interval_ms] = _parse_count(event.value or "")
+            counts[event.operation, event.interval_ms] = _parse_count(event.value_text)
             threshold = _threshold_at(incident, resource, event.time_us, latest)
-            if threshold != 0 and _parse_count(event.value or "") and sum(counts.values()) >= (threshold or INFINITY):
+            if threshold != 0 and _parse_count(event.value_text) and sum(counts.values()) >= (threshold or INFINITY):
                 yield _ban_observation(event, "failures")
         elif event.kind == "resource-cleaned":
             counts.clear()
@@ -351,7 +350,9 @@ def _bans_from_fail_counts(
 def _start_observations(incident: Incident, resource: str, node: str) -> Iterator[SwitchObservation]:
     """Yield a "not banned" observation for each successful start."""
     by_node = history_of(incident).periods.get(resource, {})
-    for periods in (by_node.get(node, ()),) if node else by_node.values():
+    if node:
+        by_node = {node: by_node.get(node, ())}
+    for periods in by_node.values():
         starts = (period for period in periods if period.operation == "start" and period.role)
         yield from (
             switch_in_status(period.begin_us, period.source, is_on=False) for period in starts if period.begin_us

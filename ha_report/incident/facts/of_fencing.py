@@ -23,6 +23,7 @@ from ha_report.incident.nodes.fencing import (
     is_unfencing,
 )
 from ha_report.incident.operations.fenced_for_failure import blamed_failure
+from ha_report.incident.time_order import follows_within, is_after, untimed_first
 from ha_report.incident.time_tolerances import FENCE_DEVICE_TO_RESULT, NEW_MEMBERSHIP, ROUNDING
 
 
@@ -43,6 +44,7 @@ def all_request_facts(incident: Incident) -> list[Fact]:
 
 def _request_fact(incident: Incident, request: FenceRequest) -> Fact:
     failure = request.decision and blamed_failure(incident, request.decision)
+    cause_id = failed_facts(incident)[failure].id if failure else id_of_absence(incident, request.node, request.time_us)
     return Fact(
         FactKind.FENCING_REQUESTED,
         at(request.time_us),
@@ -51,9 +53,7 @@ def _request_fact(incident: Incident, request: FenceRequest) -> Fact:
         how="client" if request.client else "cluster",
         detail=request.client,
         reason=request.decision and request.decision.reason,
-        follows=failed_facts(incident)[failure].id
-        if failure
-        else id_of_absence(incident, request.node, request.time_us),
+        follows=cause_id,
         sources=distinct_sources(request.line, request.decision),
     )
 
@@ -71,8 +71,12 @@ def devices_tried(incident: Incident) -> list[Fact]:
     for (node, device, has_worked), events in grouped(
         originals, lambda event: (event.node, event.value, device_worked(event))
     ).items():
-        for run in [[event] for event in events] if has_worked else in_runs(events, _is_retry):
-            first, how = run[0], "succeeded" if has_worked else "failed"
+        if has_worked:
+            how, runs = "succeeded", [[event] for event in events]
+        else:
+            how, runs = "failed", in_runs(events, _is_retry)
+        for run in runs:
+            first = run[0]
             fact = Fact(
                 FactKind.DEVICE_TRIED,
                 at(first.time_us),
@@ -89,7 +93,7 @@ def devices_tried(incident: Incident) -> list[Fact]:
 
 
 def _is_retry(run: list[Event], event: Event) -> bool:
-    return (event.time_us or 0) - (run[-1].time_us or 0) <= FENCE_DEVICE_TO_RESULT
+    return follows_within(run[-1], event, FENCE_DEVICE_TO_RESULT)
 
 
 def result_facts_of_kind(incident: Incident, kind: FactKind) -> list[Fact]:
@@ -115,7 +119,9 @@ def result_facts(incident: Incident) -> dict[Fencing, list[Fact]]:
     ]
     by_fencing: dict[Fencing, list[Fact]] = {fencing: [] for fencing in fencings(incident)}
     for kind in (FactKind.FENCING_FAILED, FactKind.FENCED, FactKind.FENCING_CONFIRMED):
-        pairs_of_kind = sorted((pair for pair in pairs if pair[1].kind is kind), key=lambda pair: pair[1].time_us or 0)
+        pairs_of_kind = sorted(
+            (pair for pair in pairs if pair[1].kind is kind), key=lambda pair: untimed_first(pair[1])
+        )
         for (fencing, _), fact in zip(pairs_of_kind, sorted_with_ids(fact for _, fact in pairs_of_kind), strict=True):
             by_fencing[fencing].append(fact)
     return by_fencing
@@ -138,10 +144,8 @@ def _facts_of_fencing(incident: Incident, fencing: Fencing) -> Iterator[Fact]:
         )
         yield fact._replace(occurrences=fencing.failed_tries, sources=distinct_sources(failed[-1]))
     if fencing.succeeded:
-        kind, executors = (
-            FactKind.FENCING_CONFIRMED if fencing.by_hand else FactKind.FENCED,
-            (fencing.fenced_by,) if fencing.fenced_by else (),
-        )
+        kind = FactKind.FENCING_CONFIRMED if fencing.by_hand else FactKind.FENCED
+        executors = (fencing.fenced_by,) if fencing.fenced_by else ()
         time = _time_of_success(incident, fencing)
         yield Fact(kind, time, time, node=fencing.node, others=executors, sources=distinct_sources(fencing.results[0]))
 
@@ -171,7 +175,9 @@ def _end_of_wait(incident: Incident, fencing: Fencing) -> Bounds | None:
     if success := next((attempt for attempt in later if attempt.succeeded), None):
         return at(success.end_us)
     status = last_status(incident)
-    state = status.node_states.get(fencing.node, "unclean") if status else "unclean"
-    if status and "unclean" not in state and state != "offline" and (status.time_us or 0) > fencing.end_us:
+    if status is None or not is_after(status, fencing.end_us):
+        return None
+    state = status.node_states.get(fencing.node, "unclean")
+    if "unclean" not in state and state != "offline":
         return within(fencing.end_us, status.order_us)
     return None

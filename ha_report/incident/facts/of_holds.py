@@ -28,6 +28,7 @@ from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.time_bounds import Bounds, at, within
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source, base_name
+from ha_report.incident.time_order import untimed_first
 from ha_report.incident.time_tolerances import CHANGE_TO_DECISION
 
 _BAN = lazy_compile(r"location \S+ (?P<resource>\S+) (?:role=Started )?-inf: (?P<node>\S+)")
@@ -42,7 +43,8 @@ def _bans_by_constraints(incident: Incident) -> Iterator[Fact]:
     by_key: dict[tuple[str | None, str, str], list[SwitchObservation]] = {}
     for change in configuration_changes(incident)[0]:
         is_constraint_change = change.kind == CONSTRAINT and change.effect in (ADDED, DELETED)
-        if is_constraint_change and (ban := _BAN.fullmatch(change.after or change.before or "")):
+        text = change.after or change.before
+        if is_constraint_change and text and (ban := _BAN.fullmatch(text)):
             key: tuple[str | None, str, str] = change.subject, ban["resource"], ban["node"]
             by_key.setdefault(key, []).append(switch_in_change(change, is_on=change.effect == ADDED))
     current_bans: dict[tuple[str | None, str, str], Source] = {
@@ -95,14 +97,8 @@ def _disabled_or_removed_holds(incident: Incident) -> Iterator[Fact]:
                 begin.earliest_us and span.source and span.source.file in status_files
             ):  # the scheduler ran after the change
                 begin = Bounds(begin.earliest_us - CHANGE_TO_DECISION, begin_us)
-            yield Fact(
-                FactKind.HELD,
-                begin,
-                None if span.lasts else at(end_us),
-                name,
-                how=span.what,
-                sources=distinct_sources(span.source),
-            )
+            end = None if span.lasts else at(end_us)
+            yield Fact(FactKind.HELD, begin, end, name, how=span.what, sources=distinct_sources(span.source))
 
 
 def _is_real_hold(span: Span, status_files: set[str]) -> bool:
@@ -169,19 +165,18 @@ def _no_quorum_holds(incident: Incident) -> Iterator[Fact]:
     blocked = (
         plan
         for plan in plans
-        if plan.operation == "Start" and "quorum" in (plan.reason or "") and "(blocked)" in (plan.reason or "")
+        if plan.operation == "Start" and "quorum" in plan.reason_text and "(blocked)" in plan.reason_text
     )
     by_resource = grouped(blocked, lambda plan: plan.base_resource)
-    down = grouped(outages(incident, FactKind.DOWN), lambda fact: fact.resource) if by_resource else {}
+    if not by_resource:
+        return
+    down = grouped(outages(incident, FactKind.DOWN), lambda fact: fact.resource)
     for name, blocked_starts in by_resource.items():
-        times = TimeIndex(blocked_starts, lambda plan: (plan.time_us or 0, plan.time_us or 0))
+        times = TimeIndex(blocked_starts, lambda plan: (untimed_first(plan), untimed_first(plan)))
         for outage in down.get(name, ()):
-            if starts_in_outage := times.overlapping(outage.time_us or 0, outage.span[1]):
-                end = (
-                    within(starts_in_outage[-1].time_us, outage.end.latest_us)
-                    if outage.end
-                    else _end_of_no_quorum_hold(incident, starts_in_outage[-1].time_us)
-                )
+            if starts_in_outage := times.overlapping(untimed_first(outage), outage.span[1]):
+                last_us = starts_in_outage[-1].time_us
+                end = within(last_us, outage.end.latest_us) if outage.end else _end_of_no_quorum_hold(incident, last_us)
                 yield Fact(
                     FactKind.HELD,
                     at(starts_in_outage[0].time_us),

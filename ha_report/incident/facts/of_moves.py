@@ -10,7 +10,7 @@ from ha_report.incident.facts.of_outages import outages, run_end_us
 from ha_report.incident.facts.of_runs import BoundedRun, killed_starts, runs_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.model import PeriodCause
-from ha_report.incident.history.time_bounds import Bounds, first_of
+from ha_report.incident.history.time_bounds import Bounds, first_bounds, is_later, is_same_or_later
 from ha_report.incident.history.unobserved_runs import may_have_run_until
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.times import SECOND
@@ -29,19 +29,16 @@ def _moves_and_restarts(incident: Incident) -> list[Fact]:
     facts: list[Fact] = []
     for name, runs in runs_of(incident, FactKind.RAN).items():
         is_clone = name in multi_node_resources(incident)
-        for sequence in grouped(runs, lambda run: run.first.node).values() if is_clone else (runs,):
-            pairs = (
-                (before, after)
-                for before, after in pairwise(sequence)
-                if run_end_us(before) <= (after.first.begin_us or 0)
-            )
-            facts += filter(
-                None,
-                (
-                    _move_or_restart_fact(incident, *pair, gaps.get((name, pair[1].fact.begin)), is_clone=is_clone)
-                    for pair in pairs
-                ),
-            )
+        sequences = [runs]
+        if is_clone:
+            sequences = list(grouped(runs, lambda run: run.first.node).values())
+        for sequence in sequences:
+            for before, after in pairwise(sequence):
+                if not is_same_or_later(after.first.begin_us, run_end_us(before)):
+                    continue
+                gap = gaps.get((name, after.fact.begin))
+                if fact := _move_or_restart_fact(incident, before, after, gap, is_clone=is_clone):
+                    facts.append(fact)
     return facts
 
 
@@ -89,21 +86,21 @@ def double_run_facts(incident: Incident) -> list[Fact]:
 
 
 def _overlap_facts(runs: list[BoundedRun]) -> Iterator[Fact]:
-    running: list[Fact] = []
-    for fact in (run.fact for run in runs if run.fact.node):
+    running: list[tuple[str, Fact]] = []
+    for run in runs:
+        fact = run.fact
+        if not fact.node:
+            continue
         begun_us = fact.time_us or END_OF_TIME
         if begun_us % SECOND == 0:  # a time without a fraction stands for its whole second
             begun_us += SECOND - 1
-        running = [earlier for earlier in running if earlier.end is None or (earlier.end.earliest_us or 0) > begun_us]
-        for other in (earlier for earlier in running if earlier.node != fact.node):
-            ends = [earlier.end for earlier in (fact, other) if earlier.end]
-            end = (
-                Bounds(
-                    first_of(*(bounds.earliest_us for bounds in ends)), first_of(*(bounds.latest_us for bounds in ends))
-                )
-                if ends
-                else None
-            )
+        running = [
+            (node, other) for node, other in running if other.end is None or is_later(other.end.earliest_us, begun_us)
+        ]
+        for node, other in running:
+            if node == fact.node:
+                continue
+            end = first_bounds([time for time in (fact.end, other.end) if time])
             sources = (*fact.sources[:1], *other.sources[:1])
             yield Fact(
                 kind=FactKind.RAN_TWICE,
@@ -111,7 +108,7 @@ def _overlap_facts(runs: list[BoundedRun]) -> Iterator[Fact]:
                 end=end,
                 resource=fact.resource,
                 node=fact.node,
-                others=(other.node or "",),
+                others=(node,),
                 sources=sources,
             )
-        running.append(fact)
+        running.append((fact.node, fact))

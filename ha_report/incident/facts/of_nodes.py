@@ -20,9 +20,9 @@ from ha_report.incident.history.model import Membership, Span
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.reboot_causes import boot_ends
 from ha_report.incident.history.statuses import statuses
-from ha_report.incident.history.time_bounds import Bounds, at, last_of, within
+from ha_report.incident.history.time_bounds import Bounds, at, is_later, is_same_or_later, last_of, within
 from ha_report.incident.incident import Incident, per_incident
-from ha_report.incident.model.core import ACTIVE_NODE_STATES, Source
+from ha_report.incident.model.core import ACTIVE_NODE_STATES, Event, Source
 from ha_report.incident.nodes.membership_changes import label_for_node_id, node_names
 from ha_report.incident.time_tolerances import LONGEST_TOKEN, NEW_MEMBERSHIP
 
@@ -48,7 +48,12 @@ def id_of_absence(incident: Incident, node: str | None, time_us: int | None) -> 
 
 
 def _absence_fact(absence: Absence) -> Fact:
-    departure, end = absence.departure, absence.boots[0] if absence.boots else None
+    end = absence.boots[0] if absence.boots else None
+    proof: list[Source | Event | None] = [absence.periods[0].source]
+    if absence.departure:
+        proof += absence.departure.proof[:1]
+    if end:
+        proof += end.sources[-1:]
     shutdown = None
     if end and end.request:
         shutdown = "reboot" if end.request.is_reboot else "power-off"
@@ -60,9 +65,7 @@ def _absence_fact(absence: Absence) -> Fact:
         others=absence.observers,
         how=absence.onset.value,
         detail=shutdown,
-        sources=distinct_sources(
-            absence.periods[0].source, *(departure.proof[:1] if departure else ()), *(end.sources[-1:] if end else ())
-        ),
+        sources=distinct_sources(*proof),
     )
 
 
@@ -75,7 +78,8 @@ def member_facts(incident: Incident) -> list[Fact]:
 def _without_minority_periods(incident: Incident, fact: Fact) -> Iterator[Fact]:
     """Yield a membership without the periods in which the node had lost most others: it may have been cut off."""
     for lost in _minority_views(incident).get(fact.node, ()):
-        if (fact.begin.latest_us or 0) <= (lost.noticed_us or 0) <= fact.span[1]:
+        had_joined = fact.begin.latest_us is None or is_same_or_later(lost.noticed_us, fact.begin.latest_us)
+        if had_joined and not is_later(lost.noticed_us, fact.span[1]):
             yield fact._replace(end=Bounds(last_of(lost.begin.earliest_us, fact.begin.latest_us), None))
             back_us = lost.end and lost.end.latest_us
             if not back_us or back_us >= fact.span[1]:
@@ -109,9 +113,9 @@ def _membership_facts(incident: Incident, node: str) -> Iterator[Fact]:
             and (period.state in (Membership.ONLINE, Membership.CUT_OFF) or is_unclean_member)
             and period not in absence_by_period
         ):
-            rejoin = absence_by_period[before].end if before in absence_by_period and before else None
-            if before in doubtful:
-                rejoin = None
+            rejoin = None
+            if before and before in absence_by_period and before not in doubtful:
+                rejoin = absence_by_period[before].end
             current = Fact(
                 FactKind.MEMBER,
                 rejoin or Bounds(None, period.begin_us),
@@ -120,12 +124,13 @@ def _membership_facts(incident: Incident, node: str) -> Iterator[Fact]:
                 sources=distinct_sources(period.source),
             )
         elif current is not None and (period in absence_by_period or period.state == Membership.UNKNOWN):
-            end = (
-                absence_by_period[period].begin
-                if period in absence_by_period
-                else Bounds(current.begin.latest_us, None)
-            )
-            yield current._replace(end=Bounds(end.earliest_us, None) if period in doubtful else end)
+            if period in doubtful:
+                end = Bounds(absence_by_period[period].begin.earliest_us, None)
+            elif period in absence_by_period:
+                end = absence_by_period[period].begin
+            else:
+                end = Bounds(current.begin.latest_us, None)
+            yield current._replace(end=end)
             current = None
     if current:
         yield current
@@ -154,10 +159,10 @@ def dc_terms(incident: Incident) -> list[Fact]:
         for span in dc_times(incident, node, periods):
             absence = None if span.lasts else absence_at(incident, node, span.end_us)
             end = None if span.lasts else at(span.end_us)
-            if absence and (absence.begin.latest_us or 0) >= span.begin_us:
-                end = within(max(absence.begin.earliest_us or 0, span.begin_us), span.end_us)
+            if absence and is_same_or_later(absence.begin.latest_us, span.begin_us):
+                end = within(last_of(span.begin_us, absence.begin.earliest_us), span.end_us)
             elif absence:  # it was the DC of its side until it went down
-                end = within(max(absence.halt.earliest_us or 0, span.begin_us), span.end_us)
+                end = within(last_of(span.begin_us, absence.halt.earliest_us), span.end_us)
             begin = within(span.begin_us, _accepted_as_dc_us(incident, node, span))
             if not history_of(incident).times.covers(node, span.begin_us):
                 if not _has_seen_election(incident, span):
@@ -171,7 +176,7 @@ def dc_terms(incident: Incident) -> list[Fact]:
 def _accepted_as_dc_us(incident: Incident, node: str, span: Span) -> int:
     """Return when a node that had won an election was named as the DC; that waits for a stable membership."""
     dc_reports = logged_about(incident, node, span.begin_us, min(span.end_us, span.begin_us + LONGEST_TOKEN), "dc-set")
-    return (dc_reports[0].time_us if dc_reports else None) or span.begin_us
+    return dc_reports[0].time_us if dc_reports else span.begin_us
 
 
 def _has_seen_election(incident: Incident, span: Span) -> bool:
@@ -209,10 +214,10 @@ def maintenances(incident: Incident) -> list[Fact]:
 def _mode_facts(incident: Incident, kind: FactKind, mode: str) -> Iterator[Fact]:
     names = node_names(incident)  # without a CIB, a change has only the id of its node
     by_subject = changes_of_setting(incident, f"attributes {mode}")
-    changes = {
-        names.get(node, label_for_node_id(node)) if node.isdecimal() else node: node_changes
-        for node, node_changes in by_subject.items()
-    }
+    changes = {}
+    for subject, node_changes in by_subject.items():
+        node = names.get(subject, label_for_node_id(subject)) if subject.isdecimal() else subject
+        changes[node] = node_changes
     observed = _observed_modes(incident)
     for node in dict.fromkeys([*known_nodes(incident), *changes]):
         observations = [

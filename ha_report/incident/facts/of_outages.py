@@ -16,9 +16,18 @@ from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, all_gaps_of
 from ha_report.incident.history.final_status import last_status
 from ha_report.incident.history.last_state import cluster_nodes, is_down_now, promoted_nowhere, resource_location
-from ha_report.incident.history.model import PeriodCause
+from ha_report.incident.history.model import PeriodCause, begin_order
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
+from ha_report.incident.history.time_bounds import (
+    UNKNOWN_TIME,
+    Bounds,
+    at,
+    first_of,
+    is_later,
+    is_same_or_later,
+    last_of,
+    within,
+)
 from ha_report.incident.history.unobserved_runs import is_observed, may_have_run_until
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import base_name
@@ -33,8 +42,12 @@ def outages(incident: Incident, kind: FactKind) -> list[Fact]:
 @per_incident
 def _outages_by_kind(incident: Incident) -> dict[FactKind, list[Fact]]:
     names = dict.fromkeys([*history_of(incident).periods, *(base_name(row.id) for row in incident.resources)])
-    unsplit = (fact for name in names for fact in _outages_of(incident, name))
-    parts = [part for fact in unsplit for part in _split_at_killed_starts(incident, fact)]
+    parts = [
+        part
+        for name in names
+        for fact in _outages_of(incident, name)
+        for part in _split_at_killed_starts(incident, name, fact)
+    ]
     return {
         kind: sorted_with_ids(fact for fact in parts if fact.kind is kind) for kind in (FactKind.DOWN, FactKind.UNSEEN)
     }
@@ -52,33 +65,34 @@ def _outages_of(incident: Incident, name: str) -> Iterator[Fact]:
             fact = fact._replace(begin=within(stopped.earliest_us, gap.begin_us))
         elif after and after.kind == DISABLED and runs.has_none_between(gap, after):
             fact = fact._replace(end=Bounds(gap.end_us, after.end_us))
-        for part in _split_at_unobserved(incident, fact, stopped.latest_us):
-            yield from _split_at_unanswered_start(incident, part)
+        for part in _split_at_unobserved(incident, name, fact, stopped.latest_us):
+            yield from _split_at_unanswered_start(incident, name, part)
     yield from _outages_ended_by_status(incident, name)
     is_down = is_down_now(incident, name)
     if is_down is not False and not (gaps and gaps[-1].end_us is None):
         fact = _final_outage(incident, name, runs, is_down=bool(is_down))
-        yield from _split_at_unobserved(incident, fact, fact.begin.latest_us)
+        yield from _split_at_unobserved(incident, name, fact, fact.begin.latest_us)
 
 
-def _split_at_unobserved(incident: Incident, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
+def _split_at_unobserved(incident: Incident, name: str, fact: Fact, stopped_us: int | None) -> Iterator[Fact]:
     """Yield an outage, as UNSEEN for the part in which the resource may have run without being logged."""
-    end_us, until_us = fact.end.earliest_us if fact.end else _last_state_us(incident), None
+    end_us = fact.end.earliest_us if fact.end else _last_state_us(incident)
+    until_us = None
     status = last_status(incident)
     is_unconfirmed = (
         fact.lasts
         and fact.how not in ("disabled", "removed")
-        and (status is None or status.order_us < (stopped_us or 0))
+        and (status is None or is_later(stopped_us, status.order_us))
     )
     if is_unconfirmed:
         end_us = incident.window_us[1]
     if fact.kind is FactKind.DOWN and stopped_us and end_us and stopped_us <= end_us:
-        until_us = may_have_run_until(incident, fact.resource or "", stopped_us, end_us)
+        until_us = may_have_run_until(incident, name, stopped_us, end_us)
     elif fact.kind is FactKind.DOWN and fact.begin.earliest_us and stopped_us is None:  # its last run has no known end
         until_us = end_us
-    if until_us is None or (until_us <= (fact.begin.latest_us or 0) and (fact.lasts or until_us != end_us)):
+    if until_us is None or (is_same_or_later(fact.begin.latest_us, until_us) and (fact.lasts or until_us != end_us)):
         yield fact
-    elif is_unconfirmed or (fact.end and (end_us or 0) - until_us <= ROUND_TRIP):
+    elif is_unconfirmed or (fact.end and not is_later(end_us, until_us + ROUND_TRIP)):
         yield fact._replace(kind=FactKind.UNSEEN)
     else:
         begin = within(fact.begin.earliest_us, until_us)
@@ -89,9 +103,9 @@ def _split_at_unobserved(incident: Incident, fact: Fact, stopped_us: int | None)
             yield fact._replace(begin=begin, node=None, how=None, follows=None)
 
 
-def _split_at_unanswered_start(incident: Incident, fact: Fact) -> Iterator[Fact]:
+def _split_at_unanswered_start(incident: Incident, name: str, fact: Fact) -> Iterator[Fact]:
     """Split an UNSEEN period at a start without a result: until that start, the resource is known to be down."""
-    name, stopped_us = fact.resource or "", fact.begin.latest_us
+    stopped_us = fact.begin.latest_us
     if fact.kind is FactKind.UNSEEN and fact.node and stopped_us:
         requested_us = unanswered_start_us(
             incident, name, stopped_us, ((fact.end and first_of(*fact.end)) or END_OF_TIME) - ROUNDING
@@ -107,32 +121,30 @@ def _outages_ended_by_status(incident: Incident, name: str) -> Iterator[Fact]:
     if name in multi_node_resources(incident) or not is_user_service(incident, name):
         return
     for before, after in pairwise(runs_of(incident, FactKind.RAN).get(name, ())):
-        begin, stop, found_us = before.fact.end, before.after, after.fact.time_us or 0
-        if after.first.is_exact or not (
-            stop and stop.is_exact and begin and begin.latest_us and begin.latest_us < found_us
-        ):
+        begin, stop, found_us = before.fact.end, before.after, after.fact.time_us
+        if after.first.is_exact or found_us is None:
+            continue
+        if not (stop and stop.is_exact and begin and begin.latest_us and begin.latest_us < found_us):
             continue
         logged_us = first_of(
             *(history_of(incident).times.covered_until(node, begin.latest_us) for node in cluster_nodes(incident))
         )
         requested_us = unanswered_start_us(incident, name, begin.latest_us, found_us)
         if logged_us and logged_us < found_us:
-            end = within(requested_us or logged_us, found_us)
-            is_logged = is_observed(incident, name, begin.latest_us, end.earliest_us or 0)
-            fact = Fact(
-                FactKind.DOWN if is_logged else FactKind.UNSEEN, begin, end, name, how=stop.cause and stop.cause.value
-            )
+            down_until_us = min(requested_us or logged_us, found_us)
+            kind = FactKind.DOWN if is_observed(incident, name, begin.latest_us, down_until_us) else FactKind.UNSEEN
+            fact = Fact(kind, begin, Bounds(down_until_us, found_us), name, how=stop.cause and stop.cause.value)
             yield _with_cause(incident, fact, before)
 
 
-def _split_at_killed_starts(incident: Incident, fact: Fact) -> Iterator[Fact]:
+def _split_at_killed_starts(incident: Incident, name: str, fact: Fact) -> Iterator[Fact]:
     """Yield an outage in parts if the service ran in between, but was killed before the cluster saw it run."""
-    starts = killed_starts(incident, fact.resource or "")
+    starts = killed_starts(incident, name)
     if fact.kind is FactKind.DOWN:
-        for start, time in starts.overlapping(fact.time_us or 0, fact.span[1]):
-            yield fact._replace(end=time)
+        for start, requested_us, killed_us in starts.overlapping(fact.time_us or 0, fact.span[1]):
+            yield fact._replace(end=within(requested_us, killed_us))
             failure = last_failure(incident, start.resource, start.node, start.begin_us)
-            fact = fact._replace(begin=at(time.latest_us), node=start.node, sources=distinct_sources(start.source))
+            fact = fact._replace(begin=at(killed_us), node=start.node, sources=distinct_sources(start.source))
             fact = fact._replace(how=PeriodCause.FAILURE.value, follows=failure and failure.id)
     yield fact
 
@@ -162,26 +174,24 @@ class _RunIndex:
         if index < 0:
             return None
         run = self._ended[index]
-        is_end_unknown = run.fact.end is not None and run.fact.end.latest_us is None
-        run = (
-            run
-            if is_end_unknown or (run.fact.end or Bounds()).latest_us == self._latest[index]
-            else self._by_latest_end[self._latest[index]]
-        )
-        return run, within(self._earliest[index], None if is_end_unknown else self._latest[index])
+        if run.fact.end is None or run.fact.end.latest_us is None:
+            return run, Bounds(self._earliest[index], None)
+        if run.fact.end.latest_us != self._latest[index]:
+            run = self._by_latest_end[self._latest[index]]
+        return run, within(self._earliest[index], self._latest[index])
 
 
 def run_end_us(run: BoundedRun) -> int:
     """Return when the period after a run began; END_OF_TIME if there is none."""
-    return (run.after.begin_us if run.after else None) or END_OF_TIME
+    if run.after and run.after.begin_us:
+        return run.after.begin_us
+    return END_OF_TIME
 
 
 def _fact_of_gap(incident: Incident, gap: Downtime, runs: _RunIndex, *, continues: bool) -> Fact:
     """Return the fact of a gap; one that `continues` another began when the resource was disabled or enabled."""
-    following, ended = (
-        runs.begun_at(gap.end_us),
-        runs.ended_by(gap.begin_us) if gap.ran_before and not continues else None,
-    )
+    following = runs.begun_at(gap.end_us)
+    ended = runs.ended_by(gap.begin_us) if gap.ran_before and not continues else None
     end = None
     if gap.end_us is not None:
         end = following.fact.begin if following else at(gap.end_us)
@@ -195,25 +205,23 @@ def _fact_of_gap(incident: Incident, gap: Downtime, runs: _RunIndex, *, continue
         begin = within(begin.earliest_us, _last_state_us(incident))
     has_stopped = gap.kind != UNSURE if end is None else end.earliest_us is not None  # else it may never have stopped
     is_certainly_down = has_stopped and begin.latest_us is not None and (begin.latest_us <= (gap.end_us or END_OF_TIME))
-    how = gap.kind if gap.kind not in (DOWN, UNSURE) else gap.cause and gap.cause.value
-    fact = Fact(
-        FactKind.DOWN if is_certainly_down else FactKind.UNSEEN,
-        begin,
-        end,
-        gap.resource,
-        how=how,
-        sources=distinct_sources(gap.ended_by),
-    )
+    how: str | None = gap.kind
+    if gap.kind in (DOWN, UNSURE):
+        how = gap.cause.value if gap.cause else None
+    kind = FactKind.DOWN if is_certainly_down else FactKind.UNSEEN
+    fact = Fact(kind, begin, end, gap.resource, how=how, sources=distinct_sources(gap.ended_by))
     if ended:
         return _with_cause(incident, fact, ended[0])
     if gap.cause == PeriodCause.FAILURE:
-        return _with_first_failure(incident, fact)
+        return _with_first_failure(incident, gap.resource, fact)
     return fact
 
 
 def _first_stopped_us(incident: Incident, gap: Downtime) -> int | None:
     """Return by when a resource was down, for a gap that no known run precedes."""
-    by_node = {} if gap.ran_before else history_of(incident).periods[gap.resource]
+    if gap.ran_before:
+        return gap.begin_us
+    by_node = history_of(incident).periods[gap.resource]
     first = (period for periods in by_node.values() for period in periods if period.begin_us == gap.begin_us)
     return last_of(
         gap.begin_us, *(stop_finished_us(incident, period) for period in first if period.operation == "stop")
@@ -251,7 +259,7 @@ def _failed_us(incident: Incident, run: BoundedRun) -> int | None:
     periods = history_of(incident).periods[run.first.resource][run.first.node]
     if ended_by is None or ended_by.begin_us is None:
         return None
-    next_periods = periods[bisect_left(periods, ended_by.begin_us, key=lambda period: period.begin_us or 0) :][:3]
+    next_periods = periods[bisect_left(periods, ended_by.begin_us, key=begin_order) :][:3]
     return next(
         (
             candidate.confirmed_us
@@ -262,27 +270,23 @@ def _failed_us(incident: Incident, run: BoundedRun) -> int | None:
     )
 
 
-def _with_first_failure(incident: Incident, fact: Fact) -> Fact:
-    name = fact.resource or ""
-    failed = (
-        last_failure(incident, name, node, fact.end.latest_us if fact.end else None)
-        for node in history_of(incident).periods[name]
-    )
+def _with_first_failure(incident: Incident, name: str, fact: Fact) -> Fact:
+    end_us = fact.end.latest_us if fact.end else None
+    failed = (last_failure(incident, name, node, end_us) for node in history_of(incident).periods[name])
     first = min(filter(None, failed), key=lambda item: item.time_us or END_OF_TIME, default=None)
     return fact._replace(follows=first and first.id)
 
 
 def _final_outage(incident: Incident, name: str, runs: _RunIndex, *, is_down: bool) -> Fact:
     """Return the DOWN or UNSEEN fact at the end of the files, for a resource whose stop no line shows."""
-    ended = runs.ended_by(END_OF_TIME)
-    begin = within(
-        ended[1].earliest_us if ended else None, first_of(ended and ended[1].latest_us, _last_state_us(incident))
-    )
+    last_run, stopped = runs.ended_by(END_OF_TIME) or (None, UNKNOWN_TIME)
+    begin = within(stopped.earliest_us, first_of(stopped.latest_us, _last_state_us(incident)))
     if not is_down:
         begin = at(begin.earliest_us)
     how, sources = history_of(incident).disabled_or_removed(name), resource_location(incident, name).sources[:1]
-    fact = Fact(FactKind.DOWN if is_down else FactKind.UNSEEN, begin, None, name, how=how, sources=sources)
-    return _with_cause(incident, fact, ended[0]) if ended else fact
+    kind = FactKind.DOWN if is_down else FactKind.UNSEEN
+    fact = Fact(kind, begin, None, name, how=how, sources=sources)
+    return _with_cause(incident, fact, last_run) if last_run else fact
 
 
 def _last_state_us(incident: Incident) -> int | None:
@@ -319,19 +323,27 @@ def _unpromoted_periods(incident: Incident, name: str, runs: list[BoundedRun]) -
     last: BoundedRun | None = None  # the run so far that ends last
     for run in runs:
         end = last.fact.end if last else None
-        from_us, to_us = (end and end.latest_us) or 0, run.fact.time_us or 0
-        is_gap = 0 < from_us <= to_us and run.fact.how == "started"
-        if last and end and is_gap and is_observed(incident, name, from_us, to_us):
+        if last and end and _is_gap_before(incident, run, end.latest_us):
             gap = Fact(FactKind.NOT_PROMOTED, end, run.fact.begin, name, sources=run.fact.sources[:1])
             yield _with_cause(incident, gap, last)
         if last is None or run_end_us(run) >= run_end_us(last):
             last = run
     end = last.fact.end if last else None
     if _ends_unpromoted(incident, name) and (last is None or end is not None):
-        is_logged = end and end.latest_us and is_observed(incident, name, end.latest_us, _last_state_us(incident) or 0)
-        begin = end if end and is_logged else within(end and end.earliest_us, _last_state_us(incident))
+        begin, shown_us = end or UNKNOWN_TIME, _last_state_us(incident)
+        is_logged = begin.latest_us and (shown_us is None or is_observed(incident, name, begin.latest_us, shown_us))
+        if not is_logged:
+            begin = within(begin.earliest_us, shown_us)
         fact = Fact(FactKind.NOT_PROMOTED, begin, None, name, sources=resource_location(incident, name).sources[:1])
         yield _with_cause(incident, fact, last) if last else fact
+
+
+def _is_gap_before(incident: Incident, run: BoundedRun, demoted_us: int | None) -> bool:
+    """Say whether the logs show that no instance was promoted from a demotion until a run."""
+    promoted_us = run.fact.time_us
+    if not demoted_us or promoted_us is None or run.fact.how != "started":
+        return False
+    return demoted_us <= promoted_us and is_observed(incident, run.first.resource, demoted_us, promoted_us)
 
 
 def _ends_unpromoted(incident: Incident, name: str) -> bool:

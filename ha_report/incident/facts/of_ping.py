@@ -7,10 +7,11 @@ from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, ord
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.absences import absences_of
 from ha_report.incident.history.final_status import last_status
-from ha_report.incident.history.time_bounds import Bounds, at
+from ha_report.incident.history.time_bounds import UNKNOWN_TIME, Bounds, at, is_later
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.ping_attributes import nodes_without_ping, ping_attributes
+from ha_report.incident.time_order import is_after
 from ha_report.incident.time_tolerances import ATTRIBUTE_TO_STOP
 
 
@@ -26,12 +27,13 @@ def ping_losses(incident: Incident) -> list[Fact]:
 def _attribute_changes(incident: Incident) -> list[Event]:
     configured = ping_attributes(incident)
     changes = events_of(incident, "attribute-changed")
-    return distinct_events(event for event in changes if event.reason in configured or "ping" in (event.reason or ""))
+    return distinct_events(event for event in changes if event.reason in configured or "ping" in event.reason_text)
 
 
 def _losses_from_status(incident: Incident) -> Iterator[Fact]:
     status = last_status(incident)
-    begin, sources = Bounds(None, status.time_us if status else None), distinct_sources(status and status.source)
+    begin = Bounds(None, status.time_us) if status else UNKNOWN_TIME
+    sources = distinct_sources(status and status.source)
     for name, nodes, _ in nodes_without_ping(incident):
         for node in nodes:
             yield Fact(FactKind.PING_LOST, begin, None, node=node, how="found", detail=name, sources=sources)
@@ -67,14 +69,18 @@ def _is_initial_value(change: Event) -> bool:
 
 def _with_end(loss: Fact, change: Event) -> Fact:
     """End a loss.  An attribute that is deleted does not show when the target answered again."""
-    is_connected = (change.value or "").isdecimal()
-    return loss._replace(end=Bounds(change.time_us, change.time_us if is_connected else None))
+    if change.value_text.isdecimal():
+        return loss._replace(end=at(change.time_us))
+    return loss._replace(end=Bounds(change.time_us, None))
 
 
 def _with_unlogged_end(incident: Incident, loss: Fact) -> Fact:
     """End a loss if a later status shows the attribute above 0, or if its node has left, which erases the attribute."""
-    status, value = last_status(incident), incident.attributes.get(loss.node or "", {}).get(loss.detail or "", "0")
-    if status and value != "0" and (status.time_us or 0) > order_of(loss) + ATTRIBUTE_TO_STOP:
+    if loss.node is None:
+        return loss
+    status, attributes = last_status(incident), incident.attributes.get(loss.node, {})
+    is_connected = loss.detail in attributes and attributes[loss.detail] != "0"
+    if status and is_connected and is_after(status, order_of(loss) + ATTRIBUTE_TO_STOP):
         return loss._replace(end=Bounds(loss.time_us, status.order_us))
-    has_left = any((absence.noticed_us or 0) > order_of(loss) for absence in absences_of(incident, loss.node or ""))
+    has_left = any(is_later(absence.noticed_us, order_of(loss)) for absence in absences_of(incident, loss.node))
     return loss._replace(end=Bounds(loss.time_us, None)) if has_left else loss

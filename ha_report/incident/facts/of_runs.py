@@ -16,14 +16,21 @@ from ha_report.incident.event_lookups import (
 )
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids
 from ha_report.incident.grouping import grouped
-from ha_report.incident.history.absences import Absence, absence_at, absences
-from ha_report.incident.history.downtime import Downtime
+from ha_report.incident.history.absences import Absence, absence_at
 from ha_report.incident.history.mode_switches import cluster_maintenance
-from ha_report.incident.history.model import INACTIVE_STATES, RUNNING_STATES, PeriodCause, ResourcePeriod, State
+from ha_report.incident.history.model import (
+    INACTIVE_STATES,
+    RUNNING_STATES,
+    PeriodCause,
+    ResourcePeriod,
+    State,
+    TimedResourcePeriod,
+    begin_order,
+    has_exact_begin,
+)
 from ha_report.incident.history.periods import history_of
-from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.incident.history.statuses import recorded_operation_times
-from ha_report.incident.history.time_bounds import Bounds, first_of, last_of, within
+from ha_report.incident.history.time_bounds import Bounds, first_of, is_same_or_later, last_of, within
 from ha_report.incident.history.unobserved_runs import unobserved_times
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import CANCELLED, Event, OcfRc, Source
@@ -52,9 +59,12 @@ class BoundedRun(NamedTuple):
 @per_incident
 def runs_of(incident: Incident, kind: FactKind) -> dict[str, list[BoundedRun]]:
     """Return by resource when it ran, or when it was promoted, in order of time."""
-    has_role: Callable[[ResourcePeriod], bool] = (
-        (lambda period: period.role is not None) if kind is FactKind.RAN else (lambda period: period.role == "Promoted")
-    )
+
+    def has_role(period: ResourcePeriod) -> bool:
+        if kind is FactKind.RAN:
+            return period.role is not None
+        return period.role == "Promoted"
+
     runs = [
         run
         for by_node in history_of(incident).periods.values()
@@ -73,13 +83,15 @@ def run_facts(incident: Incident, kind: FactKind) -> list[Fact]:
 
 def _observed_parts(incident: Incident, run: BoundedRun) -> Iterator[Fact]:
     """Yield the parts of a run during which a log would have shown its stop."""
-    fact, confirmed_us = run.fact, run.confirmed_us or 0
-    end_us = (fact.end.earliest_us if fact.end else last_of(incident.window_us[1], confirmed_us)) or 0
-    is_logged = fact.node and fact.time_us and history_of(incident).times.has_any_log
-    times = (
-        unobserved_times(incident, run.first.resource, run.first.node, fact.time_us or 0, end_us) if is_logged else ()
-    )
-    shown_us = end_us if run.ended_by and run.ended_by.operation else min(confirmed_us, end_us)
+    fact = run.fact
+    end_us = fact.end.earliest_us if fact.end else last_of(incident.window_us[1], run.confirmed_us)
+    if not (fact.node and fact.time_us and end_us and history_of(incident).times.has_any_log):
+        yield fact
+        return
+    times = unobserved_times(incident, run.first.resource, fact.node, fact.time_us, end_us)
+    shown_us = end_us
+    if not (run.ended_by and run.ended_by.operation):
+        shown_us = min(run.confirmed_us or fact.time_us, end_us)
     before, after = [time for time in times if time[0] < shown_us], [time for time in times if time[0] >= shown_us]
     if before:
         yield fact._replace(end=Bounds(_last_monitored_us(incident, run.first, before[0][0]), None))
@@ -103,7 +115,8 @@ def _bounded_runs(
         )
         following = periods[last + 1 : indexes[-1] + 4]
         after = periods[indexes[-1] + 1] if indexes[-1] + 1 < len(periods) else None
-        begin = _begin_bounds(incident, kind, periods[indexes[0] - 1] if indexes[0] else None, first)
+        before = periods[indexes[0] - 1] if indexes[0] else None
+        begin = _begin_bounds(incident, kind, before, first)
         end = _end_bounds(incident, periods[last], following, has_role)
         if end and _lacks_demotion(kind, following[0]):
             end = within(_last_monitored_us(incident, periods[last], periods[last].confirmed_us), end.latest_us)
@@ -111,7 +124,8 @@ def _bounded_runs(
         if kill and end:
             end = within(kill.time_us, end.latest_us)
         end = _widen_for_maintenance(incident, begin, end)
-        end = end and within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
+        if end:
+            end = within(last_of(end.earliest_us, begin.earliest_us), end.latest_us)
         how = "started" if first.operation in _STARTING_OPERATIONS[kind] else "found"
         fact = Fact(
             kind,
@@ -137,8 +151,9 @@ def _begin_bounds(incident: Incident, kind: FactKind, before: ResourcePeriod | N
         return _recorded_time(incident, first) or within(
             _requested_us(incident, first, before) or first.begin_us, first.begin_us
         )
-    was_state_known = before is not None and (before.state in INACTIVE_STATES or before.state in RUNNING_STATES)
-    return within(before.begin_us if before and was_state_known else None, first.begin_us)
+    if before and (before.state in INACTIVE_STATES or before.state in RUNNING_STATES):
+        return within(before.begin_us, first.begin_us)
+    return Bounds(None, first.begin_us)
 
 
 def _end_bounds(
@@ -153,12 +168,10 @@ def _end_bounds(
     earliest_us = _last_known_running_us(incident, last, following[0])
     for period in following:
         if absence := _node_absence_causing(incident, period):
-            is_first = period is following[0]
             halt = absence.halt
-            return within(
-                last_of(halt.earliest_us, last.begin_us) if is_first and halt.earliest_us else earliest_us,
-                halt.latest_us or _found_stopped_us(following),
-            )
+            if period is following[0] and halt.earliest_us:
+                earliest_us = last_of(halt.earliest_us, last.begin_us)
+            return within(earliest_us, halt.latest_us or _found_stopped_us(following))
         if period.state in INACTIVE_STATES or (period.state in RUNNING_STATES and not has_role(period)):
             return within(earliest_us, stop_finished_us(incident, period))
         if period.state in RUNNING_STATES:
@@ -169,8 +182,10 @@ def _end_bounds(
 def _node_absence_causing(incident: Incident, period: ResourcePeriod) -> Absence | None:
     """Return the node absence that began `period`, even if the period's cause is a failed stop."""
     if period.cause == PeriodCause.LOST_NODE:
-        return absence_at(incident, period.node, period.begin_us or 0)
-    absence = None if period.operation else absence_at(incident, period.node, period.begin_us or 0)
+        return absence_at(incident, period.node, period.begin_us)
+    if period.operation:
+        return None
+    absence = absence_at(incident, period.node, period.begin_us)
     if absence and any(end.boot.source == period.source for end in absence.boots):
         return absence
     return None
@@ -186,7 +201,7 @@ def _kill_before_stop(incident: Incident, last: ResourcePeriod, after: ResourceP
     may_be_killed = after.operation == "stop" and events_of(incident, "unit-failed")
     if not may_be_killed or (request_us := _requested_us(incident, after, last)) is None:
         return None
-    since_us = max(last.begin_us or 0, request_us - (_interval_us(incident, last, None) or ONE_MOMENT))
+    since_us = last_of(request_us - (_interval_us(incident, last, None) or ONE_MOMENT), last.begin_us)
     return kill_of_unit(incident, last.resource, last.node, since_us, request_us - 1)
 
 
@@ -198,8 +213,10 @@ def _found_stopped_us(following: Sequence[ResourcePeriod]) -> int | None:
 
 def _last_known_running_us(incident: Incident, last: ResourcePeriod, after: ResourcePeriod) -> int | None:
     """Return until when a resource certainly ran, judging by what ended its last healthy period."""
-    if after.state == State.UNKNOWN or not after.is_exact or after.operation is None:
-        return _last_monitored_us(incident, last, last.end_us if after.state == State.UNKNOWN else last.confirmed_us)
+    if after.state == State.UNKNOWN:
+        return _last_monitored_us(incident, last, last.end_us)
+    if not has_exact_begin(after) or after.operation is None:
+        return _last_monitored_us(incident, last, last.confirmed_us)
     if after.operation == "monitor":
         if after.source in _unit_exit_sources(incident):
             return after.begin_us
@@ -225,22 +242,22 @@ def _recorded_time(incident: Incident, period: ResourcePeriod) -> Bounds | None:
     return recorded and within(recorded.earliest_us, last_of(recorded.latest_us, period.begin_us))
 
 
-def _last_good_monitor_us(incident: Incident, last: ResourcePeriod, failed: ResourcePeriod) -> int | None:
+def _last_good_monitor_us(incident: Incident, last: ResourcePeriod, failed: TimedResourcePeriod) -> int | None:
     """Return when the monitor before a failed one ran.  Only the first success of a recurring monitor is logged."""
-    time_us = failed.begin_us or 0
+    time_us = failed.begin_us
     results = _results_by_node(incident, failed.resource).get(failed.node, [])
     index = bisect_left(results, time_us, key=time_or_end)
     monitor = results[index] if index < len(results) and results[index].operation == "monitor" else None
     before = next(
         (results[position] for position in range(index - 1, -1, -1) if results[position].status != CANCELLED), None
     )
-    known_us = last_of(
-        last.begin_us, before.time_us if before and before.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED) else None
-    )
+    known_us = last.begin_us
+    if before and before.rc in (OcfRc.OK, OcfRc.RUNNING_PROMOTED):
+        known_us = last_of(known_us, before.time_us)
     interval_us = _interval_us(incident, failed, monitor)
-    is_first_run = (_requested_us(incident, failed, None) or 0) > (known_us or 0) or (
-        index and results[index - 1].status == CANCELLED
-    )
+    requested_us = _requested_us(incident, failed, None)
+    is_newly_requested = requested_us is not None and not is_same_or_later(known_us, requested_us)
+    is_first_run = is_newly_requested or (index and results[index - 1].status == CANCELLED)
     if interval_us is None or is_first_run:
         return known_us
     delay_us = monitor_delay_us(incident, failed.resource, failed.node, good_us=known_us, failed_us=time_us)
@@ -252,18 +269,21 @@ def _interval_us(incident: Incident, failed: ResourcePeriod, result: Event | Non
     resource = resource_at(incident, failed.resource, failed.begin_us)
     configured = []
     if resource:
-        configured = [operation.interval_ms or 0 for operation in resource.operations if operation.name == "monitor"]
+        configured = [row.interval_ms for row in resource.operations if row.name == "monitor" and row.interval_ms]
     interval_ms = result.interval_ms if result and result.interval_ms is not None else max(configured, default=0)
     return interval_ms * MILLISECOND or None
 
 
 def _requested_us(incident: Incident, period: ResourcePeriod, before: ResourcePeriod | None) -> int | None:
     """Return when the operation was requested whose result began a period, if that was after `before` began."""
+    if period.begin_us is None:
+        return None
     requests = _requests_by_action(incident, period.resource).get((period.node, period.operation), [])
-    time_us = period.begin_us or 0
-    since_us = max(time_us - LONGEST_OPERATION, (before.begin_us or 0) - ROUNDING if before and before.is_exact else 0)
-    index = bisect_right(requests, time_us, key=time_or_end)
-    if index and (requests[index - 1].time_us or 0) >= since_us:
+    since_us = period.begin_us - LONGEST_OPERATION
+    if before and has_exact_begin(before):
+        since_us = max(since_us, before.begin_us - ROUNDING)
+    index = bisect_right(requests, period.begin_us, key=time_or_end)
+    if index and is_same_or_later(requests[index - 1].time_us, since_us):
         return requests[index - 1].time_us
     return None
 
@@ -272,11 +292,13 @@ def stop_finished_us(incident: Incident, period: ResourcePeriod) -> int | None:
     """Return by when a stop had finished.  If only its request is logged, that is the time of the DC's next step."""
     if recorded := _recorded_time(incident, period):
         return recorded.latest_us
+    if period.begin_us is None:
+        return None
     requests = _requests_by_action(incident, period.resource).get((period.node, period.operation), [])
-    index = bisect_left(requests, period.begin_us or 0, key=time_or_end)
+    index = bisect_left(requests, period.begin_us, key=time_or_end)
     if not any(Source(request.file, request.line) == period.source for request in requests[index : index + 3]):
         return period.begin_us
-    after_us = (period.begin_us or 0) + 1
+    after_us = period.begin_us + 1
     steps = (events_about(incident, [period.resource], "action-requested"), events_of(incident, "transition-ended"))
     later = ((events, bisect_left(events, after_us, key=time_or_end)) for events in steps)
     return first_of(*(events[index].time_us for events, index in later if index < len(events))) or period.begin_us
@@ -303,24 +325,36 @@ def _lines_of_starts(incident: Incident, resource: str) -> list[Event]:
     return sorted(starts, key=lambda event: (time_or_end(event), event.kind in _RESULT_KINDS))
 
 
+class KilledStart(NamedTuple):
+    """A start that failed because its systemd unit was killed."""
+
+    period: ResourcePeriod  # begins with the failure
+    requested_us: int
+    killed_us: int
+
+
 @per_incident
-def killed_starts(incident: Incident, resource: str) -> TimeIndex[tuple[ResourcePeriod, Bounds]]:
-    """Return the starts that failed because the systemd unit was killed, each with the span from request to kill."""
+def killed_starts(incident: Incident, resource: str) -> TimeIndex[KilledStart]:
+    """Return the starts that failed because the systemd unit was killed, indexed by the time of the kill."""
     starts = []
     by_node = history_of(incident).periods.get(resource, {}) if events_of(incident, "unit-failed") else {}
     for periods in by_node.values():
         for before, period in zip([None, *periods], periods, strict=False):
             is_failed_start = period.operation == "start" and period.cause == PeriodCause.FAILURE
-            request_us = _requested_us(incident, period, before) if is_failed_start else None
-            if request_us and (kill := kill_of_unit(incident, resource, period.node, request_us, period.begin_us or 0)):
-                starts.append((period, within(request_us, kill.time_us)))
-    starts.sort(key=lambda start: start[0].begin_us or 0)
-    return TimeIndex(starts, lambda start: (start[1].latest_us or 0, start[1].latest_us or 0))
+            if not is_failed_start or period.begin_us is None:
+                continue
+            request_us = _requested_us(incident, period, before)
+            if request_us and (kill := kill_of_unit(incident, resource, period.node, request_us, period.begin_us)):
+                starts.append(KilledStart(period, request_us, kill.time_us))
+    starts.sort(key=lambda start: begin_order(start.period))
+    return TimeIndex(starts, lambda start: (start.killed_us, start.killed_us))
 
 
 def _widen_for_maintenance(incident: Incident, begin: Bounds, end: Bounds | None) -> Bounds | None:
     """Widen the end of a run that reaches into maintenance mode: without monitors, nothing proves that it ran."""
-    until_us = (end.earliest_us or 0) if end else END_OF_TIME
+    until_us = end.earliest_us if end else END_OF_TIME
+    if until_us is None:
+        return end
     for span in cluster_maintenance(incident):
         has_begun = (span.begin.earliest_us or END_OF_TIME) < until_us
         has_ended = span.end is not None and (span.end.latest_us or END_OF_TIME) < until_us
@@ -344,38 +378,3 @@ def _results_by_node(incident: Incident, resource: str) -> dict[str | None, list
 @per_incident
 def _unit_exit_sources(incident: Incident) -> set[Source]:
     return {Source(event.file, event.line) for event in events_of(incident, "unit-failed", "unit-stopped")}
-
-
-def corrected_run_intervals(incident: Incident) -> list[RunInterval]:
-    """Return the history's run intervals, each with an end that lies within the bounds of its fact."""
-    ends = _corrected_ends(incident)
-    return [
-        run._replace(end_us=max(end_us, run.begin_us)) if (end_us := ends.get((run.resource, run.end_us))) else run
-        for run in all_run_intervals(incident)
-    ]
-
-
-def corrected_downtimes(incident: Incident, gaps: Sequence[Downtime]) -> Sequence[Downtime]:
-    """Return the history's downtimes, each beginning where `corrected_run_intervals` ends the run before it."""
-    ends = _corrected_ends(incident)
-    if not ends:
-        return gaps
-    dated = (gap._replace(begin_us=ends.get((gap.resource, gap.begin_us), gap.begin_us)) for gap in gaps)
-    return [gap for gap in dated if gap.begin_us < (gap.end_us or END_OF_TIME)]
-
-
-@per_incident
-def _corrected_ends(incident: Incident) -> dict[tuple[str, int | None], int]:
-    """Map a resource and the time at which its node was lost to the nearest time at which it can have stopped.
-
-    The history ends a run when contact is lost, but a node whose corosync died keeps its services until it is fenced.
-    """
-    by_resource = runs_of(incident, FactKind.RAN) if absences(incident) else {}
-    ends: dict[tuple[str, int | None], int] = {}
-    for run in (run for runs in by_resource.values() for run in runs):
-        after, end = run.after, run.fact.end
-        if after and after.begin_us and after.cause == PeriodCause.LOST_NODE and end:
-            ends[after.resource, after.begin_us] = min(
-                max(after.begin_us, end.earliest_us or 0), end.latest_us or END_OF_TIME
-            )
-    return ends

@@ -6,7 +6,7 @@ and kernel/hung_task.c of Linux.
 
 from typing import NamedTuple
 
-from ha_report.incident.event_lookups import TimeIndex, distinct_events, events_of, logged_by
+from ha_report.incident.event_lookups import TimeIndex, distinct_events, events_of, logged_by, time_or_end
 from ha_report.incident.facts.model import Fact, FactKind, distinct_sources, order_of, sorted_with_ids, with_ids_by_key
 from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.time_bounds import Bounds, at
@@ -18,6 +18,7 @@ from ha_report.incident.nodes.signs_of_life import pause_ms
 from ha_report.incident.nodes.token_timeout import SECOND_MS
 from ha_report.incident.operations.folded_failures import failures
 from ha_report.incident.operations.model import Failure
+from ha_report.incident.time_order import follows_within, known_times
 from ha_report.incident.time_tolerances import (
     CAUSE_TO_SPLIT,
     HANG_REPORTED,
@@ -64,13 +65,16 @@ def _is_stall(report: Event) -> bool:
 
 def _stall_fact(report: Event) -> Fact:
     length_ms, end_us = pause_ms(report), report.time_us
-    is_stuck = report.kind == "cpu-stuck"  # the kernel reports this while it lasts
+    if report.kind == "cpu-stuck":  # the kernel reports this while it lasts
+        how, end = "cpu stuck", Bounds(end_us, None)
+    else:
+        how, end = "paused", at(end_us)
     return Fact(
         FactKind.STALLED,
         at(end_us and end_us - round(length_ms * MILLISECOND)),
-        Bounds(end_us, None) if is_stuck else at(end_us),
+        end,
         node=report.writer,
-        how="cpu stuck" if is_stuck else "paused",
+        how=how,
         detail=f"{round(length_ms / SECOND_MS, 1):g}",
         sources=distinct_sources(report),
     )
@@ -130,7 +134,7 @@ def hangs(incident: Incident) -> list[Hang]:
         return []
     timeouts = sorted(
         (failure for failure in failures(incident) if failure.timed_out and failure.node and failure.time_us),
-        key=_failed_us,
+        key=time_or_end,
     )
     by_node = grouped(timeouts, lambda failure: failure.node)
     runs = (run for on_node in by_node.values() for run in in_runs(on_node, _is_soon_after))
@@ -138,18 +142,15 @@ def hangs(incident: Incident) -> list[Hang]:
     return [hang._replace(fact=fact) for hang, fact in with_ids_by_key(fact_by_hang).items()]
 
 
-def _failed_us(failure: Failure) -> int:
-    return failure.time_us or 0
-
-
 def _is_soon_after(run: list[Failure], failure: Failure) -> bool:
-    return _failed_us(failure) - _failed_us(run[-1]) <= TIMEOUTS_TOGETHER
+    return follows_within(run[-1], failure, TIMEOUTS_TOGETHER)
 
 
 def _hang_from_timeouts(incident: Incident, timeouts: list[Failure]) -> Hang | None:
     if len({failure.resource for failure in timeouts}) == 1:
         return None
-    node, first_us, last_us = timeouts[0].node, _failed_us(timeouts[0]), _failed_us(timeouts[-1])
+    times = known_times(timeouts)
+    node, first_us, last_us = timeouts[0].node, times[0], times[-1]
     signs = logged_by(incident, node, first_us - IO_ERROR_TO_TIMEOUT, last_us + HANG_REPORTED, *HANG_EVENT_KINDS)
     unkillable = {event.resource for event in signs if event.kind == "process-unkillable"}
     if len(unkillable) <= 1 and all(event.kind == "process-unkillable" for event in signs):

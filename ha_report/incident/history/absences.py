@@ -1,18 +1,23 @@
 """The absences of each node.  Each is one episode, from the last sign of life to the return, and they do not overlap."""
 
-from bisect import bisect_left, bisect_right
-from collections.abc import Callable, Iterator, Sequence
+from bisect import bisect_right
 from enum import Enum
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, logged_about, logged_by
-from ha_report.incident.grouping import Row, grouped
-from ha_report.incident.history.away_periods import AwayPeriods, away_periods
+from ha_report.incident.grouping import grouped
+from ha_report.incident.history.away_periods import (
+    AwayPeriods,
+    absence_end_times,
+    away_periods,
+    just_before_rejoin_us,
+    split_by_absence,
+)
 from ha_report.incident.history.frozen_nodes import frozen_since
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.reboot_causes import BootEnd, ShutdownKind, boot_ends, panic_of
-from ha_report.incident.history.time_bounds import Bounds, at, first_of, last_of, within
+from ha_report.incident.history.time_bounds import Bounds, at, first_of, is_later, is_same_or_later, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.boots import boots_by_node
@@ -23,6 +28,7 @@ from ha_report.incident.nodes.membership_changes import join_times
 from ha_report.incident.nodes.partitions import departures_of_absent
 from ha_report.incident.nodes.remote_nodes import has_lost_connection, last_good_monitor_us, remote_nodes
 from ha_report.incident.nodes.signs_of_life import in_ring_until, last_event_logged_by, last_sign_of_life, silent_since
+from ha_report.incident.time_order import untimed_first
 from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
     FENCING_PENDING,
@@ -103,18 +109,18 @@ class Absence(NamedTuple):
 def absences(incident: Incident) -> tuple[Absence, ...]:
     """Return the absences of all nodes in order of time."""
     unsorted = (absence for node in history_of(incident).nodes for absence in absences_of(incident, node))
-    return tuple(sorted(unsorted, key=lambda absence: absence.begin.time_us or 0))
+    return tuple(sorted(unsorted, key=lambda absence: untimed_first(absence.begin)))
 
 
 @per_incident
 def absences_of(incident: Incident, node: str) -> list[Absence]:
     """Return the absences of a node in order of time."""
     runs = list(away_periods(incident, node))
-    end_times = list(_end_times(runs))
-    departures = _split_by_absence(end_times, _departures_by_node(incident).get(node, []), lambda item: item.time_us)
-    requests = _split_by_absence(end_times, fence_requests(incident).get(node, []), lambda item: item.time_us)
-    fenced = _split_by_absence(end_times, _fencings_by_node(incident).get(node, []), lambda item: item.end_us)
-    boots = _split_by_absence(end_times, boots_by_node(incident).get(node, []), lambda item: item.time_us)
+    end_times = list(absence_end_times(runs))
+    departures = split_by_absence(end_times, _departures_by_node(incident).get(node, []), lambda item: item.time_us)
+    requests = split_by_absence(end_times, fence_requests(incident).get(node, []), lambda item: item.time_us)
+    fenced = split_by_absence(end_times, _fencings_by_node(incident).get(node, []), lambda item: item.end_us)
+    boots = split_by_absence(end_times, boots_by_node(incident).get(node, []), lambda item: item.time_us)
     node_absences = []
     for number, run in enumerate(runs):
         ends = tuple(boot_ends(incident)[boot] for boot in boots[number] if boot.time_us >= run.joined_us)
@@ -124,7 +130,7 @@ def absences_of(incident: Incident, node: str) -> list[Absence]:
         current = (
             departure
             for departure in departures[number]
-            if (departure.back_us or END_OF_TIME) >= (draft.noticed_us or 0)
+            if not is_later(draft.noticed_us, departure.back_us or END_OF_TIME)
         )
         draft = draft._replace(departure=next(current, None))
         node_absences.append(
@@ -133,15 +139,21 @@ def absences_of(incident: Incident, node: str) -> list[Absence]:
     return node_absences
 
 
-def absence_at(incident: Incident, node: str | None, time_us: int) -> Absence | None:
-    """Return the absence to which a moment belongs: one that lasted then, or the next if it had begun unnoticed."""
-    node_absences = absences_of(incident, node) if node else []
-    index = bisect_right(node_absences, time_us, key=_end_us)
-    if (
-        index < len(node_absences)
-        and (first_of(*node_absences[index].begin, node_absences[index].noticed_us) or 0) - CLOCK_SKEW <= time_us
-    ):
-        return node_absences[index]
+def absence_at(incident: Incident, node: str | None, time_us: int | None) -> Absence | None:
+    """Return the absence to which a moment belongs: one that lasted then, or the next if it had begun unnoticed.
+
+    A moment without a time belongs to the first absence, if that has no time either.
+    """
+    if not node:
+        return None
+    node_absences = absences_of(incident, node)
+    index = 0 if time_us is None else bisect_right(node_absences, time_us, key=_end_us)
+    if index == len(node_absences):
+        return None
+    absence = node_absences[index]
+    begin_us = first_of(*absence.begin, absence.noticed_us)
+    if begin_us is None or is_same_or_later(time_us, begin_us - CLOCK_SKEW):
+        return absence
     return None
 
 
@@ -150,39 +162,31 @@ def is_view_of_minority(incident: Incident, absence: Absence) -> bool:
     if absence.onset is not Onset.LOST or absence.fenced or absence.node in remote_nodes(incident):
         return False
     nodes = [node for node in history_of(incident).nodes if node not in remote_nodes(incident)]
-    away = (absence_at(incident, node, absence.noticed_us or 0) for node in nodes)
+    away = (absence_at(incident, node, absence.noticed_us) for node in nodes)
     return 2 * sum(
         absence is not None and absence.onset is Onset.LOST and not absence.fenced for absence in away
     ) > len(nodes)
 
 
 def _end_us(absence: Absence) -> int:
-    return absence.end.latest_us or END_OF_TIME if absence.end else END_OF_TIME
-
-
-def _end_times(runs: Sequence[AwayPeriods]) -> Iterator[int]:
-    """Yield when each absence ended; these times divide the node's events among its absences."""
-    return ((run.after.begin_us if run.after else None) or END_OF_TIME for run in runs)
-
-
-def _split_by_absence(ends_us: list[int], rows: Sequence[Row], time_of: Callable[[Row], int]) -> list[list[Row]]:
-    """Return the rows of each absence, split at `ends_us`.  An extra list has the rows after the last absence."""
-    buckets: list[list[Row]] = [[] for _ in range(len(ends_us) + 1)]
-    for row in rows:
-        buckets[bisect_left(ends_us, time_of(row))].append(row)
-    return buckets
+    if absence.end and absence.end.latest_us:
+        return absence.end.latest_us
+    return END_OF_TIME
 
 
 def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: list[Fencing]) -> Absence:
     """Add its fencings to an absence, ignoring those that ended before it began."""
-    since_us = (absence.noticed_us or 0) - FENCING_PENDING
-    related = tuple(
-        attempt
-        for attempt in attempts
-        if attempt.end_us >= since_us and (attempt.rejoined_us or END_OF_TIME) > (absence.noticed_us or 0)
-    )
+    related = tuple(attempts)
+    if absence.noticed_us is not None:
+        since_us = absence.noticed_us - FENCING_PENDING
+        related = tuple(
+            attempt
+            for attempt in attempts
+            if attempt.end_us >= since_us and (attempt.rejoined_us or END_OF_TIME) > absence.noticed_us
+        )
+        requests = [request for request in requests if request.last_us >= since_us]
     answered = {attempt.request for attempt in attempts if attempt not in related}
-    open_requests = (request for request in requests if request not in answered and request.last_us >= since_us)
+    open_requests = (request for request in requests if request not in answered)
     return absence._replace(
         fencings=related,
         request=next((attempt.request for attempt in related if attempt.request), None) or next(open_requests, None),
@@ -192,16 +196,12 @@ def _with_fencings(absence: Absence, requests: list[FenceRequest], attempts: lis
 def _with_onset_and_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Absence:
     restart_us = _restart_us(absence)
     until_us = first_of(
-        restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, _just_before_rejoin_us(run)
+        restart_us and restart_us - ROUNDING, absence.fenced and absence.fenced.end_us, just_before_rejoin_us(run)
     )
     absence = absence._replace(last_sign=last_sign_of_life(incident, absence.node, until_us or END_OF_TIME - 1))
     absence = absence._replace(onset=_onset(incident, absence, run), end=_end_bounds(incident, absence, run))
     begin = _begin_bounds(incident, absence, run)
     return absence._replace(begin=begin, halt=frozen_since(incident, absence.node, begin, _halt_bounds(absence, begin)))
-
-
-def _just_before_rejoin_us(run: AwayPeriods) -> int | None:
-    return run.after.begin_us - ROUNDING if run.after and run.after.begin_us else None
 
 
 def _restart_us(absence: Absence) -> int | None:
@@ -231,11 +231,9 @@ def _onset(incident: Incident, absence: Absence, run: AwayPeriods) -> Onset:
         was_up = run.before is not None and (run.before.state != Membership.UNCLEAN or run.before.is_exact)
         # A status lists a fencing without its reason: the node may have been down long before.
         is_reset = fenced is None or not (fenced.by_hand or (fenced.is_from_status_only and absence.request is None))
-        return (
-            Onset.FENCED
-            if was_up and is_reset and run.before and run.before.state != Membership.UNKNOWN
-            else Onset.UNKNOWN
-        )
+        if was_up and is_reset and run.before and run.before.state != Membership.UNKNOWN:
+            return Onset.FENCED
+        return Onset.UNKNOWN
     if first.state in (Membership.BOOTED, Membership.STARTING):
         return _ONSET_BY_SHUTDOWN.get(ending, Onset.UNKNOWN)
     if first.state != Membership.LOST or departure is None:
@@ -251,7 +249,9 @@ def _was_disconnected_without_quorum(incident: Incident, absence: Absence) -> bo
     """Say whether a node without quorum stopped its connection to a remote node, which nobody had shut down."""
     if absence.periods[0].state != Membership.SHUT_DOWN or absence.node not in remote_nodes(incident):
         return False
-    time_us = absence.noticed_us or 0
+    time_us = absence.noticed_us
+    if time_us is None:
+        return False
     reports = (logged_by(incident, node, time_us - LONGEST_STOP, time_us, "quorum") for node in absence.observers)
     return any(quorum and quorum[-1].value in ("lost", "non-primary") for quorum in reports)
 
@@ -265,12 +265,14 @@ def _has_lost_corosync(incident: Incident, absence: Absence) -> bool:
 
 def _exited_on_late_fencing_notice(incident: Incident, absence: Absence, run: AwayPeriods) -> bool:
     """Say whether Pacemaker exited because it heard of its node's fencing only after the boot that followed it."""
-    time_us = absence.noticed_us or 0
+    time_us = absence.noticed_us
+    if time_us is None:
+        return False
     was_notified = logged_by(incident, absence.node, time_us - ONE_MOMENT, time_us + ONE_MOMENT, "fencing-of-itself")
     has_restarted = logged_by(incident, absence.node, time_us - NEW_MEMBERSHIP, time_us, "stack-started")
     if run.before and was_notified and has_restarted:
         return True
-    has_just_joined = run.before is not None and time_us - (run.before.begin_us or 0) <= ONE_MOMENT
+    has_just_joined = run.before is not None and is_same_or_later(run.before.begin_us, time_us - ONE_MOMENT)
     results = logged_about(incident, absence.node, time_us - ONE_MOMENT, time_us, "fencing-result")
     return has_just_joined and absence.periods[0].state == Membership.SHUT_DOWN and any(map(fencing_succeeded, results))
 
@@ -288,7 +290,7 @@ def _has_fallen_silent(incident: Incident, absence: Absence, departure: Departur
         incident, absence.node, since_us, departure.time_us, "connection-lost", "daemon-exited"
     )
     slack_us = -ROUNDING if absence.node in remote_nodes(incident) else CLOCK_SKEW  # a closed connection shows at once
-    return has_log and not has_exit_messages and (_last_alive_us(absence) or 0) <= silent_us + slack_us
+    return has_log and not has_exit_messages and not is_later(_last_alive_us(absence), silent_us + slack_us)
 
 
 def _begin_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bounds:
@@ -302,15 +304,16 @@ def _begin_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bou
     if absence.onset is Onset.LEFT and first.is_exact:
         return at(first.begin_us)
     if absence.node in remote_nodes(incident) and first.state in (Membership.LOST, Membership.FENCED):
-        is_noticed = departure is not None and has_lost_connection(departure.reports)
-        checked_us = last_good_monitor_us(incident, absence.node, first.begin_us or 0) if is_noticed else None
+        checked_us = None
+        if first.begin_us is not None and departure and has_lost_connection(departure.reports):
+            checked_us = last_good_monitor_us(incident, absence.node, first.begin_us)
         joined_us = run.before.begin_us if run.before and run.before.state != Membership.UNCLEAN else None
         return within(last_of(checked_us, joined_us), first.begin_us)
     if departure is not None and first.state in (Membership.LOST, Membership.CUT_OFF):
         silent_us = silent_since(incident, departure)
         if absence.onset in _CRASH_ONSETS:
             alive_us = last_of(_last_alive_us(absence), in_ring_until(incident, departure))
-            dead_us = silent_us if (alive_us or 0) <= silent_us else None  # its network may have gone first
+            dead_us = None if is_later(alive_us, silent_us) else silent_us  # its network may have gone first
             member_us = _in_contact_until(incident, absence, alive_us)
             return within(member_us, first_of(dead_us, first.begin_us, _restart_us(absence)))
         seen = last_sign_of_life(incident, absence.node, silent_us) if absence.onset is Onset.LOST else None
@@ -321,15 +324,23 @@ def _begin_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bou
         return at(first.begin_us)
     if run.before is None or run.before.state != Membership.ONLINE:
         return Bounds(None, first.begin_us)
+    return within(_last_seen_online_us(incident, absence, run.before) or run.before.begin_us, first.begin_us)
+
+
+def _last_seen_online_us(incident: Incident, absence: Absence, online: NodePeriod) -> int | None:
+    """Return until when a node surely was a member, if no line shows when it left."""
+    first = absence.periods[0]
     is_unnoticed = first.state in (Membership.BOOTED, Membership.STARTING, Membership.FENCED)
-    seen_us = _last_alive_us(absence) if is_unnoticed else run.before.end_us
-    if seen_us and not first.is_exact:  # a status shows a dead node as online until its loss is noticed
-        seen_us = last_of(run.before.begin_us, seen_us - MEMBERSHIP_COMPLETE)
-    quorum = logged_by(incident, absence.node, run.before.begin_us or 0, seen_us or 0, "quorum")
+    seen_us = _last_alive_us(absence) if is_unnoticed else online.end_us
+    if not seen_us:
+        return None
+    if not first.is_exact:  # a status shows a dead node as online until its loss is noticed
+        seen_us = last_of(seen_us - MEMBERSHIP_COMPLETE, online.begin_us)
+    quorum = logged_by(incident, absence.node, online.begin_us or 0, seen_us, "quorum")
     may_be_cut_off = quorum and quorum[-1].value in ("lost", "non-primary")
     if may_be_cut_off and absence.onset in (Onset.UNKNOWN, Onset.ABRUPT):
-        seen_us = last_of(run.before.begin_us, quorum[-1].time_us - LONGEST_TOKEN)
-    return within(_in_contact_until(incident, absence, seen_us) or run.before.begin_us, first.begin_us)
+        seen_us = last_of(quorum[-1].time_us - LONGEST_TOKEN, online.begin_us)
+    return _in_contact_until(incident, absence, seen_us)
 
 
 def _in_contact_until(incident: Incident, absence: Absence, alive_us: int | None) -> int | None:
@@ -351,15 +362,10 @@ def _halt_bounds(absence: Absence, begin: Bounds) -> Bounds:
         return within(last_of(begin.earliest_us, _last_alive_us(absence)), begin.latest_us)
     booted_us = absence.boots[0].boot.time_us if absence.boots else None
     fenced = absence.fenced
+    was_reset = fenced and not fenced.by_hand and absence.boots and absence.boots[0].how is ShutdownKind.FENCING
     requested_us = None
-    if (
-        absence.onset is Onset.CUT_OFF
-        and fenced
-        and not fenced.by_hand
-        and absence.boots
-        and absence.boots[0].how is ShutdownKind.FENCING
-    ):
-        requested_us = absence.request.time_us if absence.request else None
+    if absence.onset is Onset.CUT_OFF and was_reset and absence.request:
+        requested_us = absence.request.time_us
     return within(
         last_of(begin.earliest_us, _last_alive_us(absence), requested_us), first_of(fenced and fenced.end_us, booted_us)
     )
@@ -370,12 +376,12 @@ def _end_bounds(incident: Incident, absence: Absence, run: AwayPeriods) -> Bound
     away_us = last_of(*(period.begin_us for period in absence.periods if period.state != Membership.UNKNOWN))
     if after is None:
         return None if last.state != Membership.UNKNOWN else Bounds(away_us, None)
-    if not after.is_exact or last.state == Membership.UNKNOWN:
+    if after.begin_us is None or not after.is_exact or last.state == Membership.UNKNOWN:
         return within(away_us, after.begin_us)
     joins = join_times(incident, absence.node)
-    index = bisect_right(joins, (absence.noticed_us or 0) + ROUNDING)
+    index = 0 if absence.noticed_us is None else bisect_right(joins, absence.noticed_us + ROUNDING)
     back_us = (absence.departure and absence.departure.back_us) or next(iter(joins[index : index + 1]), None)
-    if back_us is None or abs(back_us - (after.begin_us or 0)) > LOSS_REPORTED:
+    if back_us is None or abs(back_us - after.begin_us) > LOSS_REPORTED:
         return at(after.begin_us)
     return Bounds(first_of(back_us, after.begin_us), last_of(back_us, after.begin_us))  # it may elect itself first
 

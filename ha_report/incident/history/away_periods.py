@@ -1,15 +1,18 @@
 """Finds the parts of a node's history in which it was not a member; each becomes one absence."""
 
-from collections.abc import Iterator, Sequence
+from bisect import bisect_left
+from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex, events_of
+from ha_report.incident.grouping import Row
 from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.partitions import Partition, partitions
+from ha_report.incident.time_tolerances import ROUNDING
 
 _INCONCLUSIVE_STATES = (Membership.STARTING, Membership.PENDING, Membership.UNKNOWN, Membership.UNCLEAN)
 _LAYER_START_MESSAGES = ("Corosync Cluster ", "Starting heartbeat")
@@ -31,14 +34,15 @@ def away_periods(incident: Incident, node: str) -> Iterator[AwayPeriods]:
     joined_us = 0
     for is_member, group in groupby(indexes, key=lambda index: _is_member(incident, periods[index])):
         run = list(group)
-        if is_member and periods[run[0]].is_exact:
-            joined_us = periods[run[0]].begin_us or joined_us
-        first = None if is_member else next((index for index in run if _begins_absence(incident, periods, index)), None)
+        if is_member:
+            if periods[run[0]].is_exact:
+                joined_us = periods[run[0]].begin_us or joined_us
+            continue
+        first = next((index for index in run if _begins_absence(incident, periods, index)), None)
         if first is not None:
             after = periods[run[-1] + 1] if run[-1] + 1 < len(periods) else None
-            yield AwayPeriods(
-                periods[first - 1] if first else None, tuple(periods[first : run[-1] + 1]), after, joined_us
-            )
+            before = periods[first - 1] if first else None
+            yield AwayPeriods(before, tuple(periods[first : run[-1] + 1]), after, joined_us)
 
 
 def _is_member(incident: Incident, period: NodePeriod) -> bool:
@@ -88,3 +92,23 @@ def _cluster_layer_starts(incident: Incident) -> set[Source]:
         for event in starts
         if any(words in event.text for words in _LAYER_START_MESSAGES)
     }
+
+
+def absence_end_times(runs: Sequence[AwayPeriods]) -> Iterator[int]:
+    """Yield when each absence ended; these times divide the node's events among its absences."""
+    for run in runs:
+        end_us = run.after.begin_us if run.after else None
+        yield end_us or END_OF_TIME
+
+
+def split_by_absence(ends_us: list[int], rows: Sequence[Row], time_of: Callable[[Row], int]) -> list[list[Row]]:
+    """Return the rows of each absence, split at `ends_us`.  An extra list has the rows after the last absence."""
+    buckets: list[list[Row]] = [[] for _ in range(len(ends_us) + 1)]
+    for row in rows:
+        buckets[bisect_left(ends_us, time_of(row))].append(row)
+    return buckets
+
+
+def just_before_rejoin_us(run: AwayPeriods) -> int | None:
+    """Return the last time that surely precedes the node's return; None if that is not known."""
+    return run.after.begin_us - ROUNDING if run.after and run.after.begin_us else None

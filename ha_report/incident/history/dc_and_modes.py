@@ -7,6 +7,8 @@ from ha_report.incident.event_lookups import (
     END_OF_TIME,
     any_between,
     events_of,
+    has_time,
+    timed_events_of,
 )
 from ha_report.incident.grouping import in_runs
 from ha_report.incident.history.model import AWAY_STATES, Membership, NodePeriod, Span
@@ -24,7 +26,7 @@ _MODES = ("standby", "maintenance")
 def node_mode_spans(incident: Incident) -> dict[str, list[Span]]:
     """Return when each node was in standby or maintenance mode, by the scheduler's log and the statuses."""
     changes = [
-        (event.time_us, event.node, event.value or "", Source(event.file, event.line))
+        (event.time_us, event.node, event.value_text, Source(event.file, event.line))
         for event in events_of(incident, "online-status")
         if event.time_us is not None and event.node
     ]
@@ -50,11 +52,10 @@ def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> li
     relevant = [event for event in events if event.writer == node] or [
         event for event in events if event.kind == "dc-set"
     ]
-    changes: list[tuple[int, Source | None]] = [
-        (event.time_us, Source(event.file, event.line) if _makes_dc(event, node) else None)
-        for event in relevant
-        if event.time_us is not None
-    ]
+    changes: list[tuple[int, Source | None]] = []
+    for event in filter(has_time, relevant):
+        source = Source(event.file, event.line) if _makes_dc(event, node) else None
+        changes.append((event.time_us, source))
     ending_states = {Membership.STARTING, *AWAY_STATES} - {Membership.CUT_OFF, Membership.UNCLEAN, Membership.OFFLINE}
     ends = (
         candidate
@@ -64,11 +65,12 @@ def dc_times(incident: Incident, node: str, periods: Iterable[NodePeriod]) -> li
     changes += [(period.begin_us, None) for period in ends if period.begin_us]
     spans: list[Span] = []
     for time_us, source in sorted(changes, key=lambda change: change[0]):
-        if spans and spans[-1].lasts:
-            spans[-1] = spans[-1]._replace(end_us=END_OF_TIME if source else time_us)
-        elif source:
+        is_dc = bool(spans) and spans[-1].lasts
+        if is_dc and not source:
+            spans[-1] = spans[-1]._replace(end_us=time_us)
+        elif source and not is_dc:
             spans.append(Span(time_us, END_OF_TIME, "dc", source))
-    other_dc_times = [event.time_us or 0 for event in events_of(incident, "dc-set", "second-dc") if event.node != node]
+    other_dc_times = [event.time_us for event in timed_events_of(incident, "dc-set", "second-dc") if event.node != node]
 
     def is_same_term(run: list[Span], span: Span) -> bool:
         gap_us = span.begin_us - run[-1].end_us

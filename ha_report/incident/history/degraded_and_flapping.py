@@ -18,6 +18,7 @@ from ha_report.incident.event_lookups import failed_by_resource
 from ha_report.incident.history.last_state import is_node_up, resource_location
 from ha_report.incident.history.model import RUNNING_STATES, PeriodCause
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.incident import Incident
 from ha_report.incident.operations.repeats import same_cause_since
 from ha_report.incident.time_tolerances import MAX_FLAPPING_INTERVAL, ROUNDING
@@ -55,10 +56,12 @@ def degraded_clones(incident: Incident) -> tuple[Degraded, ...]:
             wanted = running + len(list(_nodes_missing_instance(incident, name)))
             if clone_max and clone_max.isdecimal():
                 wanted = min(wanted, int(clone_max[:9]))
-            clone_name = (
-                clone.id if clone else next((row.parent for row in states_of(incident, name) if row.parent), name)
-            )
-            if running < min(wanted, by_clone[clone_name].running if clone_name in by_clone else wanted):
+            if clone:
+                clone_name = clone.id
+            else:
+                clone_name = next((row.parent for row in states_of(incident, name) if row.parent), name)
+            is_worst_member = clone_name not in by_clone or running < by_clone[clone_name].running
+            if running < wanted and is_worst_member:
                 by_clone[clone_name] = Degraded(clone_name, running, wanted)
     return tuple(by_clone.values())
 
@@ -115,5 +118,5 @@ def _detect_flapping(incident: Incident, name: str) -> Flapping | None:
     if len(run) < _MIN_FAILURES or run[-1] - run[0] < _MIN_FAILURES * SECOND:  # instances of a clone can fail together
         return None
     every_us = (run[-1] - run[0]) // (len(run) - 1)
-    has_calmed_down = (incident.window_us[1] or 0) - run[-1] > _QUIET_INTERVALS * every_us
+    has_calmed_down = is_later(incident.window_us[1], run[-1] + _QUIET_INTERVALS * every_us)
     return None if has_calmed_down else Flapping(name, len(run), every_us, run[0])

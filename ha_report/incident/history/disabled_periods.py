@@ -62,7 +62,7 @@ def _changes_in_logs(incident: Incident) -> Iterator[_IntentChange]:
     events = events_of(incident, "target-role-changed", "resource-added", "resource-deleted")
     for event in distinct_events(events):
         if event.time_us is not None and event.resource:
-            is_stop = (event.value or "").lower() == "stopped"
+            is_stop = event.value_text.lower() == "stopped"
             what = DISABLED if is_stop else None
             if event.kind == "resource-deleted":
                 what = REMOVED
@@ -82,8 +82,8 @@ def _initial_members(incident: Incident) -> dict[str | None, list[str]]:
             members[event.resource] = current[event.file] = []
         elif "/cib/" in event.text:
             current.pop(event.file, None)
-        else:
-            current.get(event.file, []).append(event.resource or "")
+        elif event.resource and event.file in current:
+            current[event.file].append(event.resource)
     return members
 
 

@@ -8,7 +8,15 @@ from ha_report.incident.cluster_config.lookups import is_user_service, multi_nod
 from ha_report.incident.event_lookups import END_OF_TIME, TimeIndex
 from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.last_state import is_down_now
-from ha_report.incident.history.model import PeriodCause, ResourcePeriod, Span, State
+from ha_report.incident.history.model import (
+    PeriodCause,
+    ResourcePeriod,
+    Span,
+    State,
+    TimedResourcePeriod,
+    has_begin,
+    has_exact_begin,
+)
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals, run_intervals_of
 from ha_report.incident.history.unobserved_runs import is_observed
@@ -137,13 +145,14 @@ def _intended_stops(incident: Incident, name: str) -> Sequence[Span]:
 
 def _gaps_between_runs(incident: Incident, name: str) -> Iterator[Downtime]:
     intervals = run_intervals_of(incident, name)
-    first = _first_sign_of_outage(incident, name, intervals[0].begin_us if intervals else END_OF_TIME)
-    if first is not None:
-        yield from _gap_until_run(incident, first, intervals[0] if intervals else None, ran_before=False)
+    first_run = intervals[0] if intervals else None
+    until_us = first_run.begin_us if first_run else END_OF_TIME
+    if first := _first_sign_of_outage(incident, name, until_us):
+        yield from _gap_until_run(incident, first, first_run, ran_before=False)
     latest: RunInterval | None = None  # the run so far that ends last
     for interval in (*intervals, None):
-        after = latest.after if latest is not None and latest.has_exact_end else None
-        if after is not None and (interval is None or _begins_after(interval, after)):
+        after = latest.after if latest else None
+        if after and has_exact_begin(after) and (interval is None or _begins_after(interval, after)):
             yield from _gap_until_run(incident, after, interval, ran_before=True)
         if interval is not None and (
             latest is None or (interval.end_us or END_OF_TIME) >= (latest.end_us or END_OF_TIME)
@@ -151,24 +160,24 @@ def _gaps_between_runs(incident: Incident, name: str) -> Iterator[Downtime]:
             latest = interval
 
 
-def _begins_after(interval: RunInterval, after: ResourcePeriod) -> bool:
+def _begins_after(interval: RunInterval, after: TimedResourcePeriod) -> bool:
     """Say whether a run began after another had ended; a log in whole seconds gives a quick move one time."""
     has_stopped = after.operation == "stop" or after.cause == PeriodCause.LOST_NODE
     is_stop_and_start = has_stopped and interval.first.operation == "start"
-    return interval.begin_us > (after.begin_us or 0) or (interval.begin_us == after.begin_us and is_stop_and_start)
+    return interval.begin_us > after.begin_us or (interval.begin_us == after.begin_us and is_stop_and_start)
 
 
-def _first_sign_of_outage(incident: Incident, name: str, before_us: int) -> ResourcePeriod | None:
+def _first_sign_of_outage(incident: Incident, name: str, before_us: int) -> TimedResourcePeriod | None:
     """Return the failure or stop that shows a resource down before its first known run: the logs may begin after its start."""
     signs = [
         period
         for periods in history_of(incident).periods[name].values()
         for period in periods
-        if period.is_exact
-        and (period.begin_us or 0) < before_us
+        if has_exact_begin(period)
+        and period.begin_us < before_us
         and _shows_outage(period, will_run=before_us < END_OF_TIME)
     ]
-    return min(signs, key=lambda period: period.begin_us or 0, default=None)
+    return min(signs, key=lambda period: period.begin_us, default=None)
 
 
 def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
@@ -179,10 +188,10 @@ def _shows_outage(period: ResourcePeriod, *, will_run: bool) -> bool:
 
 
 def _gap_until_run(
-    incident: Incident, first: ResourcePeriod, interval: RunInterval | None, *, ran_before: bool
+    incident: Incident, first: TimedResourcePeriod, interval: RunInterval | None, *, ran_before: bool
 ) -> Iterator[Downtime]:
     """Yield the gap from the period `first` to `interval`, unless its end is unknown or the resource turned out to have kept running."""
-    name, begin_us = first.resource, first.begin_us or 0
+    name, begin_us = first.resource, first.begin_us
     if interval is None:
         is_down = is_down_now(incident, name)
         if is_down is not False:
@@ -240,12 +249,13 @@ def _split_by_intent(incident: Incident, gap: Downtime, disabled_spans: Sequence
         yield gap._replace(begin_us=max(since_us, begin_us), end_us=until_us, kind=span.what, cause=PeriodCause.REQUEST)
         if is_last_part:
             return
-        begin_us, gap = span.end_us, gap._replace(cause=PeriodCause.FAILURE if has_failed else None)
+        cause = PeriodCause.FAILURE if has_failed else None
+        begin_us, gap = span.end_us, gap._replace(cause=cause)
     yield gap._replace(begin_us=begin_us)
 
 
 @per_incident
-def _failed_starts(incident: Incident, name: str) -> TimeIndex[ResourcePeriod]:
+def _failed_starts(incident: Incident, name: str) -> TimeIndex[TimedResourcePeriod]:
     periods = (period for node_periods in history_of(incident).periods[name].values() for period in node_periods)
     failed = (period for period in periods if period.cause == PeriodCause.FAILURE and period.operation == "start")
-    return TimeIndex(failed, lambda period: (period.begin_us or 0, period.begin_us or 0))
+    return TimeIndex(filter(has_begin, failed), lambda period: (period.begin_us, period.begin_us))

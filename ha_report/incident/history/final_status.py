@@ -9,9 +9,18 @@ from ha_report.incident.event_lookups import events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.disabled_periods import REMOVED
 from ha_report.incident.history.last_state import cluster_nodes, current_away_periods, is_down_now, is_node_up
-from ha_report.incident.history.model import AWAY_STATES, RUNNING_STATES, Membership, PeriodCause, ResourcePeriod, State
+from ha_report.incident.history.model import (
+    ANY_NODE,
+    AWAY_STATES,
+    RUNNING_STATES,
+    Membership,
+    PeriodCause,
+    ResourcePeriod,
+    State,
+)
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import ClusterStatus, statuses
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import NodeState, ResourceState, base_name
 from ha_report.incident.nodes.departures import departures
@@ -64,7 +73,7 @@ def final_node_states(incident: Incident) -> list[NodeState]:
 def _updated_from_logs(incident: Incident, node: NodeState, status: ClusterStatus) -> NodeState:
     """Return a node of a status, as offline or online if the logs show that it left or came back afterwards."""
     periods = history_of(incident).nodes.get(node.name)
-    if not periods or not periods[-1].is_exact or (periods[-1].begin_us or 0) <= status.order_us:
+    if not periods or not periods[-1].is_exact or not is_later(periods[-1].begin_us, status.order_us):
         return node
     is_away, was_away = periods[-1].state in AWAY_STATES, node.is_offline
     if is_away == was_away or periods[-1].state in (Membership.UNCLEAN, Membership.STARTING, Membership.UNKNOWN):
@@ -96,7 +105,7 @@ def _updated_rows(
 ) -> Iterator[ResourceState]:
     """Yield the rows of a resource: those of the status that still hold, and one for each other node that runs it."""
     last = history_of(incident).last(name)
-    kept = [row for row in old_rows if row.runs and _is_unchanged_since(last.get(row.node or ""), since_us)]
+    kept = [row for row in old_rows if row.runs and _is_unchanged_since(last.get(row.node or ANY_NODE), since_us)]
     kept = [row for row in kept if (name, row.node) not in unnoticed_failed_starts(incident)]
     added = [
         old_rows[0]._replace(
@@ -107,7 +116,7 @@ def _updated_rows(
             blocked=None,
         )
         for node, period in sorted(last.items())
-        if period.role and node not in {row.node or "" for row in kept}
+        if period.role and node not in {row.node or ANY_NODE for row in kept}
     ]
     if (
         not added
@@ -124,7 +133,7 @@ def _updated_rows(
 
 def _is_unchanged_since(period: ResourcePeriod | None, since_us: int) -> bool:
     """Say whether nothing has changed on a node since the status that shows a resource there."""
-    if period is None or (period.begin_us or 0) <= since_us:
+    if period is None or not is_later(period.begin_us, since_us):
         return True
     return period.state == State.POSSIBLY_RUNNING and period.cause != PeriodCause.LOST_NODE and period.role is None
 
@@ -158,12 +167,15 @@ def members_of(incident: Incident) -> Members:
     """Return the nodes by the last status, else by the membership that corosync logged and by the configuration."""
     status = last_status(incident)
     has_list = status is not None and bool(status.snapshot.nodes)
-    names = [node.name for node in incident.nodes] if has_list else cluster_nodes(incident)
+    if has_list:
+        names = [node.name for node in incident.nodes]
+        logged = configured_count = 0
+    else:
+        names = cluster_nodes(incident)
+        logged, configured_count = _logged_member_count(incident), len(corosync_node_list(incident))
     up = [name for name in names if is_node_up(incident, name)]
     down = [_node_outage(incident, name) for name in names if name not in up and current_away_periods(incident, name)]
-    logged = 0 if has_list else _logged_member_count(incident)
     online = max(len(up), logged)
-    configured_count = 0 if has_list else len(corosync_node_list(incident))
     has_member_count = bool(logged or configured_count) or any(config.nodes for config in configurations(incident))
     modes = {node.name: node.lowercase_state for node in incident.nodes}
     return Members(
@@ -186,7 +198,8 @@ def _has_lost_unnamed_node(incident: Incident) -> bool:
 
 def _node_outage(incident: Incident, name: str) -> NodeOutage:
     first = current_away_periods(incident, name)[0]
-    return NodeOutage(name, is_node_up(incident, name) is False, first.begin_us if first.is_exact else None)
+    since_us = first.begin_us if first.is_exact else None
+    return NodeOutage(name, is_node_up(incident, name) is False, since_us)
 
 
 def _logged_member_count(incident: Incident) -> int:
@@ -194,8 +207,9 @@ def _logged_member_count(incident: Incident) -> int:
     for event in reversed(events_of(incident, "membership", "node-state")):
         if event.kind == "node-state" and event.value in ("lost", "dead"):
             break  # it is older than the loss
-        if event.kind == "membership" and "Members[" in event.text and is_node_up(incident, event.writer or ""):
-            return len((event.value or "").split())
+        lists_members = event.kind == "membership" and "Members[" in event.text
+        if lists_members and event.writer and is_node_up(incident, event.writer):
+            return len(event.value_text.split())
     return 0
 
 

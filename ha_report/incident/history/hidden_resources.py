@@ -10,9 +10,7 @@ from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import ResourceState, Source, base_name
 
 _MAX_STATUS_LINES = 400
-_CONFIGURED_COUNT = lazy_compile(
-    r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \((?P<more>[^)]*)\))?"
-)
+_CONFIGURED_COUNT = lazy_compile(r"(?<!\d)(?P<all>\d{1,5}) [Rr]esources?(?: instances?)? configured(?: \([^)]*\))?")
 _DISABLED = lazy_compile(r"(\d{1,5}) DISABLED")
 _ONLY_ACTIVE = lazy_compile(r"^\W*Active [Rr]esources:")
 _BUNDLE = "ontainer bundle"  # "Container" or "container"; a bundle's members are counted, but not listed
@@ -62,10 +60,9 @@ def _count_hidden(incident: Incident) -> HiddenResources | None:
     ):
         return None
     match, line = counts[-1]
-    disabled = _DISABLED.search(match["more"] or "")
+    disabled = _DISABLED.search(match[0])
     missing = int(match["all"]) - len(statuses[-1].resources)
     if missing <= 0:
         return None
-    return HiddenResources(
-        missing, int(match["all"]), int(disabled[1]) if disabled else 0, Source(line.file, line.line)
-    )
+    disabled_count = int(disabled[1]) if disabled else 0
+    return HiddenResources(missing, int(match["all"]), disabled_count, Source(line.file, line.line))

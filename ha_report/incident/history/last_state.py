@@ -20,6 +20,7 @@ from ha_report.incident.history.model import (
     Membership,
     NodePeriod,
     State,
+    begin_order,
 )
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.incident import Incident, per_incident
@@ -150,7 +151,9 @@ def is_node_up(incident: Incident, node: str) -> bool | None:
             node in view.members and (view.node == node or view.is_after(last.begin_us))
             for view in last_views(incident)
         )
-        return has_own_status or history.times.covers(node, (incident.window_us[1] or 0) - ONE_GATHERING) or None
+        end_us = incident.window_us[1]
+        is_logging = end_us is not None and history.times.covers(node, end_us - ONE_GATHERING)
+        return has_own_status or is_logging or None
     if last.state == Membership.OFFLINE:  # without fencing, a lost node is shown as offline, too
         if fencing_is_off(incident) and not has_stopped_cluster(incident, node):
             return None
@@ -163,7 +166,7 @@ def is_node_up(incident: Incident, node: str) -> bool | None:
 def state_before(incident: Incident, node: str, time_us: int) -> Membership | None:
     """Return the state of a node just before a time; None if the files begin later."""
     periods = history_of(incident).nodes.get(node, ())
-    index = bisect_left(periods, time_us, key=lambda period: period.begin_us or 0)
+    index = bisect_left(periods, time_us, key=begin_order)
     return periods[index - 1].state if index and periods[index - 1].begin_us else None
 
 

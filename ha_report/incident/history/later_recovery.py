@@ -3,11 +3,12 @@
 from typing import NamedTuple
 
 from ha_report.incident.cluster_config.lookups import is_user_service
-from ha_report.incident.event_lookups import cluster_events, events_of
+from ha_report.incident.event_lookups import cluster_events, events_of, timed_events_of
 from ha_report.incident.history.last_state import has_outage
 from ha_report.incident.history.model import Membership
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import all_run_intervals
+from ha_report.incident.history.time_bounds import is_later, last_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, OcfRc, Source, base_name
 from ha_report.incident.results.finding import Finding
@@ -58,13 +59,15 @@ def is_node_accounted_for(incident: Incident, event: Event) -> bool:
         return False
     if is_about_unnamed_dc(event):
         ends = (periods[-1] for periods in nodes.values() if periods and periods[-1].state == Membership.SHUT_DOWN)
-        return any(abs((end.begin_us or 0) - event.time_us) <= LOGGING_AFTER_STOP for end in ends)
-    periods = nodes.get(event.node or "") if event.node != event.writer else None
+        return any(abs(end.begin_us - event.time_us) <= LOGGING_AFTER_STOP for end in ends if end.begin_us is not None)
+    if event.node is None or event.node == event.writer:
+        return False
+    periods = nodes.get(event.node)
     if not periods:
         return False
     last = periods[-1]
     return last.state == Membership.SHUT_DOWN or (
-        last.state == Membership.ONLINE and (last.begin_us or 0) > event.time_us
+        last.state == Membership.ONLINE and is_later(last.begin_us, event.time_us)
     )
 
 
@@ -90,22 +93,18 @@ def _last_recoveries(incident: Incident) -> _Recoveries:
             if is_result:
                 names.append(None)
             for name in names:
-                last.times_us[name] = max(last.times_us.get(name, 0), event.time_us or 0)
+                last.times_us[name] = last_of(last.times_us.get(name, 0), event.time_us)
                 last.lines[name, event.file] = max(last.lines.get((name, event.file), 0), event.line)
     return last
 
 
 def end_of_set_up(incident: Incident) -> int | None:
     """Return when the first service started in a cluster that began without a configuration; None if there is no such start."""
-    empty_cib_times = [event.time_us for event in events_of(incident, "cib-empty") if event.time_us is not None]
-    first = (
-        next(
-            (interval for interval in all_run_intervals(incident) if is_user_service(incident, interval.resource)), None
-        )
-        if empty_cib_times
-        else None
-    )
-    if first is not None and empty_cib_times[0] <= first.begin_us:
+    empty_cibs = timed_events_of(incident, "cib-empty")
+    if not empty_cibs:
+        return None
+    first = next((run for run in all_run_intervals(incident) if is_user_service(incident, run.resource)), None)
+    if first is not None and empty_cibs[0].time_us <= first.begin_us:
         return first.begin_us
     return None
 

@@ -40,8 +40,10 @@ class LogTimes:
         corrected = self._corrected.get((event.file, event.line))
         return (event.time_us, True) if corrected is None else (corrected, False)
 
-    def covered_until(self, node: str, time_us: int) -> int | None:
-        """Return until when the node's own log continues from `time_us`; None if no log covers that time."""
+    def covered_until(self, node: str, time_us: int | None) -> int | None:
+        """Return until when the node's own log continues from `time_us`; None if no log is known to cover that time."""
+        if time_us is None:
+            return None
         spans = self._spans.get(node, [])
         index = bisect_right(spans, time_us, key=lambda span: span[0])
         return spans[index - 1][1] if index and time_us <= spans[index - 1][1] else None
@@ -59,7 +61,7 @@ class LogTimes:
         """Say whether any log has lines of the node's controller."""
         return node in self._spans
 
-    def covers(self, node: str, time_us: int) -> bool:
+    def covers(self, node: str, time_us: int | None) -> bool:
         """Say whether the node's own log would show an operation at that time."""
         return self.covered_until(node, time_us) is not None
 
@@ -71,7 +73,8 @@ def _log_spans_by_node(incident: Incident) -> dict[str, list[tuple[int, int]]]:
     for event in events_of(incident, *CONTROLLER_EVENTS):
         if event.writer and event.time_us is not None:
             key = event.writer, event.file
-            spans[key] = spans[key][0] if key in spans else event.time_us, event.time_us
+            first_us = spans[key][0] if key in spans else event.time_us
+            spans[key] = first_us, event.time_us
     by_node: dict[str, list[tuple[int, int]]] = defaultdict(list)
     for (node, path), (first, last) in spans.items():
         file = files.get(path)
@@ -116,19 +119,22 @@ def _corrections_before_rejoin(incident: Incident, departure: Departure) -> Iter
     The offset comes from a membership that both sides logged.  This needs a restart of the node, as the sides of a
     split number their memberships independently.
     """
-    node, back_us = departure.node, departure.back_us or 0
-    if not logged_by(incident, node, departure.time_us, back_us, _STACK_START):
+    node, back_us = departure.node, departure.back_us
+    if back_us is None or not logged_by(incident, node, departure.time_us, back_us, _STACK_START):
         return
     peer_memberships = logged_by(
         incident, departure.reports[0].writer, back_us - ROUNDING, back_us + ROUNDING, "membership"
     )
-    rings = {event.value: event.time_us for event in peer_memberships if event.value and "Members[" not in event.text}
+    rings: dict[str | None, int] = {
+        event.value: event.time_us for event in peer_memberships if event.value and "Members[" not in event.text
+    }
     node_memberships = logged_by(
         incident, node, max(departure.time_us, back_us - LOG_LINES_APART), back_us - ONE_MOMENT, "membership"
     )
     if join := next((event for event in node_memberships if event.value in rings), None):
-        offset_us = rings[join.value or ""] - join.time_us
-        offset_us += 0 if join.time_us % SECOND else SECOND  # rounded up, so that results follow their requests
+        offset_us = rings[join.value] - join.time_us
+        if join.time_us % SECOND == 0:
+            offset_us += SECOND  # rounded up, so that results follow their requests
         later = logged_by(incident, node, back_us, back_us + offset_us, *CONTROLLER_EVENTS)
         for event in logged_by(incident, node, join.time_us, back_us - 1, *CONTROLLER_EVENTS):
             yield event, min([event.time_us + offset_us, *(first.time_us for first in later[:1])])
@@ -166,7 +172,7 @@ def _corrections_for_slow_clock(
         return  # an older log was appended
     offset_us = (back_us or before.time_us) - events[0].time_us
     for event in events[:end]:
-        yield (
-            event,
-            event.time_us + offset_us if end is None else min(event.time_us + offset_us, events[end].time_us),
-        )
+        time_us = event.time_us + offset_us
+        if end is not None:
+            time_us = min(time_us, events[end].time_us)
+        yield event, time_us

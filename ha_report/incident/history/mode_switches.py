@@ -9,7 +9,7 @@ from ha_report.incident.cluster_config.lookups import TRUE, properties_of, prope
 from ha_report.incident.event_lookups import END_OF_TIME, events_of, logged_by
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.model import NodePeriod
-from ha_report.incident.history.time_bounds import UNKNOWN_TIME, Bounds, at, last_of, within
+from ha_report.incident.history.time_bounds import UNKNOWN_TIME, Bounds, at, is_later, is_same_or_later, last_of, within
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.time_tolerances import CLOCK_SKEW, NEW_MEMBERSHIP
@@ -74,7 +74,8 @@ def _is_stale_status(observation: SwitchObservation, last: SwitchObservation) ->
     return (
         is_status
         and was_logged
-        and (observation.time.latest_us or END_OF_TIME) - (last.time.latest_us or 0) <= CLOCK_SKEW
+        and observation.time.latest_us is not None
+        and is_same_or_later(last.time.latest_us, observation.time.latest_us - CLOCK_SKEW)
     )
 
 
@@ -100,9 +101,8 @@ def changes_of_setting(incident: Incident, *names: str) -> dict[str, list[Change
 def switches_in_changes(changes: Iterable[Change], on: Iterable[str] = TRUE) -> Iterator[SwitchObservation]:
     """Yield an observation for each change; the setting is on if its value is in `on`."""
     for change in changes:
-        was_on, is_on = (
-            (value or "").lower() in on for value in (change.before, None if change.effect == DELETED else change.after)
-        )
+        was_on = change.before is not None and change.before.lower() in on
+        is_on = change.effect != DELETED and change.after is not None and change.after.lower() in on
         yield switch_in_change(change, is_on=is_on)._replace(is_change=was_on != is_on)
 
 
@@ -122,13 +122,16 @@ def cluster_maintenance(incident: Incident) -> list[SwitchedOnPeriod]:
 def was_in_maintenance(incident: Incident, time_us: int) -> bool:
     """Say whether the cluster was surely in maintenance mode at a time."""
     return any(
-        (span.begin.latest_us or 0) <= time_us and (span.end is None or time_us <= (span.end.earliest_us or 0))
+        not is_later(span.begin.latest_us, time_us)
+        and (span.end is None or is_same_or_later(span.end.earliest_us, time_us))
         for span in cluster_maintenance(incident)
     )
 
 
 def left_resources_running(incident: Incident, shutdown: NodePeriod) -> bool:
     """Say whether a node's cluster ended without stopping its resources, as in maintenance mode."""
-    time_us = shutdown.begin_us or 0
+    time_us = shutdown.begin_us
+    if time_us is None:
+        return False
     reports = logged_by(incident, shutdown.node, time_us - NEW_MEMBERSHIP, time_us + CLOCK_SKEW, "left-running")
     return bool(reports) or was_in_maintenance(incident, time_us)

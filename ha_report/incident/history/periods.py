@@ -3,66 +3,39 @@
 A failed operation and a lost node leave a resource possibly running.  A log or a status that was not given proves nothing.
 """
 
-from collections import defaultdict
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from operator import itemgetter
 from typing import NamedTuple
 
-from ha_report.incident.cluster_config.lookups import multi_node_resources
-from ha_report.incident.event_lookups import END_OF_TIME
+from ha_report.incident.event_lookups import END_OF_TIME, has_time
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.dc_and_modes import node_mode_spans
 from ha_report.incident.history.disabled_periods import REMOVED, disabled_or_removed_spans
 from ha_report.incident.history.log_times import LogTimes
-from ha_report.incident.history.mode_switches import left_resources_running
 from ha_report.incident.history.model import (
-    ANY_NODE,
-    INACTIVE_STATES,
-    POSSIBLY_ACTIVE_STATES,
-    RUNNING_STATES,
     Membership,
     NodePeriod,
     Observation,
-    PeriodCause,
     ResourcePeriod,
     Span,
-    State,
 )
 from ha_report.incident.history.nodes import node_periods
+from ha_report.incident.history.period_recorder import PeriodRecorder, Removal, StateEvidence
 from ha_report.incident.history.results import result_observations
 from ha_report.incident.history.statuses import (
-    ClusterStatus,
     recorded_on_lost_nodes,
     recorded_operation_times,
-    shown_resources,
-    status_observations,
     statuses,
-    with_recorded_begin,
 )
 from ha_report.incident.history.stop_causes import StopCauses
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.signs_of_life import last_sign_of_life, silent_since
-from ha_report.incident.nodes.unnoticed_failed_starts import unnoticed_failed_starts
+from ha_report.incident.time_order import known_times, with_times
 from ha_report.incident.time_tolerances import (
     CLOCK_SKEW,
-    COLLECTION_DURATION,
-    NEW_MEMBERSHIP,
-    ONE_GATHERING,
-    ROUNDING,
-    STATUS_AGE,
 )
-
-# What a new state of a node means for the resources that ran on it.
-_RESOURCE_STATE_BY_NODE_STATE = {
-    Membership.SHUT_DOWN: (State.STOPPED, PeriodCause.REQUEST),
-    Membership.LEFT: (State.STOPPED, None),
-    Membership.FENCED: (State.STOPPED, PeriodCause.LOST_NODE),
-    Membership.BOOTED: (State.STOPPED, PeriodCause.LOST_NODE),
-    Membership.LOST: (State.POSSIBLY_RUNNING, PeriodCause.LOST_NODE),
-    Membership.STARTING: (State.POSSIBLY_RUNNING, PeriodCause.LOST_NODE),  # without a stop before
-    Membership.UNKNOWN: (State.UNKNOWN, None),
-}
 
 
 class History(NamedTuple):
@@ -96,7 +69,7 @@ def history_of(incident: Incident) -> History:
         node_mode_spans(incident),
         disabled_or_removed_spans(incident, results),
     )
-    recorder = _PeriodRecorder(incident, times, StopCauses(incident, unwanted, node_modes))
+    recorder = PeriodRecorder(incident, times, StopCauses(incident, unwanted, node_modes))
     for _, _, evidence in sorted(_timed_evidence(incident, results, nodes, unwanted), key=itemgetter(0, 1)):
         recorder.add(evidence)
     timed = sorted(results, key=lambda result: result.time_us or END_OF_TIME)
@@ -108,26 +81,21 @@ def _results_only_in_cib(incident: Incident, results: Sequence[Observation], tim
     recorded = {
         (observation.resource, observation.node, observation.time_us): observation
         for status in statuses(incident)
-        for observation in recorded_on_lost_nodes(status)
-        if not times.covers(observation.node, observation.time_us or 0)
+        for time_us, observation in with_times(recorded_on_lost_nodes(status))
+        if not times.covers(observation.node, time_us)
     }
-    logged = grouped(results if recorded else (), lambda result: (result.resource, result.node))
-    latest = {key: max(observation.time_us or 0 for observation in key_results) for key, key_results in logged.items()}
+    if not recorded:
+        return []
+    logged = grouped(results, lambda result: (result.resource, result.node))
+    latest = {key: max(known_times(key_results), default=0) for key, key_results in logged.items()}
     return [
         observation
         for observation in recorded.values()
-        if latest.get((observation.resource, observation.node), 0)
-        < (recorded_operation_times(incident)[observation.source].earliest_us or 0) - CLOCK_SKEW
+        if is_later(
+            recorded_operation_times(incident)[observation.source].earliest_us,
+            latest.get((observation.resource, observation.node), 0) + CLOCK_SKEW,
+        )
     ]
-
-
-class _Removal(NamedTuple):
-    resource: str
-    span: Span
-    begins: bool
-
-
-_Evidence = Observation | NodePeriod | _Removal | ClusterStatus
 
 
 def _timed_evidence(
@@ -135,13 +103,28 @@ def _timed_evidence(
     results: Sequence[Observation],
     nodes: Mapping[str, Sequence[NodePeriod]],
     unwanted: Mapping[str, Sequence[Span]],
-) -> Iterator[tuple[int, int, _Evidence]]:
+) -> Iterator[tuple[int, int, StateEvidence]]:
     """Yield all evidence with its time and its order within an instant; a line without a time precedes the last status."""
     all_statuses = statuses(incident)
     last_us = max((status.order_us for status in all_statuses if not status.is_cib), default=END_OF_TIME)
     status_times = {status.snapshot.file: status.order_us for status in reversed(all_statuses)}  # for undated results
     for result in results:
-        yield result.time_us or status_times.get(result.source.file if result.source else "", last_us), 0, result
+        time_us = result.time_us
+        if not time_us and result.source:
+            time_us = status_times.get(result.source.file)
+        yield time_us or last_us, 0, result
+    for begin_us, period in _node_changes(incident, nodes):
+        yield begin_us, 1, period._replace(begin_us=begin_us)
+    for name, spans in unwanted.items():
+        for span in (span for span in spans if span.what == REMOVED):
+            yield span.begin_us, 2, Removal(name, span, begins=True)
+            if not span.lasts:
+                yield span.end_us, -1, Removal(name, span, begins=False)
+    yield from ((status.order_us, 3, status) for status in all_statuses)
+
+
+def _node_changes(incident: Incident, nodes: Mapping[str, Sequence[NodePeriod]]) -> Iterator[tuple[int, NodePeriod]]:
+    """Yield each period of a node that has an exact begin, with the time from which it affects the node's resources."""
     lost = {
         (departure.node, departure.time_us): departure
         for departure in departures(incident)
@@ -149,244 +132,21 @@ def _timed_evidence(
     }
     for periods in nodes.values():
         for before, period in zip([None, *periods], periods, strict=False):
-            # What ran on a machine that nobody saw go down ended with its log, which may be hours before the boot.
-            begin_us = (before.end_us if before and period.state == Membership.BOOTED else None) or period.begin_us
-            if departure := lost.get((period.node, period.begin_us or 0)):
-                begin_us = _stopped_answering_us(incident, departure)
-            if period.is_exact and begin_us:
-                yield begin_us, 1, period._replace(begin_us=begin_us)
-    for name, spans in unwanted.items():
-        for span in (span for span in spans if span.what == REMOVED):
-            yield span.begin_us, 2, _Removal(name, span, begins=True)
-            if not span.lasts:
-                yield span.end_us, -1, _Removal(name, span, begins=False)
-    yield from ((status.order_us, 3, status) for status in all_statuses)
+            if not (period.is_exact and period.begin_us):
+                continue
+            if departure := lost.get((period.node, period.begin_us)):
+                yield _stopped_answering_us(incident, departure), period
+            elif before and before.end_us and period.state == Membership.BOOTED:
+                # What ran on a machine that nobody saw go down ended with its log, which may be hours before the boot.
+                yield before.end_us, period
+            else:
+                yield period.begin_us, period
 
 
 def _stopped_answering_us(incident: Incident, departure: Departure) -> int:
     """Return from when the services of a lost node count as down: it was silent long before the cluster declared it lost."""
     last = last_sign_of_life(incident, departure.node, departure.time_us)
-    return min(max(silent_since(incident, departure), (last.time_us or 0) + 1 if last else 0), departure.time_us)
-
-
-class _PeriodRecorder:
-    """Begins, confirms and ends periods."""
-
-    def __init__(self, incident: Incident, times: LogTimes, causes: StopCauses) -> None:
-        self.periods: dict[str, dict[str, list[ResourcePeriod]]] = {}
-        self._incident = incident
-        self._times, self._causes, self._clones = times, causes, multi_node_resources(incident)
-        self._status_files = {snapshot.file for snapshot in incident.snapshots}
-        self._active: dict[str, dict[str, None]] = defaultdict(dict)  # node -> resources that may run there
-        self._failed_starts = unnoticed_failed_starts(incident)
-        self._removed: set[str] = set()
-        self._membership: dict[str, Membership] = {}
-
-    def add(self, evidence: _Evidence) -> None:
-        """Add the next piece of evidence."""
-        if isinstance(evidence, Observation):
-            self._add_result(evidence)
-        elif isinstance(evidence, NodePeriod):
-            self._membership[evidence.node] = evidence.state
-            self._add_node(evidence)
-        elif isinstance(evidence, _Removal):
-            self._add_removal(evidence)
-        else:
-            self._add_status(evidence)
-
-    def _last_period(self, resource: str, node: str) -> ResourcePeriod | None:
-        periods = self.periods.get(resource, {}).get(node)
-        return periods[-1] if periods else None
-
-    def _add_result(self, result: Observation) -> None:
-        before = self._last_period(result.resource, result.node)
-        if (
-            result.operation == "monitor"
-            and result.state == State.RUNNING
-            and before
-            and before.state in RUNNING_STATES
-        ):
-            result = result._replace(state=before.state)  # the last monitor of the old role can end after a promotion
-        self._observe(result)
-        if result.state in RUNNING_STATES and result.resource not in self._clones:
-            self._mark_other_nodes_unknown(result)
-
-    def _mark_other_nodes_unknown(self, result: Observation) -> None:
-        """Mark the resource as unknown on other nodes without a log: the cluster probably stopped it there first."""
-        time_us = result.time_us or 0
-        for node, periods in self.periods[result.resource].items():
-            is_older = periods[-1].state in RUNNING_STATES and (periods[-1].confirmed_us or 0) < time_us
-            logged_us = self._times.covered_until(node, periods[-1].confirmed_us or 0) or 0
-            if is_older and logged_us + COLLECTION_DURATION < time_us and not self._times.covers(node, time_us):
-                self._observe(Observation(time_us, result.resource, node, State.UNKNOWN, None, is_exact=False))
-
-    def _add_node(self, period: NodePeriod) -> None:
-        if period.state in _RESOURCE_STATE_BY_NODE_STATE:
-            state, cause = _RESOURCE_STATE_BY_NODE_STATE[period.state]
-            is_orderly = period.state in (Membership.SHUT_DOWN, Membership.LEFT)
-            if is_orderly and self._active[period.node] and left_resources_running(self._incident, period):
-                state, cause = State.POSSIBLY_RUNNING, None
-            for name in list(self._active[period.node]):
-                before = self.periods[name][period.node][-1]
-                is_exact = state != State.UNKNOWN and (period.state != Membership.STARTING or before.is_exact)
-                self._observe(
-                    Observation(
-                        period.begin_us, name, period.node, state, period.source, cause=cause, is_exact=is_exact
-                    )
-                )
-
-    def _add_removal(self, removal: _Removal) -> None:
-        name, span = removal.resource, removal.span
-        (self._removed.add if removal.begins else self._removed.discard)(name)
-        time_us = span.begin_us if removal.begins else span.end_us
-        for node, periods in self.periods.get(name, {}).items():
-            if periods[-1].state not in RUNNING_STATES:
-                state = State.STOPPED if removal.begins else State.UNKNOWN
-                known_us = time_us if time_us < END_OF_TIME - 1 else None
-                self._observe(Observation(known_us, name, node, state, span.source, cause=PeriodCause.REQUEST))
-
-    def _add_status(self, status: ClusterStatus) -> None:
-        shown = shown_resources(status)
-        for name, instances in shown.items():
-            observations = list(status_observations(status, name, instances))
-            for observation in observations:
-                self._add_status_observation(status, observation)
-            if self._last_period(name, ANY_NODE) and all(observation.node != ANY_NODE for observation in observations):
-                del self.periods[name][ANY_NODE]
-                self._active[ANY_NODE].pop(name, None)
-        if not shown:
-            return
-        for node in status.node_states:
-            self._end_unlisted(status, node, shown)
-
-    def _end_unlisted(self, status: ClusterStatus, node: str, shown: Container[str]) -> None:
-        """End the periods of resources that a status no longer lists on a node; it lists all that are active."""
-        for name in list(self._active[node]):
-            unknown = Observation(status.time_us, name, node, State.UNKNOWN, status.source, is_exact=False)
-            if node not in status.unobserved_nodes and name not in shown:
-                self._add_status_observation(status, unknown)
-            elif node in status.unobserved_nodes and self.periods[name][node][-1].state in RUNNING_STATES:
-                self._add_status_observation(
-                    status, unknown._replace(state=State.POSSIBLY_RUNNING, cause=PeriodCause.LOST_NODE)
-                )
-
-    def _add_status_observation(self, status: ClusterStatus, observation: Observation) -> None:
-        membership = self._membership.get(observation.node)
-        if observation.cause == PeriodCause.LOST_NODE and membership == Membership.BOOTED:
-            return  # the cluster does not know that the machine has rebooted
-        if observation.cause == PeriodCause.LOST_NODE and membership == Membership.CUT_OFF:
-            return  # the other side of a partition takes the node for lost, but its own log goes on
-        before = self._last_period(observation.resource, observation.node)
-        is_recent = before is not None and status.order_us - (before.begin_us or 0) <= NEW_MEMBERSHIP
-        if observation.cause == PeriodCause.LOST_NODE and membership == Membership.FENCED and is_recent:
-            return  # it does not yet show the fencing
-        if before is not None and observation.cause == PeriodCause.FAILURE and self._is_found_stopped(before, status):
-            observation = observation._replace(state=State.STOPPED)
-        if before is not None and observation.state == State.STOPPED and self._is_on_reconnected_node(before, status):
-            observation = observation._replace(state=State.POSSIBLY_RUNNING)
-        if before is not None and before.state == observation.state:
-            is_lost = before.state == State.POSSIBLY_RUNNING and before.cause == PeriodCause.LOST_NODE
-            self._observe(observation._replace(role=before.role) if is_lost else observation)
-        elif before is None or not self._is_outdated(status, before, observation):
-            after_us = (before.confirmed_us or 0) if before else 0
-            self._observe(with_recorded_begin(status, observation, after_us))
-
-    def _is_on_reconnected_node(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
-        """Say whether a resource ran on a remote node that has just reconnected: it is shown as stopped until its probe."""
-        if last.node not in self.periods:
-            return False
-        connections = (periods[-1] for periods in self.periods[last.node].values())
-        started_us = last.begin_us if last.is_exact else None
-        since_us = max(started_us or 0, status.order_us - ONE_GATHERING)
-        was_healthy = last.state in RUNNING_STATES or (last.state == State.POSSIBLY_RUNNING and last.cause is None)
-        return was_healthy and any(
-            each.operation == "start" and (each.begin_us or 0) > since_us for each in connections
-        )
-
-    def _is_found_stopped(self, last: ResourcePeriod, status: ClusterStatus) -> bool:
-        """Say whether the failure that a status shows is a monitor that found nothing running, by the node's own log."""
-        if (last.state, last.operation, last.cause) != (State.STOPPED, "monitor", PeriodCause.FAILURE):
-            return False
-        logged_us = self._times.covered_until(last.node, last.begin_us or 0)
-        return logged_us is not None and status.order_us - logged_us <= ONE_GATHERING
-
-    def _is_outdated(self, status: ClusterStatus, before: ResourcePeriod, observation: Observation) -> bool:
-        """Say whether a status does not yet show what a log has: results take a moment to reach the CIB."""
-        if status.time_us is None or not before.is_exact or before.state == State.UNKNOWN:
-            return False
-        if before.state == State.POSSIBLY_RUNNING and observation.state not in RUNNING_STATES:
-            return False
-        if before.operation and status.was_read_before(before.node, before.begin_us or 0):
-            return True
-        if before.source is not None and before.source.file in self._status_files:
-            has_later_record = with_recorded_begin(status, observation, (before.begin_us or 0) + ROUNDING).is_exact
-            is_from_other_file = before.source.file != status.snapshot.file
-            return is_from_other_file and status.time_us - (before.begin_us or 0) <= STATUS_AGE and not has_later_record
-        if status.time_us - (before.begin_us or 0) <= STATUS_AGE:
-            return True
-        is_logged = before.operation is not None and before.state != State.POSSIBLY_RUNNING
-        return status.is_cib and is_logged and self._times.covers(before.node, status.time_us)
-
-    def _observe(self, observation: Observation) -> None:
-        name, node = observation.resource, observation.node
-        failed_start = self._failed_starts.get((name, node))
-        if failed_start and observation.state in RUNNING_STATES and failed_start.covers(observation.time_us):
-            observation = observation._replace(state=State.STOPPED, role=None, cause=PeriodCause.FAILURE)
-        if observation.state == State.STOPPED and name in self._removed:
-            observation = observation._replace(state=State.NOT_CONFIGURED)
-        periods = self.periods.setdefault(name, {}).setdefault(node, [])
-        before = periods[-1] if periods else None
-        role = _role_after(before, observation)
-        if before is not None and before.state == observation.state and (role is None) == (before.role is None):
-            time_us = max(before.confirmed_us or 0, observation.time_us or 0) or None
-            periods[-1] = before._replace(role=role, confirmed_us=time_us, confirmed_by=observation.source)
-            return
-        time_us = observation.time_us and max(observation.time_us, (before.begin_us or 0) if before else 0)
-        if before is not None:
-            periods[-1:] = self._close_period(before, time_us, is_exact=observation.is_exact)
-        is_exact, source = observation.is_exact and time_us is not None, observation.source
-        cause = self._cause(before, observation)
-        periods.append(
-            ResourcePeriod(resource=name, node=node, state=observation.state, begin_us=time_us, end_us=None, role=role, is_exact=is_exact, cause=cause, operation=observation.operation, source=source, confirmed_us=time_us, confirmed_by=source)
-        )  # fmt: skip
-        if observation.state in POSSIBLY_ACTIVE_STATES:
-            self._active[node][name] = None
-        else:
-            self._active[node].pop(name, None)
-
-    def _close_period(self, period: ResourcePeriod, time_us: int | None, *, is_exact: bool) -> list[ResourcePeriod]:
-        """Return a period with its end; if the time of the change is not known, an unknown period follows."""
-        if (is_exact and time_us is not None) or period.confirmed_us is None or period.state == State.UNKNOWN:
-            return [period._replace(end_us=time_us)]
-        logged_us = self._times.covered_until(period.node, period.confirmed_us) or 0
-        end_us = min(max(period.confirmed_us, logged_us), time_us or END_OF_TIME)
-        unknown = ResourcePeriod(period.resource, period.node, State.UNKNOWN, end_us, time_us)
-        return [period._replace(end_us=end_us), *([unknown] if end_us != time_us else [])]
-
-    def _cause(self, before: ResourcePeriod | None, observation: Observation) -> PeriodCause | None:
-        if before is not None and before.state == State.POSSIBLY_RUNNING and observation.state in INACTIVE_STATES:
-            return before.cause or observation.cause
-        if observation.cause is not None or observation.operation is None:
-            return observation.cause
-        if observation.operation in ("start", "promote", "migrate_from"):
-            return PeriodCause.PLACEMENT
-        if observation.operation == "monitor":
-            if before is not None and before.state in RUNNING_STATES and observation.state not in RUNNING_STATES:
-                return PeriodCause.FAILURE
-            return None
-        if observation.time_us is None:
-            return None
-        since_us = (before.begin_us or 0) if before else 0
-        return self._causes.cause_of_stop(observation.resource, observation.node, since_us, observation.time_us)
-
-
-def _role_after(before: ResourcePeriod | None, observation: Observation) -> str | None:
-    """Return the role after an observation; a resource keeps its role while it may have survived a failure."""
-    old_role = before.role if before is not None else None
-    if observation.state == State.POSSIBLY_RUNNING:
-        if observation.cause == PeriodCause.FAILURE:
-            return old_role
-        return observation.role
-    if observation.state == State.RUNNING:
-        return observation.role or (old_role if old_role != "Promoted" else "Unpromoted") or "Started"
-    return observation.role
+    silent_us = silent_since(incident, departure)
+    if last and has_time(last):
+        silent_us = max(silent_us, last.time_us + 1)
+    return min(silent_us, departure.time_us)

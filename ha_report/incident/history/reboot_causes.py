@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 from ha_report.files.safe_regex import lazy_compile
 from ha_report.incident.cluster_config.lookups import sbd_settings
-from ha_report.incident.event_lookups import END_OF_TIME, between, timed_between, written_by
+from ha_report.incident.event_lookups import END_OF_TIME, timed_between, written_by
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.message_form import clause_of
 from ha_report.incident.lines.timestamps import DAY_S, second_of_day_in
@@ -157,9 +158,8 @@ def boot_end_of(incident: Incident, departure: Departure) -> BootEnd | None:
 
 def _classify_boot_end(incident: Incident, boot: Boot, departure: Departure | None) -> BootEnd:
     last = tuple(Source(line.file, line.line) for line in boot.tail[-1:])
-    end = BootEnd(
-        boot, ShutdownKind.ABRUPT if last or _is_end_logged(incident, boot) else ShutdownKind.UNKNOWN, departure, last
-    )
+    how = ShutdownKind.ABRUPT if last or _is_end_logged(incident, boot) else ShutdownKind.UNKNOWN
+    end = BootEnd(boot, how, departure, last)
     sbd_reports = _final_sbd_reports(incident, boot)
     panic = panic_of(incident, boot.node, boot.last_us or boot.time_us, boot.time_us)
     # sbd can crash the kernel.
@@ -184,24 +184,33 @@ def _classify_boot_end(incident: Incident, boot: Boot, departure: Departure | No
 
 def _is_end_logged(incident: Incident, boot: Boot) -> bool:
     """Say whether a journal of the machine has the last entry that the list of boots gives."""
-    node_files = (file for file in incident.inputs if file.node == boot.node and file.first_time_us is not None)
+    if boot.last_us is None:
+        return False
+    node_files = (file for file in incident.inputs if file.node == boot.node)
     journals = (file for file in node_files if "journal" in file.path or file.path.endswith("boot_ends.txt"))
-    last_us = boot.last_us or 0
-    return any((file.first_time_us or 0) - ROUNDING <= last_us <= (file.last_time_us or 0) for file in journals)
+    return any(
+        file.first_time_us - ROUNDING <= boot.last_us <= file.last_time_us
+        for file in journals
+        if file.first_time_us is not None and file.last_time_us is not None
+    )
 
 
 def panic_of(incident: Incident, node: str, alive_us: int, down_us: int) -> Panic | None:
     """Return the panic that was saved after a machine was last seen, and at most shortly after it was down."""
     later = next_boot(incident, node, down_us + LONGEST_TOKEN)
-    until_us = min(down_us + DUMP_SAVED, (later.last_us or END_OF_TIME) - LOGGING_AFTER_STOP if later else END_OF_TIME)
+    since_us, until_us = alive_us - LOGGING_AFTER_STOP, down_us + DUMP_SAVED
+    if later and later.last_us:
+        until_us = min(until_us, later.last_us - LOGGING_AFTER_STOP)
     panics = system_of(incident, node).panics
-    return next((row for row in panics if alive_us - LOGGING_AFTER_STOP <= (row.saved_us or 0) <= until_us), None)
+    return next((row for row in panics if row.saved_us is not None and since_us <= row.saved_us <= until_us), None)
 
 
 def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure | None) -> Fencing | None:
     """Return the fencing of a machine that still ran when the others lost it, or decided to fence it."""
     if departure is None:  # it had not joined, and was fenced as unseen
-        near = fencings_while_away(incident, boot.last_us, boot.last_us) if boot.last_us else []
+        if not boot.last_us:
+            return None
+        near = fencings_while_away(incident, boot.last_us, boot.last_us)
         requested = (fencing for fencing in near if fencing.request and fencing.request.time_us < boot.time_us)
         return next(
             (
@@ -211,7 +220,7 @@ def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure 
             ),
             None,
         )
-    if departure.kind not in ("fenced", "cut off") and (boot.last_us or 0) <= departure.time_us + CLOCK_SKEW:
+    if departure.kind not in ("fenced", "cut off") and not is_later(boot.last_us, departure.time_us + CLOCK_SKEW):
         return None
     attempts = fencings_while_away(
         incident,
@@ -221,7 +230,9 @@ def _fencing_while_running(incident: Incident, boot: Boot, departure: Departure 
     successes = (
         fencing for fencing in attempts if fencing.node == boot.node and fencing.succeeded and not fencing.by_hand
     )
-    return next((fencing for fencing in successes if fencing.end_us >= (boot.last_us or 0) - LOGGING_AFTER_STOP), None)
+    return next(
+        (fencing for fencing in successes if not is_later(boot.last_us, fencing.end_us + LOGGING_AFTER_STOP)), None
+    )
 
 
 @per_incident
@@ -265,7 +276,9 @@ def _clean_shutdown_line(boot: Boot) -> Source | None:
 
 
 def _request_before(incident: Incident, boot: Boot) -> ShutdownRequest | None:
-    since_us = max(boot.previous_us, (boot.last_us - LONGEST_SHUTDOWN) if boot.last_us else 0)
+    since_us = boot.previous_us
+    if boot.last_us:
+        since_us = max(since_us, boot.last_us - LONGEST_SHUTDOWN)
     request = shutdown_between(incident, boot.node, since_us, boot.time_us)
     line = _clean_shutdown_line(boot)
     if request is None and line and boot.last_us:
@@ -276,10 +289,10 @@ def _request_before(incident: Incident, boot: Boot) -> ShutdownRequest | None:
 
 def shutdown_between(incident: Incident, node: str, begin_us: int, end_us: int) -> ShutdownRequest | None:
     """Return the last shutdown of a machine that began in a period, with who asked for it."""
-    stops = between(written_by(incident, node, ("machine-stopping",)), begin_us, end_us)
+    stops = timed_between(written_by(incident, node, ("machine-stopping",)), begin_us, end_us)
     if not stops:
         return None
-    request = ShutdownRequest(stops[-1].time_us or 0, "reboot" in (stops[-1].value or ""), (stops[-1],))
+    request = ShutdownRequest(stops[-1].time_us, "reboot" in stops[-1].value_text, (stops[-1],))
     return with_requester(incident, node, request)
 
 
@@ -287,10 +300,8 @@ def with_requester(incident: Incident, node: str, request: ShutdownRequest) -> S
     """Return the shutdown of a machine, or only of its cluster, with who asked for it."""
     boots = boots_by_node(incident).get(node, ())
     booted_us = max((boot.time_us for boot in boots if boot.time_us < request.time_us), default=0)
-    lines, pattern = (
-        [*_lines_before(incident, request, booted_us)],
-        _REBOOT_COMMAND if request.of_machine else _CLUSTER_STOP_COMMAND,
-    )
+    lines = list(_lines_before(incident, request, booted_us))
+    pattern = _REBOOT_COMMAND if request.of_machine else _CLUSTER_STOP_COMMAND
     requests = [*_shutdown_requests(incident, node, booted_us, request.time_us, pattern)]
     for time_us, line in lines:
         if (job := _CRON_JOB.search(line.text)) and any(map(pattern.match, _COMMAND_SEPARATOR.split(job["command"]))):
@@ -317,9 +328,8 @@ def _with_likely_requester(
         ):
             reason = Phrase('{program} logged "{words}"', program=program, words=clause_of(fields.message))
             is_unit = any(f"Starting {program}.service" in line.text for _, line in lines)
-            return request._replace(
-                reason=reason, sources=(source, *request.sources), job=f"{program}.service" if is_unit else None
-            )
+            unit = f"{program}.service" if is_unit else None
+            return request._replace(reason=reason, sources=(source, *request.sources), job=unit)
         job = _UNIT_START.search(line.text)
         if job and not any(
             re.search(rf"(?:Started|Finished) {re.escape(job[1])}|{re.escape(job[1])}: ", line.text)
@@ -352,12 +362,14 @@ def _shutdown_requests(
         if pattern is _REBOOT_COMMAND and (
             asked_us >= time_us - IMMEDIATE_SHUTDOWN_DELAY or event.value == "reboot-required"
         ):
-            yield asked_us, _REQUESTERS[event.value or ""], Source(event.file, event.line)
+            yield asked_us, _REQUESTERS[event.value_text], Source(event.file, event.line)
     for row in system_of(incident, node).sudo_commands:
-        match = pattern.match(row.command) if since_us <= (row.time_us or 0) <= time_us + ROUNDING else None
+        if row.time_us is None or not since_us <= row.time_us <= time_us + ROUNDING:
+            continue
+        match = pattern.match(row.command)
         if match and (
-            (row.time_us or 0) >= time_us - IMMEDIATE_SHUTDOWN_DELAY
+            row.time_us >= time_us - IMMEDIATE_SHUTDOWN_DELAY
             or (match.groupdict().get("timed") and " -c" not in row.command)
         ):
             command = row.command.partition(" ")[0].rpartition("/")[2] + "".join(row.command.partition(" ")[1:])
-            yield row.time_us or 0, Phrase("{user} ran {command}", user=row.user, command=command), row.source
+            yield row.time_us, Phrase("{user} ran {command}", user=row.user, command=command), row.source

@@ -10,6 +10,7 @@ from ha_report.incident.event_lookups import (
     distinct_events,
     events_about,
     events_of,
+    has_time,
     results_of,
     written_by,
 )
@@ -27,7 +28,7 @@ from ha_report.incident.history.model import Membership, NodePeriod
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import next_start
 from ha_report.incident.history.statuses import statuses
-from ha_report.incident.history.time_bounds import first_of
+from ha_report.incident.history.time_bounds import first_of, is_later, last_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, FailCount, FailedOperation, OcfRc, base_name
 from ha_report.incident.model.node_system import UnitFile
@@ -38,6 +39,7 @@ from ha_report.incident.nodes.sbd_slots import sbd_refuses_to_start, uncleared_s
 from ha_report.incident.operations.folded_failures import failures_of_resource
 from ha_report.incident.operations.model import Failure
 from ha_report.incident.operations.repeats import are_apart, recovery_after
+from ha_report.incident.time_order import is_after
 from ha_report.incident.time_tolerances import CLUSTER_AFTER_BOOT, STATUS_UPDATE_DELAY
 from ha_report.times import microseconds
 
@@ -77,11 +79,13 @@ def _last_fenced_us(incident: Incident, node: str | None) -> int:
 @per_incident
 def _last_clean_ups(incident: Incident, resource: str) -> dict[tuple[str | None, str | None], int]:
     """Return when the failures of a resource were last cleared, by node and operation; None stands for all operations."""
-    return {
-        (event.node, event.operation) if event.kind == "fail-count" else (event.writer, None): event.time_us
-        for event in events_about(incident, [resource], "resource-cleaned", "fail-count")
-        if event.time_us and (event.kind == "resource-cleaned" or event.value in _CLEARED_COUNT_VALUES)
-    }
+    cleared: dict[tuple[str | None, str | None], int] = {}
+    for event in filter(has_time, events_about(incident, [resource], "resource-cleaned", "fail-count")):
+        if event.kind == "resource-cleaned":
+            cleared[event.writer, None] = event.time_us
+        elif event.value in _CLEARED_COUNT_VALUES:
+            cleared[event.node, event.operation] = event.time_us
+    return cleared
 
 
 @per_incident
@@ -90,10 +94,9 @@ def _failures_in_last_status(incident: Incident, node: str | None) -> tuple[int,
     status = next(
         (candidate for candidate in reversed(statuses(incident)) if candidate.snapshot.format == "crm_mon-xml"), None
     )
-    is_reliable = (
-        status is not None and not status.snapshot.is_cut_off and status.node_states.get(node or "") == "online"
-    )
-    if status is None or status.time_us is None or not is_reliable:
+    if node is None or status is None or status.time_us is None:
+        return 0, frozenset()
+    if status.snapshot.is_cut_off or status.node_states.get(node) != "online":
         return 0, frozenset()
     files = {
         candidate.snapshot.file
@@ -119,7 +122,10 @@ def end_of_failures(incident: Incident, failures: Sequence[Failure]) -> int | No
     if history.disabled_or_removed(name) == REMOVED and not any(
         may_still_run(incident, failure) for failure in failures
     ):
-        return min(history.disabled_spans[name][-1].begin_us, incident.window_us[1] or 0) or None
+        last_us = incident.window_us[1]
+        if last_us is None:
+            return None
+        return min(history.disabled_spans[name][-1].begin_us, last_us) or None
     ends = [end_us for failure in failures if (end_us := _end_of_failure(incident, failure))]
     if len(ends) == len(failures) and name not in _flapping_names(incident):
         return max(ends)
@@ -165,34 +171,42 @@ def membership_after(incident: Incident, node: str | None, time_us: int | None) 
 
     None unless the cluster is whole: an isolated node is a member, too, of its own partition.
     """
+    if node is None or time_us is None:
+        return None
     members, status = members_of(incident), last_status(incident)
     has_quorum = status is not None and status.snapshot.cluster.quorum is True
     if members.is_split or members.down or (members.online <= 1 and not has_quorum):
         return None
-    periods = history_of(incident).nodes.get(node or "")
-    if time_us is None or not periods or periods[-1].state != Membership.ONLINE:
+    periods = history_of(incident).nodes.get(node)
+    if not periods or periods[-1].state != Membership.ONLINE:
         return None
     is_in_later_status = (
-        status is not None and node in status.node_states and (status.time_us or 0) > time_us + STATUS_UPDATE_DELAY
+        status is not None and node in status.node_states and is_after(status, time_us + STATUS_UPDATE_DELAY)
     )
-    if is_in_later_status or (periods[-1].begin_us or 0) > time_us:
+    if is_in_later_status or is_later(periods[-1].begin_us, time_us):
         return periods[-1]
     return None
 
 
 def has_returned(incident: Incident, node: str, time_us: int | None) -> bool:
     """Say whether a node has rejoined the cluster since a time, so that nothing waits for it any longer."""
+    if time_us is None:
+        return False
     member = membership_after(incident, node, time_us)
-    return member is not None and (member.begin_us or 0) > (time_us or 0)
+    return member is not None and is_later(member.begin_us, time_us)
 
 
 def rejoined_after_boot(incident: Incident, node: str | None, time_us: int | None) -> int | None:
     """Return when a node that is away at the end was a member again, after the first boot since a time."""
-    boot = next_boot(incident, node, time_us) if node and time_us and current_away_periods(incident, node) else None
-    periods = history_of(incident).nodes.get(boot.node, ()) if boot else ()
-    left_us = max((period.begin_us or 0 for period in periods if period.state in _DEPARTED_STATES), default=0)
-    begins = (period.begin_us or 0 for period in periods if period.state == Membership.ONLINE)
-    return next((begin_us for begin_us in begins if boot and boot.time_us < begin_us < left_us), None)
+    if not (node and time_us and current_away_periods(incident, node)):
+        return None
+    boot = next_boot(incident, node, time_us)
+    if boot is None:
+        return None
+    periods = history_of(incident).nodes.get(boot.node, ())
+    left_us = last_of(*(period.begin_us for period in periods if period.state in _DEPARTED_STATES))
+    begins = (period.begin_us for period in periods if period.state == Membership.ONLINE and period.begin_us)
+    return next((begin_us for begin_us in begins if boot.time_us < begin_us and is_later(left_us, begin_us)), None)
 
 
 class NodeOutsideCluster(NamedTuple):
@@ -215,13 +229,14 @@ def outside_cluster(incident: Incident, node: str) -> NodeOutsideCluster | None:
     if any(event.program != "corosync" for event in between(node_events, since_us, END_OF_TIME)):
         return None
     corosync, pacemaker = (unit_of(incident, node, f"systemd:{name}") for name in ("corosync", "pacemaker"))
-    inactive_units = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
-    disabled = (
-        inactive_units
-        if pacemaker in inactive_units
-        else tuple(unit for unit in inactive_units if unit.state == "masked")
-    )
-    if not (_is_seen_outside(incident, boot) if boot else disabled and len(current_away_periods(incident, node)) == 1):
+    disabled = tuple(unit for unit in (corosync, pacemaker) if unit and unit.state in ("disabled", "masked"))
+    if pacemaker not in disabled:
+        disabled = tuple(unit for unit in disabled if unit.state == "masked")
+    if boot:
+        is_outside = _is_seen_outside(incident, boot)
+    else:
+        is_outside = bool(disabled) and len(current_away_periods(incident, node)) == 1
+    if not is_outside:
         return None
     return NodeOutsideCluster(
         boot,
@@ -236,7 +251,7 @@ def _is_seen_outside(incident: Incident, boot: Boot) -> bool:
     if has_stopped_cluster(incident, boot.node):
         return True
     status, periods = last_status(incident), history_of(incident).nodes.get(boot.node, ())
-    is_in_later_status = status is not None and boot.node in status.node_states and (status.time_us or 0) > boot.time_us
+    is_in_later_status = status is not None and boot.node in status.node_states and is_after(status, boot.time_us)
     is_still_booted = bool(periods) and periods[-1].state == Membership.BOOTED
     is_stopping = between(written_by(incident, boot.node, ("machine-stopping",)), boot.time_us, END_OF_TIME)
     return (

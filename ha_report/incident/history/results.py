@@ -33,7 +33,7 @@ _STATE_BY_MONITOR_RC: dict[int | None, tuple[State, str | None]] = {
     OcfRc.DEGRADED: (State.RUNNING, None),
     OcfRc.DEGRADED_PROMOTED: (State.PROMOTED, "Promoted"),
 }
-_REQUESTS_PROVING_SUCCESS = {
+_REQUESTS_PROVING_SUCCESS: dict[str | None, tuple[str, ...]] = {
     "start": ("monitor", "promote"),
     "promote": ("monitor",),
     "migrate_from": ("monitor",),
@@ -66,7 +66,9 @@ def _fills_gap(event: Event, times: LogTimes, logged: "_LoggedResults") -> bool:
     """Say whether the DC's line about an operation shows what the log of its node does not."""
     if event.status == _NODE_LOST:
         return not logged.has_answer(event)
-    return not times.covers(event.node or "", event.time_us or 0) and _is_result(event) and not logged.has_result(event)
+    if event.node is None or times.covers(event.node, event.time_us):
+        return False
+    return _is_result(event) and not logged.has_result(event)
 
 
 def _is_result(result: Event | FailedOperation) -> bool:
@@ -75,7 +77,7 @@ def _is_result(result: Event | FailedOperation) -> bool:
     return bool(result.resource and result.node) and has_ended and result.operation in _STATE_OPERATIONS
 
 
-def _state_after(operation: str, rc: int | None) -> tuple[State, str | None, PeriodCause | None]:
+def _state_after(operation: str | None, rc: int | None) -> tuple[State, str | None, PeriodCause | None]:
     """Return state, role and cause after a result."""
     if operation == "monitor" and rc in _STATE_BY_MONITOR_RC:
         return *_STATE_BY_MONITOR_RC[rc], None
@@ -85,12 +87,13 @@ def _state_after(operation: str, rc: int | None) -> tuple[State, str | None, Per
 
 
 def _observation_of_event(event: Event, time_us: int | None, is_exact: bool) -> Observation:
-    is_unanswered = event.kind == "action-requested" and event.rc is None
-    state, role, cause = (
-        (State.POSSIBLY_RUNNING, None, None) if is_unanswered else _state_after(event.operation or "", event.rc)
-    )
+    if event.kind == "action-requested" and event.rc is None:  # it has no answer
+        operation = None
+        state, role, cause = State.POSSIBLY_RUNNING, None, None
+    else:
+        operation = event.operation
+        state, role, cause = _state_after(operation, event.rc)
     name, source = event.base_resource, Source(event.file, event.line)
-    operation = None if is_unanswered else event.operation
     return Observation(
         time_us=time_us,
         resource=name,
@@ -113,11 +116,13 @@ def _observation_of_unit_end(times: LogTimes, monitor: Event, end: Event, end_us
 
 def _observation_of_record(incident: Incident, failed: FailedOperation) -> Observation:
     state, role, _ = _state_after(failed.operation, failed.rc)
+    if may_be_recovered(incident, failed):
+        state = State.POSSIBLY_RUNNING
     return Observation(
         time_us=None if failed.time is None else microseconds(failed.time),
         resource=base_name(failed.resource),
         node=failed.node or "",
-        state=State.POSSIBLY_RUNNING if may_be_recovered(incident, failed) else state,
+        state=state,
         source=next(iter(failed.sources), None),
         operation=failed.operation,
         role=role,
@@ -132,12 +137,16 @@ class _LoggedResults:
         self.sources = {Source(event.file, event.line) for event in results}
         self.resource_node_pairs = {(event.base_resource, event.node) for event in results}
         self._times: dict[tuple[object, ...], list[int]] = defaultdict(list)
+        self._untimed: set[tuple[object, ...]] = set()
         self._failures: dict[tuple[object, ...], list[int]] = defaultdict(list)
         for event in results:
             if event.rc != OcfRc.OK and event.time_us:
                 self._failures[event.base_resource, event.node, event.operation].append(event.time_us)
             for call in {None, event.call}:
-                self._times[self._key(event, call)].append(event.time_us or 0)
+                if event.time_us is None:
+                    self._untimed.add(self._key(event, call))
+                else:
+                    self._times[self._key(event, call)].append(event.time_us)
 
     def has_result(self, event: Event) -> bool:
         """Say whether the node's own log has the result that another line reports."""
@@ -147,10 +156,10 @@ class _LoggedResults:
 
     def has_answer(self, request: Event) -> bool:
         """Say whether the node's own log has a result soon after a request."""
-        time_us = request.time_us or 0
-        return any_between(
-            self._times.get(self._key(request, None), []), time_us - CLOCK_SKEW, time_us + LARGE_CLOCK_SKEW
-        )
+        key, time_us = self._key(request, None), request.time_us
+        if time_us is None:
+            return key in self._untimed
+        return any_between(self._times.get(key, []), time_us - CLOCK_SKEW, time_us + LARGE_CLOCK_SKEW)
 
     def has_failure_in_same_second(self, failed: FailedOperation) -> bool:
         """Say whether the node's own log has a failure of that operation in the second that a record gives."""
@@ -159,8 +168,10 @@ class _LoggedResults:
         return bool(time_us and any_between(times, time_us, time_us + ROUNDING - 1))
 
     def _is_near(self, event: Event, call: int | None, tolerance_us: int) -> bool:
-        times, time_us = self._times.get(self._key(event, call), []), event.time_us or 0
-        return any_between(times, time_us - tolerance_us, time_us + tolerance_us)
+        key, time_us = self._key(event, call), event.time_us
+        if time_us is None:
+            return key in self._untimed
+        return any_between(self._times.get(key, []), time_us - tolerance_us, time_us + tolerance_us)
 
     @staticmethod
     def _key(event: Event, call: int | None) -> tuple[object, ...]:
@@ -184,7 +195,7 @@ def _results_from_dc_log(incident: Incident) -> Iterator[Event]:
         action = event.writer, event.base_resource, event.node
         if event.kind == "action-requested":
             before = None if event.operation == "notify" else pending.pop(action, None)
-            if before is not None and event.operation in _REQUESTS_PROVING_SUCCESS.get(before.operation or "", ()):
+            if before is not None and event.operation in _REQUESTS_PROVING_SUCCESS.get(before.operation, ()):
                 yield _as_success(before, event)
             if event.operation in STATE_AFTER_SUCCESS and event.operation != "monitor":
                 pending[action] = event

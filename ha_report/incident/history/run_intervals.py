@@ -8,8 +8,18 @@ from typing import NamedTuple
 
 from ha_report.incident.cluster_config.lookups import is_user_service, multi_node_resources
 from ha_report.incident.event_lookups import END_OF_TIME
-from ha_report.incident.history.model import ANY_NODE, RUNNING_STATES, PeriodCause, ResourcePeriod, State
+from ha_report.incident.history.model import (
+    ANY_NODE,
+    RUNNING_STATES,
+    PeriodCause,
+    ResourcePeriod,
+    State,
+    TimedResourcePeriod,
+    has_begin,
+    has_exact_begin,
+)
 from ha_report.incident.history.periods import history_of
+from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Source
 from ha_report.incident.nodes.partitions import Partition
@@ -79,9 +89,12 @@ def _intervals_on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterva
     """Yield the intervals on one node; a failure does not end an interval, but the stop after it does."""
     runs = [list(run) for _, run in groupby(periods, key=lambda period: period.role)]
     for run, following in zip(runs, [*runs[1:], None], strict=True):
-        first, after = run[0], following[0] if following else None
+        first = run[0]
+        after = following[0] if following else None
         if first.role and first.begin_us is not None and first.source is not None:
-            end_us = None if after is None else run[-1].end_us or run[-1].confirmed_us or first.begin_us
+            end_us = None
+            if after is not None:
+                end_us = run[-1].end_us or run[-1].confirmed_us or first.begin_us
             yield RunInterval(
                 first.resource,
                 first.node,
@@ -94,26 +107,28 @@ def _intervals_on_node(periods: Sequence[ResourcePeriod]) -> Iterator[RunInterva
             )
 
 
-def next_start(incident: Incident, resource: str, node: str | None, time_us: int) -> ResourcePeriod | None:
+def next_start(incident: Incident, resource: str, node: str | None, time_us: int) -> TimedResourcePeriod | None:
     """Return the first period after `time_us` that began with a successful start on `node`."""
     starts = _successful_starts(incident, resource, node)
-    first = bisect_right(starts, time_us, key=lambda period: period.begin_us or 0)
+    first = bisect_right(starts, time_us, key=lambda period: period.begin_us)
     return starts[first] if first < len(starts) else None
 
 
 @per_incident
-def _successful_starts(incident: Incident, resource: str, node: str | None) -> list[ResourcePeriod]:
+def _successful_starts(incident: Incident, resource: str, node: str | None) -> list[TimedResourcePeriod]:
     periods = history_of(incident).periods.get(resource, {}).get(node or ANY_NODE, ())
     return [
         period
         for period in periods
-        if period.operation == "start" and period.state in RUNNING_STATES and period.begin_us
+        if period.operation == "start" and period.state in RUNNING_STATES and has_begin(period)
     ]
 
 
 def moves(incident: Incident, resource: str) -> list[tuple[RunInterval, RunInterval]]:
     """Return the intervals before and after each move of a resource; a clone does not move."""
-    intervals = [] if resource in multi_node_resources(incident) else run_intervals_of(incident, resource)
+    if resource in multi_node_resources(incident):
+        return []
+    intervals = run_intervals_of(incident, resource)
     return [
         (before, after)
         for before, after in pairwise(intervals)
@@ -157,14 +172,13 @@ def concurrent_runs_during(incident: Incident, partition: Partition) -> tuple[tu
     return pairs[first : bisect_right(pairs, partition.end_us or END_OF_TIME, key=_overlap_begin_us)]
 
 
-def possibly_running_periods(incident: Incident) -> Iterator[ResourcePeriod]:
+def possibly_running_periods(incident: Incident) -> Iterator[TimedResourcePeriod]:
     """Yield the periods after a failed operation in which a resource possibly ran, except very short ones."""
     for by_node in history_of(incident).periods.values():
         for periods in by_node.values():
             for period, after in zip(periods, [*periods[1:], None], strict=True):
-                is_uncertain = (
-                    period.state == State.POSSIBLY_RUNNING and period.cause == PeriodCause.FAILURE and period.is_exact
-                )
-                length_us = (period.end_us or 0) - (period.begin_us or 0)
-                if is_uncertain and (after is None or (after.is_exact and length_us > STOP_AFTER_FAILURE)):
+                is_uncertain = period.state == State.POSSIBLY_RUNNING and period.cause == PeriodCause.FAILURE
+                if not is_uncertain or not has_exact_begin(period):
+                    continue
+                if after is None or (after.is_exact and is_later(period.end_us, period.begin_us + STOP_AFTER_FAILURE)):
                     yield period

@@ -14,7 +14,7 @@ from ha_report.incident.cluster_config.lookups import (
     properties_of,
     resource_of,
 )
-from ha_report.incident.event_lookups import failed_by_resource
+from ha_report.incident.event_lookups import END_OF_TIME, failed_by_resource
 from ha_report.incident.history.degraded_and_flapping import Degraded, Flapping, degraded_clones, flapping_services
 from ha_report.incident.history.disabled_periods import DISABLED
 from ha_report.incident.history.downtime import DOWN, UNSURE, Downtime, downtime, gaps_of
@@ -27,6 +27,7 @@ from ha_report.incident.history.model import POSSIBLY_ACTIVE_STATES, PeriodCause
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.run_intervals import concurrent_runs
 from ha_report.incident.history.statuses import statuses
+from ha_report.incident.history.time_bounds import first_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import PROMOTED, base_name
 from ha_report.incident.nodes.fence_devices import fence_devices, fences_by_watchdog
@@ -230,7 +231,7 @@ def _outages(incident: Incident, as_configured: frozenset[str]) -> tuple[Outage,
     for trouble, names in troubles.items():
         services = _collapse_groups(incident, sorted(set(names) - as_configured))
         outages = (_service_outage(incident, name, trouble, members) for name, members in services.items())
-        ordered += sorted(outages, key=lambda outage: (outage.since_us is None, outage.since_us or 0))
+        ordered += sorted(outages, key=lambda outage: END_OF_TIME if outage.since_us is None else outage.since_us)
     return tuple(ordered)
 
 
@@ -288,8 +289,9 @@ def _service_outage(incident: Incident, name: str, trouble: OutageKind, members:
         for member in members
         for node in resource_location(incident, member).possibly
     ]
-    if first is None and (losses := [away[0].begin_us or 0 for away in lost if away and away[0].is_exact]):
-        return outage._replace(since_us=min(losses), cause=PeriodCause.LOST_NODE)
+    lost_us = first_of(*(away[0].begin_us for away in lost if away and away[0].is_exact))
+    if first is None and lost_us is not None:
+        return outage._replace(since_us=lost_us, cause=PeriodCause.LOST_NODE)
     failed = (operation for member in members for operation in failed_by_resource(incident).get(member, ()))
     failures = (microseconds(operation.time) for operation in failed if operation.time)
     return outage._replace(failed_us=min(failures, default=None), cause=first and first.cause)
@@ -330,5 +332,6 @@ def _collapse_groups(incident: Incident, names: Iterable[str]) -> dict[str, list
     for name in wanted:
         group = group_of(incident, name)
         is_whole_group = group is not None and len(group.children) > 1 and set(group.children) <= wanted.keys()
-        services.setdefault(group.id if group is not None and is_whole_group else name, []).append(name)
+        service = group.id if group is not None and is_whole_group else name
+        services.setdefault(service, []).append(name)
     return services

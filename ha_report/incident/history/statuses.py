@@ -5,11 +5,11 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from ha_report.incident.changes.earlier_settings import was_fencing_off
-from ha_report.incident.event_lookups import END_OF_TIME, events_of
+from ha_report.incident.event_lookups import END_OF_TIME, timed_events_of
 from ha_report.incident.grouping import grouped
 from ha_report.incident.history.model import ANY_NODE, Observation, PeriodCause, State
 from ha_report.incident.history.results import STATE_AFTER_SUCCESS
-from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.history.time_bounds import Bounds, is_later, is_same_or_later, last_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import (
     ACTIVE_NODE_STATES,
@@ -17,14 +17,15 @@ from ha_report.incident.model.core import (
     RUNNING,
     SCHEDULER_INPUT,
     UNPROMOTED,
-    Event,
     LastAction,
     ResourceState,
     Snapshot,
     Source,
     base_name,
 )
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.node_views import View, last_views
+from ha_report.incident.time_order import known_times
 from ha_report.incident.time_tolerances import (
     INPUT_SAVED,
     LONGEST_OPERATION,
@@ -66,7 +67,7 @@ class ClusterStatus(NamedTuple):
     def was_read_before(self, node: str, result_us: int) -> bool:
         """Say whether it may be older than a result on a member: a CIB that has no time is dated by its collection."""
         is_undated = self.is_cib and self.snapshot.time_us is None and self.snapshot.input_name is None
-        lacks_result = (self.snapshot.last_operation_us or 0) + ROUNDING <= result_us
+        lacks_result = not is_later(self.snapshot.last_operation_us, result_us - ROUNDING)
         is_member = self.node_states.get(node, "").startswith(ACTIVE_NODE_STATES)
         return is_undated and lacks_result and is_member and self.order_us - result_us <= ONE_GATHERING
 
@@ -110,8 +111,8 @@ def _times_of_collection(incident: Incident) -> dict[str, int | None]:
     )
     for cib in incident.snapshots:
         if cib.format == "cib" and cib.time_us is None and (last_us := times.get(cib.file)):
-            since_us = max(last_us - ONE_GATHERING, cib.last_operation_us or 0)
-            output_times = (output.time_us or 0 for output in outputs.get(_folder(cib.file), ()))
+            since_us = last_of(last_us - ONE_GATHERING, cib.last_operation_us)
+            output_times = known_times(outputs.get(_folder(cib.file), ()))
             times[cib.file] = min([last_us, *(time_us for time_us in output_times if time_us >= since_us)])
     return times
 
@@ -120,24 +121,21 @@ def _sort_key(status: ClusterStatus) -> tuple[int, int, int]:
     """Within a second, the format that shows the state best comes last, and so does the later scheduler input."""
     snapshot = status.snapshot
     number = int(snapshot.input_name.rpartition("-")[2]) if snapshot.input_name else END_OF_TIME
-    return (
-        status.order_us,
-        _FORMATS_WORST_FIRST.index(snapshot.format) if snapshot.format in _FORMATS_WORST_FIRST else 0,
-        number,
-    )
+    rank = _FORMATS_WORST_FIRST.index(snapshot.format) if snapshot.format in _FORMATS_WORST_FIRST else 0
+    return status.order_us, rank, number
 
 
-def _events_by_input_name(incident: Incident) -> dict[str, list[Event]]:
+def _events_by_input_name(incident: Incident) -> dict[str, list[TimedEvent]]:
     """Return the lines in which the scheduler names each of its inputs."""
-    by_input: dict[str, list[Event]] = defaultdict(list)
-    for event in events_of(incident, "transition-calculated"):
-        if event.time_us is not None and (name := SCHEDULER_INPUT.search(event.text)):
+    by_input: dict[str, list[TimedEvent]] = defaultdict(list)
+    for event in timed_events_of(incident, "transition-calculated"):
+        if name := SCHEDULER_INPUT.search(event.text):
             by_input[name[0]].append(event)
     return by_input
 
 
 def _time_of(
-    snapshot: Snapshot, input_events: Mapping[str, list[Event]], collected: Mapping[str, int | None]
+    snapshot: Snapshot, input_events: Mapping[str, list[TimedEvent]], collected: Mapping[str, int | None]
 ) -> int | None:
     """Return the time of a status.  A scheduler input is dated by the DC's log, as old ones contain no time."""
     taken_us, name = snapshot.time_us, snapshot.input_name
@@ -146,7 +144,7 @@ def _time_of(
         if is_undated_cib:
             return collected.get(snapshot.file) or snapshot.last_operation_us
         return taken_us
-    times = [line.time_us or 0 for line in input_events.get(name, ()) if line.writer in (snapshot.cluster.dc, None)]
+    times = [line.time_us for line in input_events.get(name, ()) if line.writer in (snapshot.cluster.dc, None)]
     if taken_us is None:
         return max(times, default=snapshot.last_operation_us)
     return min((time_us for time_us in times if _is_same_instant(time_us, taken_us)), default=taken_us)
@@ -215,7 +213,7 @@ def status_observations(status: ClusterStatus, name: str, instances: list[Resour
         if node in status.unobserved_nodes and node not in status.node_states:
             continue
         if node in active:
-            state, role, cause = _state_of_instance(active[node], status.node_states.get(node))
+            state, role, cause = _state_of_instance(active[node], status.node_states.get(node, ""))
             yield Observation(
                 time_us=status.time_us,
                 resource=name,
@@ -237,7 +235,7 @@ def _awaits_probe(status: ClusterStatus, name: str, node: str) -> bool:
     return is_member and (name, node) not in status.snapshot.last_actions and status.snapshot.input_name is not None
 
 
-def _state_of_instance(instance: ResourceState, node_state: str | None) -> tuple[State, str | None, PeriodCause | None]:
+def _state_of_instance(instance: ResourceState, node_state: str) -> tuple[State, str | None, PeriodCause | None]:
     """Return state, role and cause of an active instance; on a node in maintenance mode it is not monitored."""
     if instance.role in PROMOTED:
         role = "Promoted"
@@ -245,24 +243,27 @@ def _state_of_instance(instance: ResourceState, node_state: str | None) -> tuple
         role = "Unpromoted"
     else:
         role = "Started"
-    if (node_state or "").startswith("offline") or node_state == "unclean (offline)":
+    if node_state.startswith("offline") or node_state == "unclean (offline)":
         return State.POSSIBLY_RUNNING, None, PeriodCause.LOST_NODE
     if instance.failed or instance.blocked:
         return State.POSSIBLY_RUNNING, None, PeriodCause.FAILURE
-    if instance.role not in RUNNING or (node_state or "").startswith(("unclean", "maintenance")):
-        return State.POSSIBLY_RUNNING, role if instance.role in RUNNING else None, None
-    return State.PROMOTED if role == "Promoted" else State.RUNNING, role, None
+    if instance.role not in RUNNING:
+        return State.POSSIBLY_RUNNING, None, None
+    if node_state.startswith(("unclean", "maintenance")):
+        return State.POSSIBLY_RUNNING, role, None
+    state = State.PROMOTED if role == "Promoted" else State.RUNNING
+    return state, role, None
 
 
-def with_recorded_begin(status: ClusterStatus, observation: Observation, after_us: int) -> Observation:
+def with_recorded_begin(status: ClusterStatus, observation: Observation, after_us: int | None) -> Observation:
     """Return an observation of a CIB with the time and line of the operation that led to it, if that was after `after_us`."""
     action = status.snapshot.last_actions.get((observation.resource, observation.node))
     if action is None or STATE_AFTER_SUCCESS[action.operation][0] != observation.state:
         return observation
-    if not after_us - ROUNDING < action.time_us <= status.order_us:
+    if is_same_or_later(after_us, action.time_us + ROUNDING) or action.time_us > status.order_us:
         return observation
     return observation._replace(
-        time_us=max(action.time_us, after_us), source=action.source, operation=action.operation, is_exact=True
+        time_us=last_of(action.time_us, after_us), source=action.source, operation=action.operation, is_exact=True
     )
 
 
@@ -276,7 +277,9 @@ def recorded_operation_times(incident: Incident) -> dict[Source | None, Bounds]:
 def _time_of_effect(action: LastAction) -> Bounds:
     duration_us = min(max(action.duration_ms, 0) * MILLISECOND, LONGEST_OPERATION)
     duration_us = round(duration_us / SECOND) * SECOND  # the CIB's times have whole seconds
-    return Bounds(action.time_us - duration_us, action.time_us + (0 if action.is_dated_by_end else duration_us))
+    if action.is_dated_by_end:
+        return Bounds(action.time_us - duration_us, action.time_us)
+    return Bounds(action.time_us - duration_us, action.time_us + duration_us)
 
 
 def recorded_on_lost_nodes(status: ClusterStatus) -> Iterator[Observation]:
@@ -286,9 +289,11 @@ def recorded_on_lost_nodes(status: ClusterStatus) -> Iterator[Observation]:
     for (name, node), action in status.snapshot.last_actions.items():
         if action and node in status.unobserved_nodes:
             state, role = STATE_AFTER_SUCCESS[action.operation]
-            is_start = action.operation == "start"  # it follows a stop in the same second
+            time_us = action.time_us
+            if action.operation == "start":  # it follows a stop in the same second
+                time_us += ROUNDING - 1
             yield Observation(
-                time_us=action.time_us + (ROUNDING - 1 if is_start else 0),
+                time_us=time_us,
                 resource=name,
                 node=node,
                 state=state,

@@ -2,13 +2,15 @@
 
 from collections.abc import Mapping, Sequence
 
-from ha_report.incident.event_lookups import TimeIndex, between, events_about, events_of
+from ha_report.incident.event_lookups import TimeIndex, between, events_about, events_of, timed_between
 from ha_report.incident.history.model import (
     PeriodCause,
     Span,
 )
+from ha_report.incident.history.time_bounds import last_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.time_tolerances import (
     CHANGE_TO_DECISION,
     LONGEST_STOP,
@@ -32,9 +34,9 @@ class StopCauses:
             for by_name in (disabled_spans, modes)
         )
 
-    def cause_of_stop(self, resource: str, node: str, running_since_us: int, time_us: int) -> PeriodCause | None:
+    def cause_of_stop(self, resource: str, node: str, running_since_us: int | None, time_us: int) -> PeriodCause | None:
         """Return why the cluster stopped or demoted a healthy resource; None if the files do not show it."""
-        begin_us = max(running_since_us, time_us - LONGEST_STOP)
+        begin_us = last_of(time_us - LONGEST_STOP, running_since_us)
         indexes = filter(None, (self._disabled_spans.get(resource), self._modes.get(node)))
         if any(span.what != "maintenance" for index in indexes for span in index.overlapping(time_us, time_us)):
             return PeriodCause.REQUEST
@@ -43,21 +45,22 @@ class StopCauses:
             for event in between(events_of(self._incident, *_SHUTDOWN_KINDS), begin_us, time_us)
         ):
             return PeriodCause.REQUEST
-        plans = between(events_about(self._incident, [resource], "action-planned"), begin_us - ROUNDING, time_us)
+        plans = timed_between(events_about(self._incident, [resource], "action-planned"), begin_us - ROUNDING, time_us)
         plan = next((plan for plan in reversed(plans) if plan.operation in _STOPPING_ACTIONS), None)
         return None if plan is None else self._cause_of_plan(plan)
 
-    def _cause_of_plan(self, plan: Event) -> PeriodCause | None:
-        time_us = plan.time_us or 0
+    def _cause_of_plan(self, plan: TimedEvent) -> PeriodCause | None:
         if plan.operation == "Recover":
             return PeriodCause.FAILURE
-        if (plan.reason or "").startswith(_DEPENDENCY_REASONS):
+        if plan.reason_text.startswith(_DEPENDENCY_REASONS):
             return PeriodCause.DEPENDENCY
-        changes = between(events_of(self._incident, "cib-changed"), time_us - CHANGE_TO_DECISION, time_us)
+        changes = between(events_of(self._incident, "cib-changed"), plan.time_us - CHANGE_TO_DECISION, plan.time_us)
         if any(change.value == "crm_resource" and change.reason == "constraints" for change in changes):
             return PeriodCause.REQUEST  # a move or a ban
         return None if plan.operation == "Restart" else PeriodCause.PLACEMENT
 
 
 def _is_shutdown_of(event: Event, node: str) -> bool:
-    return (event.writer if event.kind == "stack-stopping" else event.node) == node
+    if event.kind == "stack-stopping":
+        return event.writer == node
+    return event.node == node

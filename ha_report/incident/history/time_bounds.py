@@ -1,5 +1,6 @@
 """`Bounds`: an uncertain time, given as its earliest and latest possible values."""
 
+from collections.abc import Sequence
 from typing import NamedTuple, overload
 
 
@@ -20,6 +21,13 @@ class Bounds(NamedTuple):
         if self.earliest_us is None or self.latest_us is None:
             return None
         return self.latest_us - self.earliest_us
+
+    def is_near(self, other: "Bounds", tolerance_us: int) -> bool:
+        """Say whether two times are at most `tolerance_us` apart, or both unknown."""
+        time_us, other_us = self.time_us, other.time_us
+        if time_us is None or other_us is None:
+            return time_us == other_us
+        return abs(time_us - other_us) <= tolerance_us
 
 
 UNKNOWN_TIME = Bounds()
@@ -63,3 +71,10 @@ def last_of(*times_us: int | None) -> int | None:
 def first_of(*times_us: int | None) -> int | None:
     """Return the first of the times that are known."""
     return min((time_us for time_us in times_us if time_us is not None), default=None)
+
+
+def first_bounds(times: Sequence[Bounds]) -> Bounds | None:
+    """Return when the first of several things happened; None if there are none."""
+    if not times:
+        return None
+    return Bounds(first_of(*(time.earliest_us for time in times)), first_of(*(time.latest_us for time in times)))

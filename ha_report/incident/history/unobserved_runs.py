@@ -23,9 +23,18 @@ from ha_report.incident.event_lookups import (
 from ha_report.incident.history.absences import absence_at, absences_of, is_view_of_minority
 from ha_report.incident.history.last_state import cluster_nodes
 from ha_report.incident.history.log_times import merge_spans
-from ha_report.incident.history.model import INACTIVE_STATES, POSSIBLY_ACTIVE_STATES, Membership, ResourcePeriod, State
+from ha_report.incident.history.model import (
+    INACTIVE_STATES,
+    POSSIBLY_ACTIVE_STATES,
+    Membership,
+    State,
+    TimedResourcePeriod,
+    has_begin,
+    has_exact_begin,
+)
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.statuses import ClusterStatus, recorded_operation_times, statuses
+from ha_report.incident.history.time_bounds import last_of
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.nodes.remote_nodes import remote_nodes
@@ -59,9 +68,11 @@ def unobserved_until(incident: Incident, resource: str, begin_us: int, end_us: i
         for first_us, last_us in _log_gaps(incident, node).overlapping(begin_us, limit_us):
             # If the node was lost, the resource needed no time to move back.
             is_lost = last_us < limit_us and _absence_spans(incident, node).touches(last_us, last_us)
-            if min(last_us, limit_us) - max(first_us, begin_us) > (ROUNDING if is_lost else ROUND_TRIP):
+            needed_us = ROUNDING if is_lost else ROUND_TRIP
+            if min(last_us, limit_us) - max(first_us, begin_us) > needed_us:
                 absence = absence_at(incident, node, last_us) if is_lost else None
-                ends.append(min(max(last_us, (absence and absence.halt.latest_us) or 0), limit_us))
+                halted_us = absence.halt.latest_us if absence else None
+                ends.append(min(last_of(last_us, halted_us), limit_us))
     if not ends or _is_continuous_recovery(incident, resource, begin_us, end_us):
         return None
     return max(ends)
@@ -97,7 +108,7 @@ def may_have_run_until(incident: Incident, resource: str, begin_us: int, end_us:
 
 
 @per_incident
-def _stops_without_start(incident: Incident, resource: str) -> TimeIndex[ResourcePeriod]:
+def _stops_without_start(incident: Incident, resource: str) -> TimeIndex[TimedResourcePeriod]:
     """Return the periods that began with a stop on a node where the resource was not known to run."""
     stops = (
         period
@@ -105,11 +116,11 @@ def _stops_without_start(incident: Incident, resource: str) -> TimeIndex[Resourc
         for before, period in zip([None, *node_periods], node_periods, strict=False)
         if period.operation == "stop" and (before is None or before.state not in POSSIBLY_ACTIVE_STATES)
     )
-    return TimeIndex(stops, lambda period: (period.begin_us or 0, period.begin_us or 0))
+    return TimeIndex(filter(has_begin, stops), lambda period: (period.begin_us, period.begin_us))
 
 
 @per_incident
-def _unanswered_starts(incident: Incident, resource: str) -> TimeIndex[ResourcePeriod]:
+def _unanswered_starts(incident: Incident, resource: str) -> TimeIndex[TimedResourcePeriod]:
     """Return the periods that began with a start of which no result is known."""
     periods = (
         period for node_periods in history_of(incident).periods.get(resource, {}).values() for period in node_periods
@@ -117,9 +128,9 @@ def _unanswered_starts(incident: Incident, resource: str) -> TimeIndex[ResourceP
     unanswered = (
         period
         for period in periods
-        if period.state == State.POSSIBLY_RUNNING and period.is_exact and not (period.cause or period.operation)
+        if period.state == State.POSSIBLY_RUNNING and has_exact_begin(period) and not (period.cause or period.operation)
     )
-    return TimeIndex(unanswered, lambda period: (period.begin_us or 0, period.begin_us or 0))
+    return TimeIndex(unanswered, lambda period: (period.begin_us, period.begin_us))
 
 
 def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> int | None:
@@ -141,7 +152,9 @@ def _unknown_until(incident: Incident, resource: str, node: str, begin_us: int, 
     was_stopped = settled.operation == "start" or (settled.state in INACTIVE_STATES and settled.operation != "stop")
     if settled.state == State.POSSIBLY_RUNNING:
         return settled.end_us or end_us
-    return None if was_stopped and would_show_stop else settled.begin_us or end_us
+    if was_stopped and would_show_stop:
+        return None
+    return settled.begin_us or end_us
 
 
 def _idle_since(incident: Incident, resource: str, node: str, begin_us: int) -> int:
@@ -260,12 +273,13 @@ def _cut_off_without_log(incident: Incident, node: str) -> TimeIndex[SpanUs]:
 
 @per_incident
 def _absence_spans(incident: Incident, node: str) -> TimeIndex[SpanUs]:
-    times = (
-        (absence.begin.latest_us or END_OF_TIME, absence.end.earliest_us or 0 if absence.end else END_OF_TIME)
-        for absence in absences_of(incident, node)
-        if not is_view_of_minority(incident, absence)
-    )
-    return TimeIndex((span for span in times if span[0] <= span[1]), lambda span: span)
+    spans = []
+    for absence in absences_of(incident, node):
+        begin_us = absence.begin.latest_us or END_OF_TIME
+        end_us = absence.end.earliest_us if absence.end else END_OF_TIME
+        if end_us is not None and begin_us <= end_us and not is_view_of_minority(incident, absence):
+            spans.append((begin_us, end_us))
+    return TimeIndex(spans, lambda span: span)
 
 
 @per_incident
@@ -294,10 +308,9 @@ def _dc_or_election_times(incident: Incident, node: str) -> Iterator[SpanUs]:
     """Yield when a node was the DC by its own log, or took part in an election."""
     events = between(written_by(incident, node, ("controller-state", "dc-set", *_DC_ONLY_KINDS)), 0, END_OF_TIME - 1)
     changes = [(time_or_end(event), _shows_dc_or_election(event)) for event in events]
-    changes += (
-        ((absence.noticed_us if absence.observers else absence.begin.earliest_us) or END_OF_TIME, False)
-        for absence in absences_of(incident, node)
-    )
+    for absence in absences_of(incident, node):
+        left_us = absence.noticed_us if absence.observers else absence.begin.earliest_us
+        changes.append((left_us or END_OF_TIME, False))
     was_dc_at_start = events and events[0].kind != "dc-takeover" and events[0].value != "S_ELECTION" and changes[0][1]
     since_us = 0 if was_dc_at_start else None
     for time_us, is_in_charge in sorted(changes, key=itemgetter(0)):

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from ha_report.files.safe_regex import lazy_compile
+from ha_report.incident.event_lookups import time_or_end
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_failures import failed_facts
 from ha_report.incident.grouping import grouped
@@ -33,12 +34,11 @@ def fact_steps(incident: Incident) -> list[FactStep]:
     story: list[FactStep] = []
     for (kind, is_end), run in groupby(boundaries(incident), lambda item: (item.fact.kind, item.is_end)):
         facts = [boundary.fact for boundary in run]
-        new_steps = (
-            _restart_steps(incident, facts)
-            if kind is FactKind.RESTARTED
-            else _boundary_steps(incident, facts, is_end=is_end)
-        )
-        story += sorted(new_steps, key=lambda step: (step.time_us is None, step.time_us or 0))
+        if kind is FactKind.RESTARTED:
+            new_steps = _restart_steps(incident, facts)
+        else:
+            new_steps = _boundary_steps(incident, facts, is_end=is_end)
+        story += sorted(new_steps, key=time_or_end)
     return story
 
 

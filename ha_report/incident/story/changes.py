@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from ha_report.incident.changes.all_changes import changes_of
 from ha_report.incident.changes.model import COMMAND, CONFIGURATION_KINDS, FILE, PACKAGE, Change, describe_change
+from ha_report.incident.event_lookups import END_OF_TIME, time_or_end
 from ha_report.incident.facts.all_facts import facts_during
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.facts.of_changes_and_jobs import change_facts
@@ -32,9 +33,11 @@ def with_change_steps(incident: Incident, story: Sequence[FactStep]) -> list[Fac
     A step with a time in whole seconds sorts at the end of that second.
     """
 
-    def sort_key(step: FactStep) -> tuple[bool, int]:
-        is_rounded = step.kind != "changed" and not (step.time_us or 0) % SECOND
-        return step.time_us is None, (step.time_us or 0) + (SECOND - 1 if is_rounded else 0)
+    def sort_key(step: FactStep) -> int:
+        if step.time_us is None:
+            return END_OF_TIME
+        is_rounded = step.kind != "changed" and step.time_us % SECOND == 0
+        return step.time_us + SECOND - 1 if is_rounded else step.time_us
 
     steps = merge(change_steps(incident), story, key=sort_key)
     return [step for step in steps if incident.asked.holds(step.time_us)]
@@ -53,7 +56,7 @@ def change_steps(incident: Incident) -> list[FactStep]:
         for changes, sentence in (*_merge_across_nodes(single), *summarised)
         if (facts := tuple(fact for change in changes for fact in _facts_of_change(incident, change)))
     ]
-    return sorted(steps, key=lambda step: step.time_us or 0)
+    return sorted(steps, key=time_or_end)
 
 
 def _merge_across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change], Phrase]]:
@@ -63,7 +66,8 @@ def _merge_across_nodes(changes: Sequence[Change]) -> Iterator[tuple[list[Change
     ).values():
         for run in in_runs(equal_changes, lambda run, change: abs(change.time_us - run[0].time_us) <= APPROXIMATE_TIME):
             nodes = listed(change.node for change in run if change.node)
-            yield run, describe_change(run[0], nodes) if run[1:] else run[0].sentence
+            sentence = describe_change(run[0], nodes) if len(run) > 1 else run[0].sentence
+            yield run, sentence
 
 
 def _facts_of_change(incident: Incident, change: Change) -> list[Fact]:

@@ -79,11 +79,13 @@ def start_step_kind(fact: Fact) -> str:
     """Return the kind of the step in which a fact begins."""
     suffix = "-often" if fact.occurrences > 1 else ""
     if fact.kind is FactKind.FAILED:
-        return {"timed out": "timed-out", "reported": "agent-error"}.get(fact.how or "", f"failed{suffix}")
+        special: dict[str | None, str] = {"timed out": "timed-out", "reported": "agent-error"}
+        return special.get(fact.how, f"failed{suffix}")
     if fact.kind is FactKind.FENCING_FAILED:
         return f"not-fenced{suffix}"
     if fact.kind is FactKind.ABSENT:
-        return fact.detail or _ABSENCE_STEP_KINDS.get(Onset(fact.how), fact.how or "")
+        onset = Onset(fact.how)
+        return fact.detail or _ABSENCE_STEP_KINDS.get(onset, onset.value)
     if fact.kind is FactKind.DOWN and fact.lasts:
         return "down-for-good"
     if fact.kind is FactKind.MOVED and fact.how == "found":

@@ -10,7 +10,7 @@ from ha_report.incident.facts.effects import INTENDED_DOWNTIME, TRANSFERS, is_re
 from ha_report.incident.facts.model import Fact, FactKind
 from ha_report.incident.history.absences import Onset
 from ha_report.incident.history.model import PeriodCause
-from ha_report.incident.history.time_bounds import Bounds
+from ha_report.incident.history.time_bounds import Bounds, last_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.time_tolerances import BRIEF_OUTAGE, ROUNDING
 from ha_report.incident.wording.statements import displayed_time
@@ -53,7 +53,7 @@ def boundaries(incident: Incident) -> list[FactBoundary]:
         *(
             boundary
             for boundary in _resource_boundaries(incident)
-            if is_user_service(incident, boundary.fact.resource or "")
+            if boundary.fact.resource and is_user_service(incident, boundary.fact.resource)
         ),
         *_node_boundaries(incident),
         *_ping_boundaries(incident),
@@ -79,8 +79,10 @@ def _sort_key(
     elif boundary.is_end and fact.kind in (FactKind.RAN, FactKind.PROMOTED) and fact.time_us != time_us:
         rank = _KIND_ORDER.index(FactKind.DOWN)
     elif fact.kind is FactKind.BANNED and fact.follows and time_us is not None:
-        time_us = max(time_us, fact_with_id(incident, fact.follows).time_us or 0)
-    return END_OF_TIME if time_us is None else time_us, rank
+        time_us = last_of(time_us, fact_with_id(incident, fact.follows).time_us)
+    if time_us is None:
+        return END_OF_TIME, rank
+    return time_us, rank
 
 
 def _is_notable(fact: Fact) -> bool:

@@ -77,7 +77,9 @@ def trouble_of_fencing(
 ) -> Trouble:
     """Return the trouble of a fence device that `node` used to fence `target`; `reasons` are those of daemons."""
     lines = tuple(sorted(reports, key=lambda event: event.kind == "fencing-plugin-failed"))  # bare codes last
-    named = {"operation": "fencing", "resource": device or "DEVICE", **({"plug": target} if target else {})}
+    named = {"operation": "fencing", "resource": device or "DEVICE"}
+    if target:
+        named["plug"] = target
     agent = _fence_agent(incident, device, lines)
     return Trouble(
         TroubleKind.FENCING,
@@ -93,7 +95,8 @@ def trouble_of_fencing(
 def _fence_agent(incident: Incident, device: str | None, lines: Iterable[Event]) -> str:
     """Return the agent of a fence device as symptoms name it; an unknown agent matches only the generic symptoms."""
     names = (name for event in lines if (name := fence_devices.agent_or_device_of(event)) and name != device)
-    program = (agent_type(agent_of(incident, device)) if device else None) or next(names, "")
+    configured = agent_type(agent_of(incident, device)) if device else None
+    program = configured or next(names, "")
     if program.startswith(("fence_", "external/")):
         return f"stonith:{program}"
     return UNKNOWN_FENCE_AGENT
@@ -108,16 +111,21 @@ def trouble_of_reports(
 ) -> Trouble:
     """Return the trouble that a daemon, systemd or a script reports.  systemd's lines count as those of the unit."""
     first, *_ = lines = tuple(reports)
-    unit = (first.value or "").removesuffix(".service") if first.program == "systemd" else ""
+    unit = first.value_text.removesuffix(".service") if first.program == "systemd" else None
+    speaker = unit or agent or first.program
+    speakers = frozenset({speaker.lower()}) if speaker else frozenset()
+    period = None
+    if first.time_us is not None:
+        period = TimeRange(first.time_us - JUST_BEFORE_TROUBLE, first.time_us)
     has_recovered = cluster_recovered_after(incident, Source(lines[-1].file, lines[-1].line), lines[-1].time_us)
     return Trouble(
         kind=kind,
         resource=NO_RESOURCE,
         node=first.writer,
         time_us=first.time_us,
-        period=None if first.time_us is None else TimeRange(first.time_us - JUST_BEFORE_TROUBLE, first.time_us),
+        period=period,
         agent=agent,
-        speakers=frozenset(filter(None, [(unit or agent or first.program or "").lower()])),
+        speakers=speakers,
         reports=lines,
         named={"time": format_time(first.time_us), **named},
         lasts=False if has_recovered else None,

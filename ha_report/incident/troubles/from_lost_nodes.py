@@ -27,7 +27,11 @@ def trouble_of_episode(incident: Incident, episode: Episode) -> NodeTrouble:
     """Return the trouble of a departure.  Its period runs from before the node fell silent until the others reported it."""
     noticed_us, end = episode.departure.time_us, episode.boot_end
     silent_us = min(episode.fact.time_us or noticed_us, noticed_us)
-    request = end.request if end and episode.onset is Onset.REQUEST else None
+    request = None
+    if episode.departure.kind == "shutdown":
+        request = shutdown_of(incident, episode)
+    elif end and episode.onset is Onset.REQUEST:
+        request = end.request
     return NodeTrouble(
         kind=TroubleKind.LOST_NODE,
         resource=NO_RESOURCE,
@@ -39,7 +43,7 @@ def trouble_of_episode(incident: Incident, episode: Episode) -> NodeTrouble:
         lasts=episode.fact.lasts,
         episode=episode,
         boot_end=end,
-        request=shutdown_of(incident, episode) if episode.departure.kind == "shutdown" else request,
+        request=request,
     )
 
 

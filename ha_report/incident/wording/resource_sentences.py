@@ -5,7 +5,7 @@ from ha_report.incident.wording.phrases import listed
 from ha_report.incident.wording.slots import Slots, Wording
 from ha_report.translation import Phrase
 
-_OPERATION_NOUNS = {
+_OPERATION_NOUNS: dict[str | None, Phrase] = {
     "monitor": Phrase("health check"),
     "promote": Phrase("promotion"),
     "demote": Phrase("demotion"),
@@ -62,7 +62,7 @@ def _describe_promoted_state(slots: Slots) -> Phrase:
 
 def _describe_failure(slots: Slots) -> Phrase:
     fact, words = slots.fact, slots.words | {"node": slots.words["node"] or Phrase("its node")}
-    operation = _OPERATION_NOUNS.get(fact.detail or "", fact.detail)
+    operation = _OPERATION_NOUNS.get(fact.detail, fact.detail)
     if fact.how == "reported":
         what = Phrase("The agent of {resources} reported an error on {node}", **words)
     elif operation is None:
@@ -240,7 +240,7 @@ def _describe_ongoing_ban(slots: Slots) -> Phrase:
 
 def _describe_hold(slots: Slots) -> Phrase:
     words, number = slots.words, slots.number
-    return {
+    sentences: dict[str | None, Phrase] = {
         "disabled": Phrase.counted(
             "{resources} was disabled {when|}", "{resources} were disabled {when|}", number, **words
         ),
@@ -256,12 +256,13 @@ def _describe_hold(slots: Slots) -> Phrase:
         ),
         "stopped by on-fail": Phrase("on-fail=stop kept {resources} stopped {length|}", **words),
         "no quorum": Phrase("{resources} could not be started without quorum", **words),
-    }[slots.fact.how or ""]
+    }
+    return sentences[slots.fact.how]
 
 
 def _describe_ongoing_hold(slots: Slots) -> Phrase:
     words, number = slots.words, slots.number
-    return {
+    sentences: dict[str | None, Phrase] = {
         "disabled": Phrase.counted("{resources} is disabled", "{resources} are disabled", number, **words),
         "removed": Phrase.counted("{resources} has been deleted", "{resources} have been deleted", number, **words),
         "unmanaged": Phrase("The cluster does not manage {resources}", **words),
@@ -273,7 +274,8 @@ def _describe_ongoing_hold(slots: Slots) -> Phrase:
         ),
         "stopped by on-fail": Phrase("on-fail=stop keeps {resources} stopped until the failure is cleared", **words),
         "no quorum": Phrase("{resources} cannot be started without quorum", **words),
-    }[slots.fact.how or ""]
+    }
+    return sentences[slots.fact.how]
 
 
 def _describe_clean_up(slots: Slots) -> Phrase:

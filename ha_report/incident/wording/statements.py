@@ -10,6 +10,7 @@ from ha_report.incident.grouping import grouped, in_runs
 from ha_report.incident.history.time_bounds import Bounds, at
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Source
+from ha_report.incident.time_order import untimed_first
 from ha_report.incident.time_tolerances import APPROXIMATE_TIME
 from ha_report.incident.wording import node_sentences, resource_sentences
 from ha_report.incident.wording.phrases import abbreviated_list
@@ -121,7 +122,7 @@ def describe_recurrence(facts: Sequence[Fact], clock: TimeFormatter = TimeWord) 
     times = slots._replace(
         fact=first._replace(occurrences=sum(fact.occurrences for fact in facts)),
         when=when_phrase(displayed_time(first), clock),
-        last=when_phrase(max(ends, key=lambda end: end.time_us or 0), clock),
+        last=when_phrase(max(ends, key=untimed_first), clock),
     )
     if first.kind is FactKind.FENCING_FAILED and ordered[-1].occurrences > 1:  # only its first attempt is dated
         times = times._replace(last="")
@@ -220,7 +221,7 @@ def _is_on_another_node(run: list[list[Fact]], facts: list[Fact]) -> bool:
 
 
 def _is_simultaneous(first: Fact, fact: Fact) -> bool:
-    return abs((displayed_time(fact).time_us or 0) - (displayed_time(first).time_us or 0)) <= APPROXIMATE_TIME
+    return displayed_time(fact).is_near(displayed_time(first), APPROXIMATE_TIME)
 
 
 def _nodes(facts: Sequence[Fact]) -> tuple[str, ...]:

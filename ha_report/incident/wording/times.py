@@ -123,6 +123,6 @@ def enclosing_bounds(times: list[Bounds]) -> Bounds:
     if len(times) == 1:
         return times[0]
     earliest, latest = ([limit for limit in limits if limit is not None] for limits in zip(*times, strict=True))
-    return Bounds(
-        min(earliest) if len(earliest) == len(times) else None, max(latest) if len(latest) == len(times) else None
-    )
+    earliest_us = min(earliest) if len(earliest) == len(times) else None
+    latest_us = max(latest) if len(latest) == len(times) else None
+    return Bounds(earliest_us, latest_us)
