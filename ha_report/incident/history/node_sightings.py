@@ -201,8 +201,6 @@ def _from_fencing(incident: Incident, times: LogTimes) -> Iterator[Sighting]:
 
 def _has_not_seen_peer(incident: Incident, event: TimedEvent) -> bool:
     """Say whether the writer of a line has not seen the node that it names since it started."""
-    if event.writer is None:
-        return False
     writer_events = written_by(incident, event.writer, ("node-state", "stack-started"))
     earlier = (
         writer_events[index] for index in reversed(range(bisect_right(writer_events, event.time_us, key=time_or_end)))

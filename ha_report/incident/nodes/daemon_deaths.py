@@ -18,6 +18,7 @@ from ha_report.incident.event_lookups import (
     logged_by,
     time_or_end,
     timed_between,
+    timed_events_of,
     written_by,
 )
 from ha_report.incident.incident import Incident, per_incident
@@ -48,13 +49,13 @@ def daemon_deaths(incident: Incident) -> list[Event]:
     return sorted(unexpected, key=time_or_end)
 
 
-def corosync_deaths(incident: Incident) -> Iterator[Event]:
+def corosync_deaths(incident: Incident) -> Iterator[TimedEvent]:
     """Yield the first report each time that Pacemaker on a node lost corosync without a stop of the cluster there."""
     last_loss_times: dict[str | None, int] = {}
     stops = events_of(incident, "stack-stopping", "stack-stopped", "daemon-stopping")
-    for event in events_of(incident, "connection-lost"):
+    for event in timed_events_of(incident, "connection-lost"):
         time_us = event.time_us
-        if time_us is None or not _CLUSTER_LAYER.search(event.value_text):
+        if not _CLUSTER_LAYER.search(event.value_text):
             continue
         previous_us, last_loss_times[event.writer] = last_loss_times.get(event.writer), time_us
         starts = logged_by(incident, event.writer, time_us - ORDERLY_STOP, time_us - ROUNDING, "stack-started")

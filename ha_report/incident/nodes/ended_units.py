@@ -8,6 +8,7 @@ from ha_report.incident.cluster_config.lookups import agent_of, configured_resou
 from ha_report.incident.event_lookups import MAX_TEXT_LENGTH, events_of, logged_by, timed_between
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.model.core import Event, OcfRc
+from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.unit_setup import unit_name
 from ha_report.incident.time_tolerances import UNIT_REPORTED
 
@@ -70,7 +71,7 @@ def unit_exits_found_by_monitors(incident: Incident, results: Iterable[Event]) -
                 yield result, end, max(end.time_us, good_us + 1)
 
 
-def kill_of_unit(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> Event | None:
+def kill_of_unit(incident: Incident, resource: str, node: str, begin_us: int, end_us: int) -> TimedEvent | None:
     """Return systemd's line that a resource's unit was killed in a period; any unit counts if the agent is unknown."""
     agent = agent_of(incident, resource)
     ends = logged_by(incident, node, begin_us, end_us, "unit-failed")

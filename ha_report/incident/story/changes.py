@@ -98,7 +98,7 @@ def _batches(changes: Sequence[Change]) -> list[_Batch]:
 
 def _summary_sentence(batch: _Batch) -> Phrase:
     first = batch.changes[0]
-    names = [*dict.fromkeys(change.subject or (change.name or "").rpartition(" ")[2] for change in batch.changes)]
+    names = [*dict.fromkeys(change.subject or change.name_text.rpartition(" ")[2] for change in batch.changes)]
     name_list = listed(names)
     if len(names) > _MAX_NAMED:
         first_names = Phrase.joined(names[:_MAX_NAMED], ", ")
