@@ -20,7 +20,6 @@ unexport PYTHONDONTWRITEBYTECODE
 # Keep --jobs from reaching the builds that tests run.
 unexport MAKEFLAGS MFLAGS
 
-QUICK := not long and not hypothesis and not cluster and not commands and not browser
 # Cluster tests mostly wait, so they get two processes in addition to one per core.
 PROCESSES = $(if $(COMPLETE),$(shell expr $$(nproc) + 2),auto)
 
@@ -94,7 +93,7 @@ test: lint $(if $(COMPLETE),lint-scripts) pytest
 
 pytest: $(TOOLS)
 	$(BIN)/python -m pytest --numprocesses $(PROCESSES) --dist loadgroup --no-loadscope-reorder \
-	    $(if $(COMPLETE),--complete,-m "$(QUICK)") $(ARGS)
+	    $(if $(COMPLETE),--complete,--quick) $(ARGS)
 
 lint: $(TOOLS)
 	$(BIN)/ruff check .

@@ -248,6 +248,7 @@ def test_check_tells_monitoring_by_the_exit_status_that_something_failed(here):
 
 
 @pytest.mark.parametrize("encoding", ["iso8859-1", "euc_jp", "shift_jis"])
+@pytest.mark.long
 def test_a_terminal_without_utf_8_shows_what_it_can(encoding):
     command = [sys.executable, "-m", "ha_report", "show", "--all", demo.path("nic")]
     done = subprocess.run(command, check=True, capture_output=True, env=os.environ | {"PYTHONIOENCODING": encoding})

@@ -13,7 +13,17 @@ from tests.sentences.recording.template_recorder import PACKAGES, VARIABLE, star
 RECORDING = Path(__file__).with_name("recording")
 # What these tests emit depends on timing, or on the examples that a version of Hypothesis draws.
 UNREPEATABLE = ("cluster", "hypothesis")
-SELECTING_OPTIONS = ("keyword", "markexpr", "deselect", "ignore", "ignore_glob", "lf", "stepwise", "collectonly")
+SELECTING_OPTIONS = (
+    "quick",
+    "keyword",
+    "markexpr",
+    "deselect",
+    "ignore",
+    "ignore_glob",
+    "lf",
+    "stepwise",
+    "collectonly",
+)
 RECORD = pytest.StashKey[str]()  # the file that all processes of a run append to
 UNEMITTED = pytest.StashKey[list]()
 
