@@ -22,6 +22,10 @@ IPV6 = lazy_compile(
     rb"(?<![\w:.])(?:[0-9A-Fa-f]{1,4}:){1,7}(?::?[0-9A-Fa-f]{1,4}){0,7}(?:::)?(?![\w:])|(?<![\w:.])::(?:[0-9A-Fa-f]{1,4}:){0,6}[0-9A-Fa-f]{1,4}(?![\w:])"
 )
 MAC = lazy_compile(rb"(?<![\w:-])[0-9A-Fa-f]{2}(?:[:-][0-9A-Fa-f]{2}){5}(?![\w:-])")
+# Each valid address has such a part, which is much faster to search for.
+PART_OF_IPV4 = lazy_compile(rb"\.\d{1,3}\.\d{1,3}\.\d")
+PART_OF_IPV6 = lazy_compile(rb":(?::|(?:[0-9A-Fa-f]{1,4}:){6})")
+PART_OF_MAC = lazy_compile(rb"[:-](?:[0-9A-Fa-f]{2}[:-]){4}")
 # These start with a literal and only then look behind, which lets `re` skip quickly to candidates.
 PREFIX_LENGTHS = (
     lazy_compile(rb"\.(?<=\d\.)\d{1,3}\.\d{1,3}\.\d{1,3}/(\d{1,2})\b"),
@@ -65,9 +69,12 @@ class Addresses:
 
     def pseudonymise(self, text: bytes) -> bytes:
         """Return `text` with all addresses replaced."""
-        text = MAC.sub(self._replace_mac, text)
-        if b":" in text:
+        if PART_OF_MAC.search(text):
+            text = MAC.sub(self._replace_mac, text)
+        if PART_OF_IPV6.search(text):
             text = IPV6.sub(self._replace_address, text)
+        if not PART_OF_IPV4.search(text):
+            return text
         return IPV4.sub(lambda match: match[0] if _is_version(match) else self._replace_address(match), text)
 
     def _replace_address(self, match: re.Match[bytes]) -> bytes:
