@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+import sys
 import time
 from pathlib import Path
 
@@ -9,7 +10,7 @@ from tests.support.archives import member
 from tests.support.long_cases import first_is_quick
 
 LOG = b"".join(b"Nov 23 02:01:%02d node02 crmd: [%d]: info: line\n" % (n % 60, n) for n in range(2000))
-COLLECT = "from ha_report.commands.collect import collect; collect(prog_name='ha-report collect')"
+COLLECT = (sys.executable, "-m", "ha_report", "collect")
 SHELLS = {"dash": ["dash"], "busybox ash": ["busybox", "ash"], "bash --posix": ["bash", "--posix"]}
 ALL_SHELLS = first_is_quick(SHELLS)
 

@@ -2,7 +2,6 @@
 
 import os
 import subprocess
-import sys
 import tempfile
 import time
 from pathlib import Path
@@ -69,7 +68,7 @@ def collect(tmp_path):
     (tmp_path / "here").mkdir()
 
     def run(*arguments, quick=True, environment=()):
-        command = [sys.executable, "-c", COLLECT, *(["-Q"] if quick else []), *map(str, arguments)]
+        command = [*COLLECT, *(["-Q"] if quick else []), *map(str, arguments)]
         env = os.environ | {
             "PYTHONPATH": str(ROOT),
             "FAKE": str(tmp_path),

@@ -3,7 +3,6 @@
 import os
 import signal
 import subprocess
-import sys
 import tarfile
 from pathlib import Path
 
@@ -89,7 +88,7 @@ def test_ctrl_c_keeps_what_came(collect):
         "FAKE": str(collect.fake),
         "PATH": f"{collect.fake / 'bin'}:{os.environ['PATH']}",
     }
-    command = [sys.executable, "-c", COLLECT, "-Q", "-n", "node01 silent", "--ssh-timeout", "60", "x"]
+    command = [*COLLECT, "-Q", "-n", "node01 silent", "--ssh-timeout", "60", "x"]
     with subprocess.Popen(command, cwd=collect.here, env=env, stderr=subprocess.PIPE, text=True) as process:
         for line in process.stderr:
             if line.startswith("node01: done"):
@@ -138,7 +137,7 @@ def test_a_hostile_node_is_contained_and_named(collect, name):
 
 def test_a_disk_that_is_full_here_is_told(collect, tmp_path):
     """A file size limit stands for it: the system refuses to write on."""
-    command = [sys.executable, "-c", COLLECT, "-Q", "-n", "node01", "x"]
+    command = [*COLLECT, "-Q", "-n", "node01", "x"]
     env = os.environ | {
         "PYTHONPATH": str(ROOT),
         "FAKE": str(tmp_path),

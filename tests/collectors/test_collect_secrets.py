@@ -6,7 +6,6 @@ import json
 import os
 import stat
 import subprocess
-import sys
 import tarfile
 import time
 from pathlib import Path
@@ -120,7 +119,7 @@ def test_no_file_on_the_disk_ever_holds_a_secret(collect, secretive):
     """Also when it is killed: what is left then is looked through."""
     environment = os.environ | {"PYTHONPATH": str(ROOT), "FAKE": str(collect.fake), "TMPDIR": str(collect.here)}
     environment["PATH"] = f"{collect.fake / 'bin'}:{os.environ['PATH']}"
-    command = [sys.executable, "-c", COLLECT, "-Q", *map(str, secretive), "-d", "x"]
+    command = [*COLLECT, "-Q", *map(str, secretive), "-d", "x"]
     leaked = []
     with subprocess.Popen(
         command, cwd=collect.here, env=environment, stderr=subprocess.DEVNULL, stdout=subprocess.DEVNULL

@@ -151,7 +151,7 @@ def test_what_came_before_an_interruption_is_kept(tmp_path, write_bundle):
 
 def test_without_the_extra_one_line_says_what_to_install(tmp_path, write_bundle):
     """A module of that name that is not there, in a process of its own."""
-    script = "import sys; sys.modules['{}'] = None; from ha_report.commands.main import main; main()"
+    script = "import sys; sys.modules['{}'] = None; from ha_report.__main__ import main; main()"
     for missing, arguments in (
         ("pyarrow", ["index", write_bundle("one"), "--into", tmp_path / "index"]),
         ("distributed", ["index", tmp_path / "one", "--into", tmp_path / "index"]),

@@ -13,7 +13,6 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 HALAB = Path(__file__).with_name("halab")
 UNITLAB = Path(__file__).with_name("unitlab")  # the same commands, and systemd on the nodes
-COLLECT = "from ha_report.commands.collect import collect; collect(prog_name='ha-report collect')"
 # A node has Debian's Python and a file system of its own: the program is copied there, with what it needs.
 PACKAGES = ("ha_report", "collectors", "parsers", "reports")
 NEEDED = ("click", "jinja2", "markupsafe", "dateutil", "six", "backports.zstd")
@@ -61,7 +60,7 @@ class Lab:
     def collect_command(self, *arguments):
         """Return the command line on the workstation, over the lab's network."""
         ssh = ["-F", f"{self.folder}/ssh_config.ws", "--ssh-timeout", str(SSH_TIMEOUT_S)]
-        return [self.script, "exec", "ws", sys.executable, "-c", COLLECT, *ssh, *map(str, arguments)]
+        return [self.script, "exec", "ws", sys.executable, "-m", "ha_report", "collect", *ssh, *map(str, arguments)]
 
     def collect(self, *arguments):
         """Run it, and return how it ended."""

@@ -25,7 +25,7 @@ from standing import check, nothing_leaked
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("no_pcs")]
 RUNS = int(os.environ.get("HA_REPORT_FAULTS", "2"))
-RUN = "from ha_report.commands.main import main; main()"
+RUN = "from ha_report.__main__ import main; main()"
 FAKE_SSH = '#!/bin/sh\nwhile [ "$1" != -- ]; do shift; done\nshift 2\nexec sh -c "$*"\n'
 LINE = (
     "Nov 23 02:01:{:02}.575 node02 pacemaker-controld  [96] (log_executor_event) \tnotice: Result of start operation for r_ip on"
@@ -46,7 +46,7 @@ def here(tmp_path):
     (tmp_path / "bin/cibadmin").chmod(0o755)
     (tmp_path / "source/node02").mkdir(parents=True)
     (tmp_path / "source/node02/cib.xml").write_text('<cib><nvpair name="passwd" value="Kx7.pQ2z"/></cib>')
-    write_log(tmp_path, 300)
+    write_log(tmp_path, 30)
     (tmp_path / "disk").mkdir()
     return tmp_path
 
@@ -191,7 +191,7 @@ def test_a_log_that_shrinks_while_it_is_read_is_no_error(here):
     log = here / "source/node02/pacemaker.log"
     whole = log.read_bytes()
     for moment in (0.1, 0.3, 0.5):
-        log.write_bytes(whole * 300)
+        log.write_bytes(whole * 3000)
         with start("redact", here) as process:
             time.sleep(moment)
             os.truncate(log, 1000)

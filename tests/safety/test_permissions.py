@@ -44,7 +44,7 @@ COMMANDS = {
 @pytest.mark.parametrize("umask", first_is_quick([0o000, 0o022, 0o777]))
 @pytest.mark.parametrize("command", COMMANDS.values(), ids=COMMANDS)
 def test_only_the_user_may_read_what_is_written(here, command, umask):
-    run = f"import os; os.umask({umask}); from ha_report.commands.main import main; main()"
+    run = f"import os; os.umask({umask}); from ha_report.__main__ import main; main()"
     before = set(here.iterdir())
     done = subprocess.run(
         [sys.executable, "-c", run, *command],
