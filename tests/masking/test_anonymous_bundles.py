@@ -7,6 +7,8 @@ import bz2
 import json
 import re
 import tarfile
+import tempfile
+from pathlib import Path
 
 import pytest
 
@@ -85,8 +87,9 @@ def check_anonymised_copy(bundle, findings, scratch):
 
 @pytest.mark.long
 @each_case(LAB_BUNDLES)
-def test_the_anonymised_copy_has_the_same_findings_and_none_of_the_names(case, tmp_path):
+def test_the_anonymised_copy_has_the_same_findings_and_none_of_the_names(case):
     bundles = LAB_BUNDLES[case.name]
     for bundle in bundles:
         findings = case.findings if len(bundles) == 1 else diagnosed(bundle)
-        check_anonymised_copy(bundle, findings, tmp_path / bundle.name)
+        with tempfile.TemporaryDirectory() as scratch:  # tmp_path would keep two copies of every bundle
+            check_anonymised_copy(bundle, findings, Path(scratch))
