@@ -83,6 +83,8 @@ Recommends: openssh-clients
 AutoReqProv: no
 %global __os_install_post %{{nil}}
 %global debug_package %{{nil}}
+# The default, level 9, takes several times as long for nearly the same size.
+%global _binary_payload w6.gzdio
 
 %description
 {text}

@@ -43,7 +43,7 @@ def products(repository, tmp_path_factory):
     folder = tmp_path_factory.mktemp("products")
     wanted = ["wheelhouse", "pyz", "deb", *(["rpm"] if shutil.which("rpmbuild") else [])]
     run(sys.executable, "-m", "installers.build", "--into", folder, *wanted, cwd=repository,
-        environment=os.environ | {"DPKG_DEB_COMPRESSOR_LEVEL": "0"})  # fmt: skip
+        environment=os.environ | {"DPKG_DEB_COMPRESSOR_TYPE": "none"})  # fmt: skip
     return folder
 
 
