@@ -1,9 +1,12 @@
-"""Sorts and compares rows whose time may be unknown: events, snapshots, failures, facts and the like."""
+"""Sorts and compares rows whose time may be unknown: events, snapshots, failures, facts and the like.
+
+`history.time_bounds` compares bare times, and `event_lookups.time_or_end` sorts the rows without a time last.
+"""
 
 from collections.abc import Iterable
 from typing import Protocol, TypeVar
 
-_BEYOND_ANY_TIME = 1 << 62
+_BEFORE_ANY_TIME = -(1 << 62)
 
 
 class MaybeTimed(Protocol):
@@ -20,7 +23,7 @@ Row = TypeVar("Row", bound=MaybeTimed)
 def untimed_first(row: MaybeTimed) -> int:
     """Sort key: by time, the rows without a time first.  Not a time to calculate with."""
     time_us = row.time_us
-    return -_BEYOND_ANY_TIME if time_us is None else time_us
+    return _BEFORE_ANY_TIME if time_us is None else time_us
 
 
 def known_times(rows: Iterable[MaybeTimed]) -> list[int]:

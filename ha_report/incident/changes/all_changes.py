@@ -19,6 +19,7 @@ from ha_report.incident.changes.model import (
 )
 from ha_report.incident.changes.tickets_and_dates import rule_date_changes, ticket_changes
 from ha_report.incident.cluster_config.lookups import is_user_service
+from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.history.later_recovery import end_of_set_up
 from ha_report.incident.history.mode_switches import configuration_changes
 from ha_report.incident.history.run_intervals import all_run_intervals
@@ -57,7 +58,7 @@ def changes_of(incident: Incident) -> tuple[Change, ...]:
 def _input_begin_us(incident: Incident) -> int:
     """Return the earliest time that the input covers; older modification times of files are not reported."""
     times = (incident.gathered_since_us, *(interval.begin_us for interval in all_run_intervals(incident)[:1]))
-    return min((time_us for time_us in times if time_us is not None), default=1 << 62)
+    return min((time_us for time_us in times if time_us is not None), default=END_OF_TIME)
 
 
 def _end_of_set_up_us(incident: Incident, first_resources_us: int | None) -> int:

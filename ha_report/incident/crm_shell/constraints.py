@@ -105,8 +105,7 @@ def render_ticket(element: Element, _references: CibReferences) -> list[str]:
 
 def _qualified_resource(element: Element, name: str, qualifier: str) -> str:
     """Return a resource, with its role or action: `c_db:Promoted`."""
-    role_or_action = element.get(qualifier)
-    return _qualified(element.get(name), role_or_action)
+    return _qualified(element.get(name), element.get(qualifier))
 
 
 def _qualified(resource: str | None, role_or_action: str | None) -> str:

@@ -2,16 +2,12 @@
 
 from collections.abc import Sequence
 
-from ha_report.incident.event_lookups import (
-    END_OF_TIME,
-)
+from ha_report.incident.event_lookups import END_OF_TIME
 from ha_report.incident.facts.model import FactKind
 from ha_report.incident.facts.of_runs import runs_of
 from ha_report.incident.history.absences import absences
 from ha_report.incident.history.downtime import Downtime
-from ha_report.incident.history.model import (
-    PeriodCause,
-)
+from ha_report.incident.history.model import PeriodCause
 from ha_report.incident.history.run_intervals import RunInterval, all_run_intervals
 from ha_report.incident.history.time_bounds import last_of
 from ha_report.incident.incident import Incident, per_incident

@@ -22,11 +22,7 @@ from ha_report.incident.history.node_sightings import (
 from ha_report.incident.history.time_bounds import last_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import SCHEDULER_INPUT, Source
-from ha_report.incident.time_tolerances import (
-    LOGGING_AFTER_STOP,
-    ROUNDING,
-    STATUS_AGE,
-)
+from ha_report.incident.time_tolerances import LOGGING_AFTER_STOP, ROUNDING, STATUS_AGE
 
 _ENDED_BY_ANY_ACTIVITY = {Membership.OFFLINE, Membership.BOOTED}  # any sign of the cluster ends these states
 

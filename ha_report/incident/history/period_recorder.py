@@ -250,8 +250,21 @@ class PeriodRecorder:
         is_exact, source = observation.is_exact and time_us is not None, observation.source
         cause = self._cause(before, observation)
         periods.append(
-            ResourcePeriod(resource=name, node=node, state=observation.state, begin_us=time_us, end_us=None, role=role, is_exact=is_exact, cause=cause, operation=observation.operation, source=source, confirmed_us=time_us, confirmed_by=source)
-        )  # fmt: skip
+            ResourcePeriod(
+                resource=name,
+                node=node,
+                state=observation.state,
+                begin_us=time_us,
+                end_us=None,
+                role=role,
+                is_exact=is_exact,
+                cause=cause,
+                operation=observation.operation,
+                source=source,
+                confirmed_us=time_us,
+                confirmed_by=source,
+            )
+        )
         if observation.state in POSSIBLY_ACTIVE_STATES:
             self._active[node][name] = None
         else:

@@ -12,30 +12,18 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.history.dc_and_modes import node_mode_spans
 from ha_report.incident.history.disabled_periods import REMOVED, disabled_or_removed_spans
 from ha_report.incident.history.log_times import LogTimes
-from ha_report.incident.history.model import (
-    Membership,
-    NodePeriod,
-    Observation,
-    ResourcePeriod,
-    Span,
-)
+from ha_report.incident.history.model import Membership, NodePeriod, Observation, ResourcePeriod, Span
 from ha_report.incident.history.nodes import node_periods
 from ha_report.incident.history.period_recorder import PeriodRecorder, Removal, StateEvidence
 from ha_report.incident.history.results import result_observations
-from ha_report.incident.history.statuses import (
-    recorded_on_lost_nodes,
-    recorded_operation_times,
-    statuses,
-)
+from ha_report.incident.history.statuses import recorded_on_lost_nodes, recorded_operation_times, statuses
 from ha_report.incident.history.stop_causes import StopCauses
 from ha_report.incident.history.time_bounds import is_later
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.nodes.departures import Departure, departures
 from ha_report.incident.nodes.signs_of_life import last_sign_of_life, silent_since
 from ha_report.incident.time_order import known_times, with_times
-from ha_report.incident.time_tolerances import (
-    CLOCK_SKEW,
-)
+from ha_report.incident.time_tolerances import CLOCK_SKEW
 
 
 class History(NamedTuple):

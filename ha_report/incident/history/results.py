@@ -156,10 +156,7 @@ class _LoggedResults:
 
     def has_answer(self, request: Event) -> bool:
         """Say whether the node's own log has a result soon after a request."""
-        key, time_us = self._key(request, None), request.time_us
-        if time_us is None:
-            return key in self._untimed
-        return any_between(self._times.get(key, []), time_us - CLOCK_SKEW, time_us + LARGE_CLOCK_SKEW)
+        return self._has_within(request, None, before_us=CLOCK_SKEW, after_us=LARGE_CLOCK_SKEW)
 
     def has_failure_in_same_second(self, failed: FailedOperation) -> bool:
         """Say whether the node's own log has a failure of that operation in the second that a record gives."""
@@ -168,10 +165,14 @@ class _LoggedResults:
         return bool(time_us and any_between(times, time_us, time_us + ROUNDING - 1))
 
     def _is_near(self, event: Event, call: int | None, tolerance_us: int) -> bool:
+        return self._has_within(event, call, before_us=tolerance_us, after_us=tolerance_us)
+
+    def _has_within(self, event: Event, call: int | None, *, before_us: int, after_us: int) -> bool:
+        """Say whether a result was logged around an event; an event without a time matches only results without one."""
         key, time_us = self._key(event, call), event.time_us
         if time_us is None:
             return key in self._untimed
-        return any_between(self._times.get(key, []), time_us - tolerance_us, time_us + tolerance_us)
+        return any_between(self._times.get(key, []), time_us - before_us, time_us + after_us)
 
     @staticmethod
     def _key(event: Event, call: int | None) -> tuple[object, ...]:

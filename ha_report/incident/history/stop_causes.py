@@ -3,19 +3,12 @@
 from collections.abc import Mapping, Sequence
 
 from ha_report.incident.event_lookups import TimeIndex, between, events_about, events_of, timed_between
-from ha_report.incident.history.model import (
-    PeriodCause,
-    Span,
-)
+from ha_report.incident.history.model import PeriodCause, Span
 from ha_report.incident.history.time_bounds import last_of
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import Event
 from ha_report.incident.model.timed_event import TimedEvent
-from ha_report.incident.time_tolerances import (
-    CHANGE_TO_DECISION,
-    LONGEST_STOP,
-    ROUNDING,
-)
+from ha_report.incident.time_tolerances import CHANGE_TO_DECISION, LONGEST_STOP, ROUNDING
 
 _SHUTDOWN_KINDS = ("stack-stopping", "node-shutdown-requested", "node-shutdown-planned")
 _DEPENDENCY_REASONS = ("required ", "colocation with", "unrunnable ")  # in the scheduler's "due to ..."

@@ -12,7 +12,7 @@ from ha_report.incident.grouping import grouped
 from ha_report.incident.incident import Incident, per_incident
 from ha_report.incident.lines.quotes import NEARBY_LINES
 from ha_report.incident.lines.timestamps import DAY_S, are_days_apart, second_of_day_in
-from ha_report.incident.model.core import Event, Evidence, InputFile, Source
+from ha_report.incident.model.core import Evidence, InputFile, Source
 from ha_report.incident.model.timed_event import TimedEvent
 from ha_report.incident.nodes.departures import departures
 from ha_report.incident.nodes.node_system import denials_near
@@ -99,16 +99,17 @@ def _events_near(incident: Incident, node: str | None, time_us: int | None) -> I
         return
     for events in _system_log_events(incident).get(node, {}).values():
         index = bisect_left(events, time_us, key=time_or_end)
-        nearest = min(events[max(index - 1, 0) : index + 1], key=lambda event: abs(time_or_end(event) - time_us))
-        if has_time(nearest) and abs(nearest.time_us - time_us) <= _NEARBY_S * SECOND:
+        nearest = min(events[max(index - 1, 0) : index + 1], key=lambda event: abs(event.time_us - time_us))
+        if abs(nearest.time_us - time_us) <= _NEARBY_S * SECOND:
             yield nearest
 
 
 @per_incident
-def _system_log_events(incident: Incident) -> dict[str | None, dict[str, list[Event]]]:
-    """Return the events of each node in each system log, in order."""
+def _system_log_events(incident: Incident) -> dict[str | None, dict[str, list[TimedEvent]]]:
+    """Return the timed events of each node in each system log, in order."""
     system_logs = {file.path for file in incident.inputs if _is_system_log(file)}
-    by_node = grouped((event for event in incident.event_rows if event.file in system_logs), lambda event: event.writer)
+    timed = (event for event in incident.event_rows if event.file in system_logs and has_time(event))
+    by_node = grouped(timed, lambda event: event.writer)
     return {node: grouped(events, lambda event: event.file) for node, events in by_node.items()}
 
 

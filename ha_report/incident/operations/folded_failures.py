@@ -188,10 +188,10 @@ def _only_pasted(incident: Incident, lines: Iterable[Event]) -> list[Event]:
 def is_result_logged(incident: Incident, failure: Failure) -> bool:
     """Say whether a log has the result of the operation; a status has only its start time, often in another zone."""
     failed_us = failure.time_us
-    results = []
-    if failed_us is not None:
-        span = failed_us - OUTPUT_AFTER_RESULT, failed_us + OUTPUT_AFTER_RESULT
-        results = between(results_of(incident, failure.resource), *span)
+    if failed_us is None:
+        return False
+    span = failed_us - OUTPUT_AFTER_RESULT, failed_us + OUTPUT_AFTER_RESULT
+    results = between(results_of(incident, failure.resource), *span)
     return any(event.program and Source(event.file, event.line) in failure.sources for event in results)
 
 
