@@ -9,10 +9,10 @@ import re
 from collectors.redaction.detect import search_rows
 
 # Of a command line, only words that look like passwords are masked elsewhere, and these have a capital.
-_CAPITAL_IN_LINE = rb"[^\n]*[A-Z]"
+_CAPITAL_IN_LINE = rb"[^\n]*[A-Z\xc0-\xde]"  # words are decoded as Latin-1
 _OPTION_IN_LINE = rb"""[^\n]*[\s"',\[]-"""
 _END_OF_PARAMETER = rb"""\w*["'=]"""
-_COMMON_PROGRAMS = (b"curl", b"snmp", b"mysql", b"mariadb", b"ldap", b"fence_", b"rabbit", b"mongo", b"stonith ")
+_COMMON_PROGRAMS = (b"curl", b"snmp", b"mysql", b"mariadb", b"ldap", b"fence_", b"rabbit", b"mongo")
 
 
 def _anything_but(harmless: bytes) -> bytes:
@@ -23,6 +23,7 @@ def _anything_but(harmless: bytes) -> bytes:
 # These still match when the digits are removed from a line, so the search without Hyperscan uses them, too.
 COMMAND_HINTS = {
     **{program: program + _OPTION_IN_LINE for program in _COMMON_PROGRAMS},
+    b"stonith ": rb"stonith (?:-|%s)" % _OPTION_IN_LINE,
     b") CMD (": rb"\) CMD \(" + _CAPITAL_IN_LINE,
     b") CMDEND (": rb"\) CMDEND \(" + _CAPITAL_IN_LINE,
 }

@@ -2,7 +2,7 @@
 
 Hyperscan (Vectorscan) finds any number of them in one pass; ahocorasick_rs takes four times as long, but starts faster.
 The standard library would take 200 times as long, so that fallback caches its results by line shape (the line without
-digits).  All three find the same candidate lines.
+digits).  Without hints, all three find the same candidate lines.
 """
 
 import re
@@ -26,9 +26,8 @@ _MAX_SHAPES, _MAX_SHAPE_BYTES = 50_000, 500  # limits of the shape cache: entrie
 _MIN_SHAPE_BYTES = 3  # of an anchor; "432:" without its digits is in every line
 _RARE_SHAPES = (b"$$", b"Q~")  # of password hashes and Azure's secrets: short, but in few lines
 Finder = Callable[[Buffer], Hits]
-Hints = Mapping[
-    bytes, bytes
-]  # by anchor: a regex that every wanted line with that anchor matches, even without its digits
+# By anchor: a regex that every wanted line with that anchor matches, even without its digits.
+Hints = Mapping[bytes, bytes]
 _NO_HINTS: Hints = MappingProxyType({})
 
 

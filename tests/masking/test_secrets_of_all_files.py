@@ -93,6 +93,7 @@ def test_the_passages_reveal_all_that_the_whole_log_does(size, has_fast, monkeyp
     examples = [row.example.replace("Kx7.pQ2", "Kx7pQ2zW9") for row in SECRET_PATTERNS]
     examples += (ROOT / "tests/collectors/redaction/places.txt").read_text().splitlines()
     examples += [f"{word} for shop = 'Kx7pQ2zW9'" for word in ("password", "Password")]
+    examples += ["stonith -p Kx7pQ2zW9", "(root) CMD (/opt/shop/sync schlüssel4711)"]
     logs = [ROUTINE + head + re.sub("[«»]", "", example) + "\n" for example in examples for head in ("", HEAD)]
     assert [log for log in logs if learnt_from([log.encode()]) - learnt_from(sifted(log, size=size))] == []
 
