@@ -90,7 +90,7 @@ def _steps_to_restart_cluster(incident: Incident, node: str, failure: Failure) -
 
 def _lost_fencer_finding(incident: Incident, failures: list[Failure], stop: Fact) -> Finding:
     """Return the finding for a timeout after corosync was stopped under Pacemaker, for which the device is not to blame."""
-    node = stop.node or ""
+    node = stop.node or Phrase("the node")
     return Finding(
         confidence=LIKELY,
         title=Phrase(

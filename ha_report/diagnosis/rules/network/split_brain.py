@@ -255,8 +255,9 @@ def separate_clusters_finding(incident: Incident, separated: SeparatedNodes) -> 
 
 def _separation_clause(separated: SeparatedNodes) -> Phrase:
     for line in separated.loopbacks[:1]:
+        node = line.writer or Phrase("a node")
         return Phrase(
-            "corosync on {node} uses the loopback address {address}", node=line.writer, address=str(address_in(line))
+            "corosync on {node} uses the loopback address {address}", node=node, address=str(address_in(line))
         )
     if separated.refused:
         return Phrase("each refuses the other's packets")
@@ -282,7 +283,7 @@ def _separation_sentences(incident: Incident, separated: SeparatedNodes) -> Iter
         yield Phrase(
             "corosync on {nodes} uses a loopback address, which other machines cannot reach. Most likely /etc/hosts"
             " maps the node's name to that address.",
-            nodes=listed(event.writer or "?" for event in separated.loopbacks),
+            nodes=listed(event.writer or Phrase("a node") for event in separated.loopbacks),
         )
     elif separated.refused and _keys_differ(incident, separated):
         yield Phrase("/etc/corosync/authkey differs between {one} and {other}.", **nodes)
@@ -321,10 +322,10 @@ def _duplicate_resources_sentence(incident: Incident, separated: SeparatedNodes)
 
 def _steps_to_end_separation(incident: Incident, separated: SeparatedNodes) -> Iterator[str]:
     if separated.loopbacks:
-        names = [event.writer or "" for event in separated.loopbacks]
+        names = [event.writer for event in separated.loopbacks if event.writer]
         yield Phrase(
             "On {nodes}, check which addresses the nodes' names resolve to, and correct /etc/hosts:",
-            nodes=listed(names),
+            nodes=listed(names or separated.nodes),
         )
         yield from filter(None, (networking.ADDRESSES_OF_NAME.fill_or_none({"name": node}) for node in separated.nodes))
     elif separated.refused:

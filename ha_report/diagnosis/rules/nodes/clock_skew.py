@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator
 from ha_report.diagnosis.advice import system
 from ha_report.diagnosis.rule_definition import rule
 from ha_report.incident.cluster_config.lookups import collected_nodes
-from ha_report.incident.event_lookups import distinct_events, events_of, has_time, quotes
+from ha_report.incident.event_lookups import distinct_events, events_of, has_time_and_writer, quotes
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.configuration import CollectedNode
 from ha_report.incident.model.core import Event
-from ha_report.incident.model.timed_event import TimedEvent
+from ha_report.incident.model.timed_event import WriterEvent
 from ha_report.incident.nodes.membership_changes import joined_between
 from ha_report.incident.results.finding import Aspect, Finding, Part
 from ha_report.incident.time_tolerances import CLOCK_SKEW, CLOCKS_DIFFER_S, CLOCKS_FAR_APART_S, LONGEST_OPERATION
@@ -82,7 +82,7 @@ def _logged_skew_findings(incident: Incident) -> Iterator[Finding]:
     differences: dict[tuple[str, str], list[int]] = defaultdict(list)
     lines: dict[tuple[str, str], tuple[Event, Event]] = {}
     for request, start in _request_pairs(incident):
-        pair = request.writer or "", start.writer or ""
+        pair = request.writer, start.writer
         if not joined_between(incident, request, start):  # else the operation had another request
             differences[pair].append(start.time_us - request.time_us)
             lines.setdefault(pair, (request, start))
@@ -123,7 +123,7 @@ def _logged_skew_findings(incident: Incident) -> Iterator[Finding]:
             )
 
 
-def _request_pairs(incident: Incident) -> Iterator[tuple[TimedEvent, TimedEvent]]:
+def _request_pairs(incident: Incident) -> Iterator[tuple[WriterEvent, WriterEvent]]:
     """Pair each request of a DC to another node with that node's log line for the start of the operation."""
     requests = _by_operation(
         (event for event in events_of(incident, "action-requested") if event.node != event.writer), "node"
@@ -137,7 +137,9 @@ def _request_pairs(incident: Incident) -> Iterator[tuple[TimedEvent, TimedEvent]
             yield from (
                 (first, second)
                 for first, second in zip(requested, events, strict=True)
-                if has_time(first) and has_time(second) and abs(second.time_us - first.time_us) < LONGEST_OPERATION
+                if has_time_and_writer(first)
+                and has_time_and_writer(second)
+                and abs(second.time_us - first.time_us) < LONGEST_OPERATION
             )
 
 
