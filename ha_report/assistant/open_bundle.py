@@ -87,9 +87,9 @@ class OpenBundle:
             matches = [argument]
         else:
             matches = [name for name in self.files if name.endswith(f"/{argument}")]
-        if len(matches) != 1:
-            if matches:
-                raise unknown_name_error("single file", argument, matches)
+        if len(matches) > 1:
+            raise unknown_name_error("single file", argument, matches)
+        if not matches:
             raise unknown_name_error("file", argument, self.files)
         file = self.files[matches[0]]
         if not file.is_text:

@@ -103,10 +103,7 @@ def _impact_entry(impact: ServiceImpact) -> dict[str, Any]:
 def status_of(audit: Audit) -> PluginStatus:
     """Return the status of the worst unaccepted problem; OK requires that all failure scenarios were simulated."""
     without_problems = PluginStatus.OK if audit.scenarios and not audit.is_incomplete else PluginStatus.UNKNOWN
-    return _STATUSES.get(
-        sentences.worst_level(audit) or CheckLevel.ADVICE,
-        without_problems,
-    )
+    return _STATUSES.get(sentences.worst_level(audit) or CheckLevel.ADVICE, without_problems)
 
 
 def nagios(audit: Audit) -> str:

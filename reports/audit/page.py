@@ -86,10 +86,10 @@ def _cell(impact: ServiceImpact, problem: int | None, *, is_accepted: bool) -> C
         return Cell("soft", sentences.outcome_text(impact), Phrase("accepted"), problem)
     if impact.level in (CheckLevel.WILL_FAIL, CheckLevel.AT_RISK) or impact.ending is ServiceOutcome.NOT_NOTICED:
         style = "bad" if impact.level is CheckLevel.WILL_FAIL else "warn"
-    else:  # only what runs already gets a tick
+    elif impact.ending is ServiceOutcome.CONTINUES and impact.start is None:
+        style = "good"  # only what runs already gets a tick
+    else:
         style = "soft"
-        if impact.ending is ServiceOutcome.CONTINUES and impact.start is None:
-            style = "good"
     return Cell(style, sentences.outcome_text(impact), sentences.start_remark(impact), problem, impact.proof)
 
 

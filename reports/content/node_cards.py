@@ -10,7 +10,7 @@ from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import current_away_periods, is_node_up
 from ha_report.incident.incident import Incident
 from ha_report.incident.model.core import ACTIVE_NODE_STATES, FailCount, NodeState, ResourceState, base_name
-from ha_report.incident.time_order import with_times
+from ha_report.incident.time_order import latest_rows
 from ha_report.incident.time_tolerances import ONE_GATHERING
 from ha_report.numerals import natural_sort_key
 from reports.summary.summary_data import FailureGroup
@@ -83,10 +83,8 @@ def _with_final_state(incident: Incident, node: NodeState) -> NodeState:
 def last_status_files(incident: Incident) -> frozenset[str]:
     """Return the outputs of crm_mon that show the last state: a bundle has several, of all nodes."""
     statuses = [snapshot for snapshot in incident.snapshots if snapshot.nodes and snapshot.format != "cib"]
-    if timed := with_times(statuses):
-        latest_us = max(time_us for time_us, _ in timed)
-        statuses = [snapshot for time_us, snapshot in timed if latest_us - time_us <= ONE_GATHERING]
-    return frozenset(snapshot.file for snapshot in statuses)
+    latest = latest_rows(statuses, ONE_GATHERING) or statuses
+    return frozenset(snapshot.file for snapshot in latest)
 
 
 def resource_with_role(resource: ResourceState) -> str:

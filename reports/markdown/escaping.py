@@ -74,9 +74,8 @@ def escaped(text: str) -> str:
         for piece in pieces:
             # Two code spans without a space between them would be one.
             if piece.startswith("`") and shown.endswith("`"):
-                shown += f" {piece}"
-            else:
-                shown += piece
+                shown += " "
+            shown += piece
     if _LIST_OR_RULE.match(shown):
         return _LIST_OR_RULE.sub(r"\1\\\2", shown, count=1)
     return shown

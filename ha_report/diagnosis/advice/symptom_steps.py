@@ -36,9 +36,8 @@ def expand_steps(incident: Incident, steps: Iterable[Step], names: Mapping[str, 
                 yield from lines
         elif lines:
             if is_command(lines[0]):
-                yield from (*introduction, *lines)
-            else:
-                yield from lines
+                yield from introduction
+            yield from lines
             introduction = ()
 
 

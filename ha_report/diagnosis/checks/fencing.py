@@ -288,17 +288,19 @@ def check_fence_delay(incident: Incident) -> Verdicts:
 
 def fencing_timeout_ms(incident: Incident, device: ConfiguredResource) -> int:
     """Return how long the cluster waits for a device to fence a node."""
-    return milliseconds(_timeout_setting(incident, device)[1]) or _DEFAULT_FENCING_MS
+    return milliseconds(timeout_setting(incident, device)[1]) or _DEFAULT_FENCING_MS
 
 
-def _timeout_parameter(incident: Incident) -> str:
+def timeout_parameter(incident: Incident) -> str:
+    """Return the parameter with which a device overrides the cluster's fencing timeout."""
     if fencing_option(incident, "action")[1] not in (None, "reboot"):
         return "pcmk_off_timeout"
     return "pcmk_reboot_timeout"
 
 
-def _timeout_setting(incident: Incident, device: ConfiguredResource) -> tuple[str, str | None]:
-    parameter = _timeout_parameter(incident)
+def timeout_setting(incident: Incident, device: ConfiguredResource) -> tuple[str, str | None]:
+    """Return the name and value of the setting that limits a fencing by a device."""
+    parameter = timeout_parameter(incident)
     if parameter in device.parameters:
         return parameter, device.parameters[parameter]
     return fencing_option(incident, "timeout")
@@ -306,9 +308,9 @@ def _timeout_setting(incident: Incident, device: ConfiguredResource) -> tuple[st
 
 @check("fence-timeout", needs_configuration, needs_fencing)
 def _check_fence_timeout(incident: Incident) -> Verdicts:
-    parameter = _timeout_parameter(incident)
+    parameter = timeout_parameter(incident)
     for device in devices(incident):
-        name, value = _timeout_setting(incident, device)
+        name, value = timeout_setting(incident, device)
         waits = [wait for wait in ("delay", "power_wait") if wait in device.parameters]  # the agent sleeps for both
         minimum_ms = sum(milliseconds(device.parameters[wait]) for wait in waits) + _SHORTEST_FENCING_MS
         if fencing_timeout_ms(incident, device) >= minimum_ms:

@@ -19,6 +19,7 @@ from ha_report.diagnosis.checks.cluster import (
     resources_with_agent,
     system_facts_by_name,
 )
+from ha_report.diagnosis.checks.fencing import fencing_timeout_ms, timeout_parameter, timeout_setting
 from ha_report.diagnosis.checks.verdicts import (
     NO_CIB,
     PASSED,
@@ -49,7 +50,6 @@ _NO_SETTINGS, _NO_HEADER = MissingInput("sbd.env"), MissingInput("sbd.txt")
 _DISK = lazy_compile(r"[^\s,;]+")
 _UNSTABLE_DISK_NAME = lazy_compile(r"/dev/(?:(?:sd|vd|xvd|hd)[a-z]+\d*|nvme\d+n\d+(?:p\d+)?|dm-\d+)")
 _DEFAULT_WATCHDOG_S = 5
-_DEFAULT_FENCING_MS = 60_000
 _DEFAULT_SYNC_MS = 30_000  # corosync-qdevice(8)
 _SYNC_MARGIN_S = 5
 
@@ -134,15 +134,9 @@ def _check_fencing_timeout(incident: Incident) -> Verdicts:
 
 
 def _timeout_verdict(incident: Incident, device: ConfiguredResource, header: SbdHeader) -> Verdict:
-    parameter = "pcmk_off_timeout"
-    if fencing_option(incident, "action")[1] in (None, "reboot"):
-        parameter = "pcmk_reboot_timeout"
-    value: str | None
-    if parameter in device.parameters:
-        name, value = parameter, device.parameters[parameter]
-    else:
-        name, value = fencing_option(incident, "timeout")
-    timeout_ms, msgwait_ms = milliseconds(value) or _DEFAULT_FENCING_MS, header.msgwait_s * 1000
+    parameter = timeout_parameter(incident)
+    name, _ = timeout_setting(incident, device)
+    timeout_ms, msgwait_ms = fencing_timeout_ms(incident, device), header.msgwait_s * 1000
     if timeout_ms >= msgwait_ms * 6 // 5:
         return PASSED
     advised = f"{2 * header.msgwait_s}s"

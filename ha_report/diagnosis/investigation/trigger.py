@@ -162,10 +162,7 @@ def _find_stop_commands(search: _Search) -> Iterator[Trigger]:
     if not period:
         return
     for trigger in _candidates_from_texts(search):
-        if end:
-            is_near = was_running(trigger.activity, end.time_us)
-        else:
-            is_near = period is not None and trigger.activity.begin_us >= period.begin_us
+        is_near = was_running(trigger.activity, end.time_us) if end else trigger.activity.begin_us >= period.begin_us
         if (
             is_near
             and not trigger.activity.is_stop

@@ -288,10 +288,7 @@ def simultaneous_failure_parts(incident: Incident, failure: Failure) -> Iterator
         sentence = Phrase(
             "{resources} failed on {node} in the same way at that time, perhaps for the same reason.", **words
         )
-    yield Part(
-        Aspect.OPEN,
-        sentence,
-    )
+    yield Part(Aspect.OPEN, sentence)
 
 
 def _result_key(failure: Failure) -> Hashable:
