@@ -142,9 +142,12 @@ def fields_of(text: str) -> LineFields:
 
 def header_of(line_format: LineFormat, groups: dict[str, str | None]) -> LineHeader:
     """Return the header of a line in which the expressions of `line_format` have found `groups`."""
+    host = groups.get("host")
+    if host == "-":  # stands for an unknown host, also in the lines that are restored from an export
+        host = None
     return LineHeader(
         line_format.name,
-        host=groups.get("host"),
+        host=host,
         program=groups.get("program"),
         instance=groups.get("instance"),
         level=_normalised_level(groups.get("level")),

@@ -183,3 +183,9 @@ def test_lines_that_differ_only_in_their_time_have_the_same_text_around_it():
     around = ("syslog-bsd", "", " n crmd[1]: x")
     assert reader.split_at_time("Nov 23 02:01:35 n crmd[1]: x") == (around, "Nov 23 02:01:35", None)
     assert reader.split_at_time("Dec 24 18:00:00.5 n crmd[1]: x") == (around, "Dec 24 18:00:00", "5")
+
+
+@pytest.mark.parametrize("head", ["2026-11-27T02:00:00Z - crmd[3]:", "<29>1 2026-11-27T02:00:00Z - crmd 3 - -"])
+def test_a_dash_is_no_host(head):
+    line = LineReader().read(f"{head} notice: Quorum lost")
+    assert (line.host, line.program, line.message) == (None, "crmd", "Quorum lost")
