@@ -91,7 +91,7 @@ def collect(tmp_path):
 
 @pytest.fixture
 def collect_in_process(collect, monkeypatch):
-    """Return a function that runs the command without starting Python anew, for what ends before a node is asked."""
+    """Return a function that runs the command without starting Python anew, which takes most of its time."""
     monkeypatch.chdir(collect.here)
     monkeypatch.setenv("FAKE", str(collect.fake))
     monkeypatch.setenv("PATH", str(collect.fake / "bin"), prepend=os.pathsep)

@@ -26,8 +26,8 @@ def test_bundle_report_and_archive_come_from_all_nodes(collect, log):
 
 
 @pytest.mark.long
-def test_every_item_is_in_the_manifest_with_its_hash(collect):
-    assert collect("-n", "node01", "-d", "x").returncode == 0
+def test_every_item_is_in_the_manifest_with_its_hash(collect, collect_in_process):
+    assert collect_in_process("-n", "node01", "-d", "x").exit_code == 0
     for item in nodes_of(collect.here / "x")["node01"]["items"]:
         path = collect.here / "x/node01" / item["name"]
         if path.is_file():
@@ -46,8 +46,8 @@ def test_names_that_mean_something_else_are_refused(collect, collect_in_process,
 
 
 @pytest.mark.long
-def test_the_users_ssh_is_asked_and_its_checks_stay(collect):
-    collect(
+def test_the_users_ssh_is_asked_and_its_checks_stay(collect, collect_in_process):
+    collect_in_process(
         "-n", "node01", "-u", "admin", "-X", "-p 2222", "-X", "-o Compression=yes", "-F", "/etc/x", "--sudo", "-d", "x"
     )
     [line] = (collect.fake / "arguments").read_text().splitlines()
@@ -70,13 +70,13 @@ def test_what_is_in_the_way_is_refused_before_anybody_is_asked(collect, collect_
 
 @pytest.mark.parametrize("ending", ["xz", "gz", "zst"])
 @pytest.mark.long
-def test_a_bundle_is_replaced_only_when_told(collect, ending):
+def test_a_bundle_is_replaced_only_when_told(collect, collect_in_process, ending):
     arguments = ["-n", "node01", "--archive", ending, "x"]
-    assert collect(*arguments).returncode == 0
-    assert "-Z" in collect(*arguments).stderr
-    assert collect("-Z", *arguments).returncode == 0
+    assert collect_in_process(*arguments).exit_code == 0
+    assert "-Z" in collect_in_process(*arguments).stderr
+    assert collect_in_process("-Z", *arguments).exit_code == 0
     (collect.here / "x/notes").touch()
-    assert collect("-Z", *arguments).returncode == 1
+    assert collect_in_process("-Z", *arguments).exit_code == 1
     assert sorted(path.name for path in collect.here.iterdir()) == ["x", f"x.tar.{ending}"]
 
 
@@ -90,8 +90,8 @@ def test_the_program_is_shown_and_nothing_runs(collect, collect_in_process):
 
 
 @pytest.mark.long
-def test_this_machine_alone_needs_no_ssh(collect):
-    assert collect("-S", "-d", "x").returncode == 0
+def test_this_machine_alone_needs_no_ssh(collect, collect_in_process):
+    assert collect_in_process("-S", "-d", "x").exit_code == 0
     [node] = manifest_of(collect.here / "x")["nodes"]
     assert (node["name"], node["over"]) == (os.uname().nodename, "local")
     assert not (collect.fake / "arguments").exists()
@@ -109,8 +109,8 @@ def test_a_window_that_cannot_be_is_a_wrong_command_line(collect_in_process, beg
 
 
 @pytest.mark.long
-def test_the_report_is_in_the_language_that_was_asked_for(collect, log):
-    assert collect("-n", "node01", "-E", log, "-d", "--lang", "ja", "x").returncode == 0
+def test_the_report_is_in_the_language_that_was_asked_for(collect, collect_in_process, log):
+    assert collect_in_process("-n", "node01", "-E", log, "-d", "--lang", "ja", "x").exit_code == 0
     assert '<html lang="ja">' in (collect.here / "x/index.html").read_text()
 
 

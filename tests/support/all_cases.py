@@ -33,10 +33,12 @@ FOLDERS = FIELD | LAB | {HEALTHY: DATA / "quiet/healthy"}
 
 
 def case_parameter(name, *values):
-    """Return the name of a case as a test's parameter.  Only a complete run has the outside cases."""
+    """Return the name of a case as a test's parameter.  Only a complete run has the outside cases and the services."""
     marks = []
     if name in LISTED:
         marks = [pytest.mark.long, getattr(pytest.mark, name.partition("/")[0])]
+    elif name.startswith("field/services/"):
+        marks = [pytest.mark.long]
     return pytest.param(name, *values, id=name, marks=marks)
 
 
