@@ -71,7 +71,7 @@ def restart_warning(incident: Incident, resource: str) -> Phrase | None:
     else:
         names = listed([name, *others])
     return Phrase(
-        "A changed parameter normally restarts the resource wherever it runs. This interrupts {resources}.",
+        "The following change normally restarts the resource wherever it runs. This interrupts {resources}.",
         resources=names,
     )
 
