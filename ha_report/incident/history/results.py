@@ -168,10 +168,10 @@ class _LoggedResults:
         return self._has_within(event, call, before_us=tolerance_us, after_us=tolerance_us)
 
     def _has_within(self, event: Event, call: int | None, *, before_us: int, after_us: int) -> bool:
-        """Say whether a result was logged around an event; an event without a time matches only results without one."""
+        """Say whether a result was logged around an event; an event without a time may be about any such result."""
         key, time_us = self._key(event, call), event.time_us
         if time_us is None:
-            return key in self._untimed
+            return key in self._untimed or key in self._times
         return any_between(self._times.get(key, []), time_us - before_us, time_us + after_us)
 
     @staticmethod

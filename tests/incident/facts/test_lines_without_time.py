@@ -21,6 +21,12 @@ def test_a_result_that_the_dc_confirms_counts_once(read):
     assert [seconds(result.time_us) for result in history_of(incident).results] == [1, None]
 
 
+def test_the_confirmation_of_a_logged_stop_does_not_end_a_later_run(read):
+    stop = controller(5, "red", "Result of stop operation for web on red: 0 (ok)")
+    incident = read(start(1), stop, start(10), files=pasted("Action web_stop_0 (5) confirmed on red (rc=0)"))
+    assert [result.operation for result in history_of(incident).results] == ["start", "stop", "start"]
+
+
 def test_a_stop_is_not_dated_by_the_first_transition_of_another_log(read):
     paste = pasted("Initiating stop operation web_stop_0 on red", TRANSITION_ENDS)
     incident = read(controller(0, "red", TRANSITION_ENDS), start(10), files=paste)
