@@ -259,15 +259,10 @@ def _failed_us(incident: Incident, run: BoundedRun) -> int | None:
     periods = history_of(incident).periods[run.first.resource][run.first.node]
     if ended_by is None or ended_by.begin_us is None:
         return None
-    next_periods = periods[bisect_left(periods, ended_by.begin_us, key=begin_order) :][:3]
-    return next(
-        (
-            candidate.confirmed_us
-            for candidate in next_periods
-            if candidate == ended_by and candidate.operation == "monitor"
-        ),
-        ended_by.begin_us,
-    )
+    first = bisect_left(periods, ended_by.begin_us, key=begin_order)
+    if ended_by.operation == "monitor" and ended_by in periods[first : first + 3]:
+        return ended_by.confirmed_us
+    return ended_by.begin_us
 
 
 def _with_first_failure(incident: Incident, name: str, fact: Fact) -> Fact:
