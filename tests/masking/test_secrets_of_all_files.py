@@ -118,3 +118,10 @@ def test_a_key_may_continue_in_the_next_block(head):
     body = "MIIEpAIBAAKCAQEA7bq3Zk2Lw9sBv4TnEo0Rg5Yh8Um1x9Jq7dPZk2Lw9sBv4TnE"
     blocks = f"{HEAD}-----BEGIN PRIVATE KEY-----\n", f"{head}{body}\n{head}-----END PRIVATE KEY-----\n"
     assert body.encode() in learnt_from(sifted(*blocks))
+
+
+def test_the_name_that_crm_report_gives_its_bundle_stays_in_citations(tmp_path):
+    name = "pcmk-Fri-27-Nov-2026"
+    text = run("show", write(tmp_path, {".env": f'LABEL="{name}"\nSHOP="{PLANTED}"\n', f"{name}.log": FAILURE}))
+    assert f"{name}.log:1" in text
+    assert_masked(text)

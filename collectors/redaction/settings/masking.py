@@ -26,6 +26,8 @@ _NAME_PATTERN_BY_FILE = {
 }
 _WORD = lazy_compile(rb"""[^\s"',;=:@/]{8,}""")
 _RANDOM = lazy_compile(rb"(?=.*\d)(?=.*[A-Za-z])[A-Za-z0-9+/]{20,}={0,2}")
+# crm_report names its bundle so, and repeats the name in its file .env.
+_BUNDLE_NAME = lazy_compile(rb"pcmk-[A-Z][a-z]{2}-\d\d-[A-Z][a-z]{2}-\d{4}")
 _RUN_LETTERS = 4
 
 
@@ -129,6 +131,8 @@ def passwords_in(value: bytes, name: str) -> Iterator[bytes]:
     if b" " not in value and not value.startswith(b"/"):
         words.add(value)
     for word in words:
+        if _BUNDLE_NAME.fullmatch(word):
+            continue
         if looks_like_password(word.decode("latin-1")) or (name != PROCESS_ARGUMENTS and _RANDOM.fullmatch(word)):
             yield word
 
