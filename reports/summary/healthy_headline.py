@@ -5,6 +5,8 @@ from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 
 from ha_report.incident.cluster_config.lookups import configurations
+from ha_report.incident.facts.all_facts import facts_of
+from ha_report.incident.facts.model import FactKind
 from ha_report.incident.history.last_state import stopped_everywhere
 from ha_report.incident.history.periods import history_of
 from ha_report.incident.history.service_state import ServiceState
@@ -118,6 +120,8 @@ def healthy_verdict(
 def _healthy_sentence(incident: Incident, findings: Sequence[Finding], counts: str) -> str:
     if any(finding.claim.topic == Topic.OLD_RECORD and finding.claim.over_us for finding in findings):
         return counts  # a probe failed, and was repaired
+    if facts_of(incident, FactKind.FENCING_FAILED):
+        return counts
     if has_logs(incident):
         return Phrase("{counts}; nothing failed in this period", counts=counts)
     return Phrase("{counts}; no failure is listed, but no log for this period was read", counts=counts)

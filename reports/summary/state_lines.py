@@ -84,7 +84,7 @@ def state_lines_of(
         *count_lines(incident, state),
         *recovered_lines(incident, told, is_healthy=False),
     ]
-    if not has_failures and not state.has_trouble:
+    if not (has_failures or state.has_trouble or facts_of(incident, FactKind.FENCING_FAILED)):
         lines += nothing_failed_lines(state, has_logs=has_logs)
     return (*lines, *as_of_lines(incident, state))
 

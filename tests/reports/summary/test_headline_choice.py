@@ -9,9 +9,10 @@ from ha_report.incident.history.service_state import Outage, ServiceState
 from ha_report.incident.model.core import FailCount, InputFile, NodeState, ResourceState, Snapshot
 from ha_report.incident.results.finding import Claim, Depth
 from reports.content.build_report import build_report
-from reports.summary.healthy_headline import coverage_sentences, fail_count_sentences
+from reports.summary.healthy_headline import coverage_sentences, fail_count_sentences, healthy_verdict
 from reports.summary.state_lines import state_lines_of
 from tests.reports.incidents import FAILED_START, NO_ROUTE, VERSION, agent, event, incident, nic_none, of_rule, result
+from tests.support.incidents import incident_of
 
 CALM = ServiceState(None, has_status=True, members=Members(2, 2), resources=1, resources_running=1,
                     outages=(), disabled=(), recoveries=())  # fmt: skip
@@ -108,3 +109,17 @@ def test_a_report_without_failures_says_which_nodes_and_time_its_files_cover():
         "The files of node1, node2, node3 and 6 more cover 2026-11-23 02:01:05 UTC."
     ]
     assert list(coverage_sentences(incident([event(5, "Quorum acquired", time_us=None)]), files)) == []
+
+
+@pytest.mark.parametrize("has_failed", [False, True])
+def test_a_failed_fencing_counts_as_a_failure_in_a_healthy_cluster(tmp_path, has_failed):
+    message = (
+        "Operation 'reboot' targeting red by blue for crmd.7@blue: No such device"
+        if has_failed
+        else "Node red state is now member"
+    )
+    (tmp_path / "messages").write_text(f"2026-11-27T02:00:00Z blue pacemaker-fenced[9]: notice: {message}\n")
+    with incident_of(tmp_path) as made:
+        lines = [line.full_text for line in state_lines_of(made, CALM, has_failures=False)]
+        headline = healthy_verdict(made, [], made.inputs, CALM).sentence
+    assert (NO_FAILURE in lines, NO_FAILURE in headline) == (not has_failed, not has_failed)
